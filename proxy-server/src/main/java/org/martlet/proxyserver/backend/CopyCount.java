@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /// Counts the devices that stored a change, until the last one has answered. This includes devices
 /// that the client did not wait for.
 ///
-/// - Threads: within the fanout's [SerialEvents].
+/// - Threads: within the events of a [Conversation].
 final class CopyCount {
   private final int wanted;
   private final Consumer<BackendNode> shortOf;

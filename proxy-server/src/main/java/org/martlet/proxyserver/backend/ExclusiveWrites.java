@@ -327,16 +327,16 @@ public final class ExclusiveWrites {
         new WriteRules(
             promises.rule, WriteRules.Conflicts.ANSWER, WriteRules.Missing.ANSWER, 201, 1);
     BackendRequest sent = claimed(claim, request);
-    return new UploadFanout(
-        client,
-        () -> NodeIterator.of(promises.nodes, client.limiter()),
-        new UploadDecision(rules),
-        sent,
-        above -> sent.headers(),
-        limits,
-        new CopyCount(
-            promises.placement.replicas(),
-            witness -> missed.missed(witness, policy(request), promises.placement.hash())));
+    Conversation talk =
+        new Conversation(
+            client,
+            () -> NodeIterator.of(promises.nodes, client.limiter()),
+            sent,
+            above -> sent.headers(),
+            new CopyCount(
+                promises.placement.replicas(),
+                witness -> missed.missed(witness, policy(request), promises.placement.hash())));
+    return new UploadFanout(talk, new UploadDecision(rules), limits);
   }
 
   private static BackendRequest claimed(Claim claim, BackendRequest request) {

@@ -159,13 +159,9 @@ public final class StorageCluster {
       Function<Timestamp, Headers> outbid)
       throws InterruptedException {
     return new WriteFanout(
-            client,
-            () -> nodesForChange(placement),
+            conversation(placement, request, outbid),
             new WriteDecision(rules),
-            request,
-            outbid,
-            new WriteFanout.Patience(config.postQuorumTimeout(), config.patience()),
-            copies(placement, request))
+            new WriteFanout.Patience(config.postQuorumTimeout(), config.patience()))
         .run();
   }
 
@@ -179,13 +175,13 @@ public final class StorageCluster {
       Function<Timestamp, Headers> outbid,
       UploadFanout.UploadLimits limits) {
     return new UploadFanout(
-        client,
-        () -> nodesForChange(placement),
-        new UploadDecision(rules),
-        request,
-        outbid,
-        limits,
-        copies(placement, request));
+        conversation(placement, request, outbid), new UploadDecision(rules), limits);
+  }
+
+  private Conversation conversation(
+      Placement placement, BackendRequest request, Function<Timestamp, Headers> outbid) {
+    return new Conversation(
+        client, () -> nodesForChange(placement), request, outbid, copies(placement, request));
   }
 
   /// Makes exclusive changes of objects.

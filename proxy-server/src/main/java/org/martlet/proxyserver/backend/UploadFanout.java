@@ -9,20 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Response;
-import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.quorum.Effect;
-import org.martlet.proxyserver.quorum.Effect.Outcome;
 import org.martlet.proxyserver.quorum.UploadDecision;
+import org.martlet.proxyserver.quorum.UploadEffect;
 import org.martlet.proxyserver.quorum.Vote;
 
 /// Sends one body to the devices of a partition at once, piece by piece, and does what an
@@ -40,23 +36,16 @@ public final class UploadFanout implements AutoCloseable {
   /// Even a needed device is given up after this many times [UploadLimits#stall].
   static final int STUCK = 3;
 
-  private final BackendClient client;
-  private final Supplier<NodeIterator> order;
+  private final Conversation talk;
   private final UploadDecision decision;
-  private final Function<Timestamp, Headers> outbid;
   private final UploadLimits limits;
-  private final CopyCount copies;
 
-  private final SerialEvents events = new SerialEvents();
-  private final Alarm alarm;
-  private final CompletableFuture<Optional<BackendAnswer>> opened = new CompletableFuture<>();
-  private final CompletableFuture<BackendAnswer> done = new CompletableFuture<>();
+  /// Empty when the body may begin; the result if that comes first.
+  private final CompletableFuture<Optional<BackendAnswer>> opened;
+
   private final Semaphore room = new Semaphore(0);
-  private final Map<String, Headers> answers = new HashMap<>();
   private final Map<Integer, Replica> replicas = new HashMap<>();
   private volatile Map<Integer, ReplicaBody> live = Map.of();
-  private BackendRequest request;
-  private NodeIterator nodes;
   private boolean finishing;
 
   private record Replica(BackendNode node, HttpClient.Upload call, ReplicaBody body) {
@@ -77,32 +66,25 @@ public final class UploadFanout implements AutoCloseable {
     }
   }
 
-  UploadFanout(
-      BackendClient client,
-      Supplier<NodeIterator> order,
-      UploadDecision decision,
-      BackendRequest request,
-      Function<Timestamp, Headers> outbid,
-      UploadLimits limits,
-      CopyCount copies) {
-    this.client = client;
-    this.alarm = client.newAlarm();
-    this.order = order;
+  UploadFanout(Conversation talk, UploadDecision decision, UploadLimits limits) {
+    this.talk = talk;
     this.decision = decision;
-    this.request = request;
-    this.outbid = outbid;
     this.limits = limits;
-    this.copies = copies;
-    this.nodes = order.get();
+    this.opened = talk.result().thenApply(Optional::of);
+    Listening.to(talk.result(), (answer, problem) -> room.release());
   }
 
   /// Asks the devices for their consent.
   ///
   /// @return empty if the body may begin; otherwise the answer that was decided without it
   public Optional<BackendAnswer> open() throws InterruptedException {
-    alarm.in(limits.stall());
-    event(decision::start);
-    return await(opened);
+    talk.event(this::start);
+    return talk.await(opened, this::alarmWentOff);
+  }
+
+  private void start() {
+    talk.alarmIn(limits.stall());
+    apply(decision.start());
   }
 
   /// Passes a piece to every device, and waits until there is room for the next one. Takes the
@@ -114,19 +96,19 @@ public final class UploadFanout implements AutoCloseable {
     chunk.release();
     long stalledAt = System.nanoTime() + limits.stall().toNanos();
     int stalls = 0;
-    while (!done.isDone() && !haveRoom()) {
+    while (!talk.result().isDone() && !haveRoom()) {
       long left = stalledAt - System.nanoTime();
       if (left > 0) {
         if (room.tryAcquire(left, TimeUnit.NANOSECONDS)) {
           room.drainPermits();
         }
       } else {
-        stalls++;
-        giveUpStalled(stalls >= STUCK);
+        boolean forGood = ++stalls >= STUCK;
+        talk.event(() -> giveUpStalled(forGood));
         stalledAt = System.nanoTime() + limits.stall().toNanos();
       }
     }
-    return !done.isDone();
+    return !talk.result().isDone();
   }
 
   private boolean haveRoom() {
@@ -134,20 +116,18 @@ public final class UploadFanout implements AutoCloseable {
   }
 
   private void giveUpStalled(boolean forGood) {
-    event(
-        () -> {
-          Set<Integer> standing = withoutRoom();
-          if (!forGood) {
-            return decision.stalled(decision.round(), standing);
-          }
-          standing.forEach(slot -> blame(replicas.get(slot), "it accepts no data"));
-          return decision.stuck(decision.round(), standing);
-        });
+    Set<Integer> standing = withoutRoom();
+    if (forGood) {
+      standing.forEach(slot -> blame(replicas.get(slot), "it accepts no data"));
+      apply(decision.stuck(decision.round(), standing));
+    } else {
+      apply(decision.stalled(decision.round(), standing));
+    }
   }
 
   private void blame(@Nullable Replica replica, String why) {
     if (replica != null) {
-      client.limiter().failed(replica.node().device(), why);
+      talk.client().limiter().failed(replica.node().device(), why);
     }
   }
 
@@ -166,46 +146,39 @@ public final class UploadFanout implements AutoCloseable {
   public BackendAnswer finish(Headers trailers) throws InterruptedException {
     finishing = true;
     Map<Integer, ReplicaBody> last = live;
-    event(decision::bodyEnded);
+    talk.event(() -> apply(decision.bodyEnded()));
     last.values().forEach(body -> body.end(trailers.copy()));
-    return await(done);
+    return talk.await(talk.result(), this::alarmWentOff);
   }
 
   /// Gives up an unfinished upload.
   @Override
   public void close() {
     if (!finishing) {
-      events.run(
-          () -> {
-            replicas.values().forEach(Replica::abort);
-            replicas.clear();
-            live = Map.of();
-          });
+      talk.event(this::giveUpAll);
     }
   }
 
-  private <T> T await(CompletableFuture<T> result) throws InterruptedException {
-    try {
-      return alarm.await(result, () -> event(this::alarmWentOff));
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("an upload could not be decided", e.getCause());
-    }
+  private void giveUpAll() {
+    replicas.values().forEach(Replica::abort);
+    replicas.clear();
+    live = Map.of();
   }
 
-  private List<Effect> alarmWentOff() {
+  private void alarmWentOff() {
     int round = decision.round();
-    List<Effect> effects = decision.graceOver(round);
+    List<UploadEffect> effects = decision.graceOver(round);
     if (effects.isEmpty() && !opened.isDone()) {
       replaceSilent(decision.silent(round));
-      alarm.in(limits.stall());
+      talk.alarmIn(limits.stall());
     }
-    return effects;
+    apply(effects);
   }
 
   /// Asks other devices instead of the silent ones, as long as there are others.
   private void replaceSilent(Set<Integer> silent) {
     for (int slot : silent) {
-      Optional<BackendNode> other = nodes.next();
+      Optional<BackendNode> other = talk.nextDevice();
       if (other.isPresent()) {
         blame(replicas.get(slot), "it does not answer");
         send(slot, other.get());
@@ -213,37 +186,35 @@ public final class UploadFanout implements AutoCloseable {
     }
   }
 
-  private void event(Supplier<List<Effect>> event) {
-    events.run(
-        () -> {
-          try {
-            event.get().forEach(this::apply);
-          } catch (RuntimeException | Error e) {
-            opened.completeExceptionally(e);
-            done.completeExceptionally(e);
-            room.release();
+  private void apply(List<? extends UploadEffect> effects) {
+    for (UploadEffect effect : effects) {
+      switch (effect) {
+        case Effect.Ask ask -> ask(ask.slot());
+        case Effect.Repeat repeat -> {
+          giveUpAll();
+          talk.repeat(repeat.above());
+          start();
+        }
+        case Effect.Grace asked -> talk.alarmIn(limits.grace());
+        case UploadEffect.Begin begin -> begin(begin.slots());
+        case UploadEffect.Drop drop -> drop(drop.slot());
+        case Effect.Finish finish -> {
+          if (finish.abort()) {
+            giveUpAll();
           }
-        });
-  }
-
-  private void apply(Effect effect) {
-    switch (effect) {
-      case Effect.Ask ask -> ask(ask.slot());
-      case Effect.Repeat repeat -> repeat(repeat.above());
-      case Effect.Grace asked -> alarm.in(limits.grace());
-      case Effect.Begin begin -> begin(begin.slots());
-      case Effect.Drop drop -> drop(drop.slot());
-      case Effect.Finish finish -> finish(finish.outcome(), finish.abort());
+          talk.finish(finish.outcome());
+        }
+      }
     }
   }
 
   private void ask(int slot) {
-    Optional<BackendNode> next = nodes.next();
+    Optional<BackendNode> next = talk.nextDevice();
     if (next.isPresent()) {
       send(slot, next.get());
     } else {
       giveUp(slot);
-      decision.exhausted(decision.round(), slot).forEach(this::apply);
+      apply(decision.exhausted(decision.round(), slot));
     }
   }
 
@@ -258,67 +229,46 @@ public final class UploadFanout implements AutoCloseable {
     giveUp(slot);
     int round = decision.round();
     ReplicaBody body = new ReplicaBody(limits.queue(), room::release);
-    BackendRequest sent = request.withBody(() -> body);
-    HttpClient.Upload call = client.open(node, slot, sent);
+    HttpClient.Upload call = talk.client().open(node, slot, talk.request().withBody(() -> body));
     Replica replica = new Replica(node, call, body);
     replicas.put(slot, replica);
-    copies.asked();
     Listening.to(
         call.consent(),
         (consent, problem) -> {
           if (consent != null && consent) {
-            event(() -> isCurrent(slot, replica) ? consented(round, slot, node) : List.of());
+            talk.event(() -> consented(round, slot, replica));
           }
         });
-    Listening.to(
-        call.response(),
-        (response, problem) ->
-            event(
-                () -> {
-                  boolean tookIt = isCurrent(slot, replica) && tookIt(response);
-                  List<Effect> effects = heard(round, slot, node, sent, replica, response, problem);
-                  copies.ended(node, tookIt);
-                  return effects;
-                }));
-  }
-
-  private static boolean tookIt(@Nullable Response response) {
-    return response != null && CopyCount.tookIt("PUT", response.status());
+    talk.listen(
+        node,
+        call,
+        () -> isCurrent(slot, replica),
+        response -> heard(round, slot, replica, response));
   }
 
   private boolean isCurrent(int slot, Replica replica) {
     return replica.equals(replicas.get(slot));
   }
 
-  private List<Effect> consented(int round, int slot, BackendNode node) {
-    return decision.consented(round, slot, node.voter());
+  private void consented(int round, int slot, Replica replica) {
+    if (isCurrent(slot, replica)) {
+      apply(decision.consented(round, slot, replica.node().voter()));
+    }
   }
 
-  private List<Effect> heard(
-      int round,
-      int slot,
-      BackendNode node,
-      BackendRequest sent,
-      Replica replica,
-      @Nullable Response response,
-      @Nullable Throwable problem) {
-    if (problem != null) {
-      client.note(node, problem);
-    }
-    if (response != null) {
-      UnwantedBody.discard(response.body());
-    }
+  private void heard(int round, int slot, Replica replica, @Nullable Response response) {
     if (!isCurrent(slot, replica)) {
-      return List.of();
+      return;
     }
     replica.body().close();
     leave(slot);
     if (response == null) {
-      return decision.failed(round, slot);
+      apply(decision.failed(round, slot));
+    } else {
+      Vote vote = talk.vote(replica.node(), response);
+      talk.keep(vote, response);
+      apply(decision.answered(round, slot, vote));
     }
-    Vote vote = client.vote(node, sent, response);
-    answers.put(vote.voter().device(), response.headers());
-    return decision.answered(round, slot, vote);
   }
 
   /// Removes a slot from those that get the body.
@@ -329,17 +279,6 @@ public final class UploadFanout implements AutoCloseable {
       live = rest;
       room.release();
     }
-  }
-
-  private void repeat(Timestamp above) {
-    replicas.values().forEach(Replica::abort);
-    replicas.clear();
-    answers.clear();
-    copies.again();
-    request = request.withHeaders(outbid.apply(above));
-    nodes = order.get();
-    alarm.in(limits.stall());
-    decision.start().forEach(this::apply);
   }
 
   private void begin(Set<Integer> slots) {
@@ -367,21 +306,5 @@ public final class UploadFanout implements AutoCloseable {
     leave(slot);
     blame(replicas.get(slot), "it accepts no data");
     giveUp(slot);
-  }
-
-  private void finish(Outcome outcome, boolean abort) {
-    if (abort) {
-      replicas.values().forEach(Replica::abort);
-      replicas.clear();
-      live = Map.of();
-    }
-    Vote vote = outcome.vote();
-    BackendAnswer answer =
-        BackendAnswer.withoutBody(
-            outcome.status(), vote == null ? null : answers.get(vote.voter().device()));
-    opened.complete(Optional.of(answer));
-    done.complete(answer);
-    room.release();
-    copies.decided();
   }
 }

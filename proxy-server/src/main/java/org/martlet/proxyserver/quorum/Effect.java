@@ -1,15 +1,14 @@
 package org.martlet.proxyserver.quorum;
 
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
 
-/// What a decision wants its driver to do next.
+/// What the decision about a change wants its driver to do next.
 ///
 /// A *slot* is one of the n copies that are wanted; a device that replaces a failed one works in
 /// the same slot. A *round* begins at 1. [Repeat] starts the next one, and answers from an earlier
 /// round are ignored.
-public sealed interface Effect {
+public sealed interface Effect extends UploadEffect {
   /// For this slot, ask the next device that was not asked in this round. If there is none left,
   /// tell the decision.
   record Ask(int slot) implements Effect {}
@@ -19,12 +18,6 @@ public sealed interface Effect {
 
   /// Tell the decision when the short grace for the others is over, counted from now.
   record Grace() implements Effect {}
-
-  /// Send the body to these slots, and give up all others.
-  record Begin(Set<Integer> slots) implements Effect {}
-
-  /// Give up a slot: it is too slow, and the others are enough.
-  record Drop(int slot) implements Effect {}
 
   /// The decision is final; further events change nothing.
   ///

@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.quorum.Effect.Outcome;
@@ -43,90 +42,78 @@ public final class UploadDecision {
   }
 
   private final WriteRules rules;
-  private final Slot[] slots;
+  private final Ballot<Slot> ballot;
   private final @Nullable Voter[] voters;
-  private final List<Vote> votes = new ArrayList<>();
 
   private Phase phase = Phase.OPENING;
-  private int round = 1;
-  private boolean grace;
-  private boolean nobodyIsLeft;
-  private @Nullable Timestamp newest;
 
   public UploadDecision(WriteRules rules) {
     this.rules = rules;
-    this.slots = new Slot[rules.durability().replicas()];
-    this.voters = new @Nullable Voter[slots.length];
-    Arrays.fill(slots, Slot.ASKED);
+    this.ballot = new Ballot<>(rules.durability().replicas(), Slot.ASKED);
+    this.voters = new @Nullable Voter[ballot.size()];
   }
 
   /// The present round.
   public int round() {
-    return round;
+    return ballot.round();
   }
 
   /// What to do first: ask a device for every slot.
   public List<Effect> start() {
-    List<Effect> effects = new ArrayList<>(slots.length);
-    for (int slot = 0; slot < slots.length; slot++) {
-      effects.add(new Effect.Ask(slot));
-    }
-    return effects;
+    return ballot.start();
   }
 
   /// A device consents, and waits for the body.
-  public List<Effect> consented(int inRound, int slot, Voter voter) {
-    if (phase != Phase.OPENING || inRound != round) {
+  public List<UploadEffect> consented(int inRound, int slot, Voter voter) {
+    if (phase != Phase.OPENING || inRound != round()) {
       return List.of();
     }
-    slots[slot] = Slot.CONSENTED;
+    ballot.set(slot, Slot.CONSENTED);
     voters[slot] = voter;
     return openOrWait();
   }
 
   /// A device gave its final answer.
-  public List<Effect> answered(int inRound, int slot, Vote vote) {
-    if (phase == Phase.FINISHED || inRound != round || slots[slot] == Slot.LOST) {
+  public List<UploadEffect> answered(int inRound, int slot, Vote vote) {
+    if (phase == Phase.FINISHED || inRound != round() || ballot.state(slot) == Slot.LOST) {
       return List.of();
     }
     return phase == Phase.OPENING ? answeredEarly(slot, vote) : answeredLate(slot, vote);
   }
 
   /// A device could not be asked, did not answer, or broke the connection.
-  public List<Effect> failed(int inRound, int slot) {
-    if (phase == Phase.FINISHED || inRound != round || slots[slot] == Slot.LOST) {
+  public List<UploadEffect> failed(int inRound, int slot) {
+    if (phase == Phase.FINISHED || inRound != round() || ballot.state(slot) == Slot.LOST) {
       return List.of();
     }
     return phase == Phase.OPENING ? askAgain(slot) : lose(slot);
   }
 
-  private List<Effect> askAgain(int slot) {
-    slots[slot] = Slot.ASKED;
+  private List<UploadEffect> askAgain(int slot) {
     voters[slot] = null;
-    return List.of(new Effect.Ask(slot));
+    return List.of(ballot.askAgain(slot));
   }
 
   /// No device is left to ask for a slot.
-  public List<Effect> exhausted(int inRound, int slot) {
-    if (phase != Phase.OPENING || inRound != round) {
+  public List<UploadEffect> exhausted(int inRound, int slot) {
+    if (phase != Phase.OPENING || inRound != round()) {
       return List.of();
     }
-    slots[slot] = Slot.LOST;
-    nobodyIsLeft = true;
+    ballot.exhausted(slot, Slot.LOST);
     return openOrWait();
   }
 
   /// The grace that the decision asked for is over.
-  public List<Effect> graceOver(int inRound) {
-    if (inRound != round || !grace) {
+  public List<UploadEffect> graceOver(int inRound) {
+    if (inRound != round() || !ballot.isInGrace()) {
       return List.of();
     }
     return switch (phase) {
       case OPENING -> {
-        if (newest != null || canSucceed(Set.of())) {
+        if (ballot.toOutbid() != null || canSucceed(Set.of())) {
           yield open();
         }
-        grace = false;
+        ballot.endGrace();
         yield List.of();
       }
       case COMMITTING -> settle();
@@ -137,44 +124,36 @@ public final class UploadDecision {
   /// The slots whose devices have been silent for long, if the upload needs one of them to go on.
   /// Other devices may then be asked in their place.
   public Set<Integer> silent(int inRound) {
-    Set<Integer> silent = new TreeSet<>();
-    if (phase == Phase.OPENING && inRound == round && !grace) {
-      for (int slot = 0; slot < slots.length; slot++) {
-        if (slots[slot] == Slot.ASKED) {
-          silent.add(slot);
-        }
-      }
-    }
-    return silent;
+    return phase == Phase.OPENING && inRound == round() ? ballot.silent() : Set.of();
   }
 
   /// The devices of these slots have accepted no data for too long. They are given up if the others
   /// wait for them and are enough. If some of them are needed, none is given up: whichever
   /// continues first may complete the quorum.
-  public List<Effect> stalled(int inRound, Set<Integer> standing) {
-    if (phase != Phase.SENDING || inRound != round || !canSucceed(standing)) {
+  public List<UploadEffect> stalled(int inRound, Set<Integer> standing) {
+    if (phase != Phase.SENDING || inRound != round() || !canSucceed(standing)) {
       return List.of();
     }
-    List<Effect> drops = new ArrayList<>(standing.size());
+    List<UploadEffect> drops = new ArrayList<>(standing.size());
     for (int slot : standing) {
-      if (slots[slot] == Slot.CONSENTED) {
-        slots[slot] = Slot.LOST;
-        drops.add(new Effect.Drop(slot));
+      if (ballot.state(slot) == Slot.CONSENTED) {
+        ballot.set(slot, Slot.LOST);
+        drops.add(new UploadEffect.Drop(slot));
       }
     }
     return drops;
   }
 
   /// Gives up devices that have stalled for too long. The upload fails if the rest are no quorum.
-  public List<Effect> stuck(int inRound, Set<Integer> standing) {
-    if (phase != Phase.SENDING || inRound != round || standing.isEmpty()) {
+  public List<UploadEffect> stuck(int inRound, Set<Integer> standing) {
+    if (phase != Phase.SENDING || inRound != round() || standing.isEmpty()) {
       return List.of();
     }
     return canSucceed(standing) ? stalled(inRound, standing) : finish(failure(), true);
   }
 
   /// The whole body was passed to every remaining slot.
-  public List<Effect> bodyEnded() {
+  public List<UploadEffect> bodyEnded() {
     if (phase != Phase.SENDING) {
       return List.of();
     }
@@ -182,7 +161,7 @@ public final class UploadDecision {
     return commitOrWait();
   }
 
-  private List<Effect> answeredEarly(int slot, Vote vote) {
+  private List<UploadEffect> answeredEarly(int slot, Vote vote) {
     if (vote.status() >= 500) {
       return askAgain(slot);
     }
@@ -191,59 +170,55 @@ public final class UploadDecision {
     }
     Timestamp stored = vote.stored();
     boolean conflict = vote.status() == 409 && rules.conflicts() == Conflicts.OUTBID;
-    if (conflict && round == rules.rounds()) {
-      slots[slot] = Slot.DONE;
+    if (conflict && round() == rules.rounds()) {
+      ballot.set(slot, Slot.DONE);
       voters[slot] = vote.voter();
     } else {
-      slots[slot] = Slot.LOST;
-      votes.add(vote);
+      ballot.set(slot, Slot.LOST);
+      ballot.add(vote);
       if (conflict && stored != null && stored.ticks() < Timestamp.MAX_TICKS) {
-        newest = newest == null ? stored : Timestamp.max(newest, stored);
+        ballot.conflict(stored);
       }
     }
     return openOrWait();
   }
 
-  private List<Effect> openOrWait() {
-    boolean pending = false;
-    for (Slot slot : slots) {
-      pending |= slot == Slot.ASKED;
-    }
-    if (!pending) {
+  private List<UploadEffect> openOrWait() {
+    if (!ballot.has(Slot.ASKED)) {
       return open();
     }
-    if (!grace && (newest != null || canSucceed(Set.of()))) {
-      grace = true;
-      return List.of(new Effect.Grace());
+    if (!ballot.isInGrace() && (ballot.toOutbid() != null || canSucceed(Set.of()))) {
+      return List.of(ballot.beginGrace());
     }
     return List.of();
   }
 
   /// Begins the body, repeats the request after a conflict, or gives up.
-  private List<Effect> open() {
+  private List<UploadEffect> open() {
+    Timestamp newest = ballot.toOutbid();
     if (newest != null) {
       return repeat(newest);
     }
     if (!canSucceed(Set.of())) {
-      int spare = nobodyIsLeft ? -1 : spareSlot();
+      int spare = ballot.isNobodyLeft() ? -1 : spareSlot();
       if (spare >= 0) {
         return askAgain(spare);
       }
-      Optional<Vote> chosen = AnswerChoice.choose(votes, rules.durability());
+      Optional<Vote> chosen = AnswerChoice.choose(ballot.votes(), rules.durability());
       return finish(
           chosen.map(vote -> new Outcome(vote.status(), vote)).orElse(Outcome.UNAVAILABLE), true);
     }
     Set<Integer> begin = new LinkedHashSet<>();
-    for (int slot = 0; slot < slots.length; slot++) {
-      if (slots[slot] == Slot.CONSENTED) {
+    for (int slot = 0; slot < ballot.size(); slot++) {
+      if (ballot.state(slot) == Slot.CONSENTED) {
         begin.add(slot);
-      } else if (slots[slot] == Slot.ASKED) {
-        slots[slot] = Slot.LOST;
+      } else if (ballot.state(slot) == Slot.ASKED) {
+        ballot.set(slot, Slot.LOST);
       }
     }
     phase = Phase.SENDING;
-    grace = false;
-    return List.of(new Effect.Begin(begin));
+    ballot.endGrace();
+    return List.of(new UploadEffect.Begin(begin));
   }
 
   /// The slot that a device on another server can take, if only another server is missing;
@@ -252,9 +227,9 @@ public final class UploadDecision {
     Collection<Voter> agreed = votersIn(Set.of(Slot.CONSENTED, Slot.DONE), Set.of());
     int spare = -1;
     if (rules.durability().lacksOnlyServers(agreed)) {
-      for (int slot = 0; slot < slots.length; slot++) {
-        boolean better = spare < 0 || slots[spare] == Slot.CONSENTED;
-        if (better && (slots[slot] == Slot.LOST || slots[slot] == Slot.CONSENTED)) {
+      for (int slot = 0; slot < ballot.size(); slot++) {
+        boolean better = spare < 0 || ballot.state(spare) == Slot.CONSENTED;
+        if (better && (ballot.state(slot) == Slot.LOST || ballot.state(slot) == Slot.CONSENTED)) {
           spare = slot;
         }
       }
@@ -262,58 +237,47 @@ public final class UploadDecision {
     return spare;
   }
 
-  private List<Effect> repeat(Timestamp above) {
-    round++;
-    newest = null;
-    grace = false;
-    nobodyIsLeft = false;
-    votes.clear();
-    Arrays.fill(slots, Slot.ASKED);
+  private List<UploadEffect> repeat(Timestamp above) {
     Arrays.fill(voters, null);
-    return List.of(new Effect.Repeat(above));
+    return List.of(ballot.repeat(above));
   }
 
-  private List<Effect> answeredLate(int slot, Vote vote) {
+  private List<UploadEffect> answeredLate(int slot, Vote vote) {
     boolean superseded = vote.status() == 409 && rules.conflicts() != Conflicts.ANSWER;
     boolean early = phase == Phase.SENDING && vote.statusClass() == 2;
     if (early || !(vote.statusClass() == 2 || superseded)) {
-      votes.add(vote);
+      ballot.add(vote);
       return lose(slot);
     }
-    slots[slot] = Slot.DONE;
+    ballot.set(slot, Slot.DONE);
     return phase == Phase.COMMITTING ? commitOrWait() : List.of();
   }
 
-  private List<Effect> lose(int slot) {
-    slots[slot] = Slot.LOST;
+  private List<UploadEffect> lose(int slot) {
+    ballot.set(slot, Slot.LOST);
     if (phase == Phase.COMMITTING) {
       return commitOrWait();
     }
     return canSucceed(Set.of()) ? List.of() : finish(failure(), true);
   }
 
-  private List<Effect> commitOrWait() {
-    boolean pending = false;
-    for (Slot slot : slots) {
-      pending |= slot == Slot.CONSENTED;
-    }
-    if (!pending) {
+  private List<UploadEffect> commitOrWait() {
+    if (!ballot.has(Slot.CONSENTED)) {
       return settle();
     }
-    if (!grace && rules.durability().holds(votersIn(Set.of(Slot.DONE), Set.of()))) {
-      grace = true;
-      return List.of(new Effect.Grace());
+    if (!ballot.isInGrace() && rules.durability().holds(votersIn(Set.of(Slot.DONE), Set.of()))) {
+      return List.of(ballot.beginGrace());
     }
     return List.of();
   }
 
-  private List<Effect> settle() {
+  private List<UploadEffect> settle() {
     boolean durable = rules.durability().holds(votersIn(Set.of(Slot.DONE), Set.of()));
     return finish(durable ? new Outcome(rules.done(), null) : failure(), false);
   }
 
   private Outcome failure() {
-    List<Vote> refusals = votes.stream().filter(vote -> vote.statusClass() == 4).toList();
+    List<Vote> refusals = ballot.votes().stream().filter(vote -> vote.statusClass() == 4).toList();
     return AnswerChoice.choose(refusals, rules.durability())
         .map(vote -> new Outcome(vote.status(), vote))
         .orElse(Outcome.UNAVAILABLE);
@@ -325,17 +289,17 @@ public final class UploadDecision {
   }
 
   private Collection<Voter> votersIn(Set<Slot> states, Set<Integer> without) {
-    List<Voter> found = new ArrayList<>(slots.length);
-    for (int slot = 0; slot < slots.length; slot++) {
+    List<Voter> found = new ArrayList<>(ballot.size());
+    for (int slot = 0; slot < ballot.size(); slot++) {
       Voter voter = voters[slot];
-      if (voter != null && states.contains(slots[slot]) && !without.contains(slot)) {
+      if (voter != null && states.contains(ballot.state(slot)) && !without.contains(slot)) {
         found.add(voter);
       }
     }
     return found;
   }
 
-  private List<Effect> finish(Outcome outcome, boolean abort) {
+  private List<UploadEffect> finish(Outcome outcome, boolean abort) {
     phase = Phase.FINISHED;
     return List.of(new Effect.Finish(outcome, abort));
   }

@@ -1,12 +1,9 @@
 package org.martlet.proxyserver.quorum;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.quorum.Effect.Outcome;
 import org.martlet.proxyserver.quorum.WriteRules.Conflicts;
@@ -31,35 +28,25 @@ public final class WriteDecision {
   }
 
   private final WriteRules rules;
-  private final Slot[] slots;
-  private final List<Vote> votes = new ArrayList<>();
+  private final Ballot<Slot> ballot;
   private final List<Vote> unable = new ArrayList<>();
 
-  private int round = 1;
-  private boolean grace;
   private boolean finished;
   private boolean askedElsewhere;
-  private boolean nobodyIsLeft;
-  private @Nullable Timestamp newest;
 
   public WriteDecision(WriteRules rules) {
     this.rules = rules;
-    this.slots = new Slot[rules.durability().replicas()];
-    Arrays.fill(slots, Slot.ASKED);
+    this.ballot = new Ballot<>(rules.durability().replicas(), Slot.ASKED);
   }
 
   /// The present round.
   public int round() {
-    return round;
+    return ballot.round();
   }
 
   /// What to do first: ask a device for every slot.
   public List<Effect> start() {
-    List<Effect> effects = new ArrayList<>(slots.length);
-    for (int slot = 0; slot < slots.length; slot++) {
-      effects.add(new Effect.Ask(slot));
-    }
-    return effects;
+    return ballot.start();
   }
 
   /// A device answered.
@@ -73,8 +60,8 @@ public final class WriteDecision {
     if (vote.status() >= 500) {
       return List.of(new Effect.Ask(slot));
     }
-    slots[slot] = Slot.CLOSED;
-    votes.add(count(vote));
+    ballot.set(slot, Slot.CLOSED);
+    ballot.add(count(vote));
     return proceed();
   }
 
@@ -88,32 +75,23 @@ public final class WriteDecision {
     if (ignores(inRound)) {
       return List.of();
     }
-    slots[slot] = Slot.CLOSED;
-    nobodyIsLeft = true;
+    ballot.exhausted(slot, Slot.CLOSED);
     return proceed();
   }
 
   /// The slots whose devices have been silent for long, if the decision needs one of them. Other
   /// devices may then be asked as well.
   public Set<Integer> silent(int inRound) {
-    Set<Integer> silent = new TreeSet<>();
-    if (!ignores(inRound) && !grace) {
-      for (int slot = 0; slot < slots.length; slot++) {
-        if (slots[slot] == Slot.ASKED) {
-          silent.add(slot);
-        }
-      }
-    }
-    return silent;
+    return ignores(inRound) ? Set.of() : ballot.silent();
   }
 
   /// The grace that the decision asked for is over.
   public List<Effect> graceOver(int inRound) {
-    return ignores(inRound) || !grace ? List.of() : settle();
+    return ignores(inRound) || !ballot.isInGrace() ? List.of() : settle();
   }
 
   private boolean ignores(int inRound) {
-    return finished || inRound != round;
+    return finished || inRound != round();
   }
 
   /// Notes a conflict; in the last round, it counts as success.
@@ -121,12 +99,12 @@ public final class WriteDecision {
     if (vote.status() != 409 || rules.conflicts() != Conflicts.OUTBID) {
       return vote;
     }
-    if (round == rules.rounds()) {
+    if (round() == rules.rounds()) {
       return new Vote(vote.voter(), rules.done(), vote.stored());
     }
     Timestamp stored = vote.stored();
     if (stored != null) {
-      newest = newest == null ? stored : Timestamp.max(newest, stored);
+      ballot.conflict(stored);
     }
     return vote;
   }
@@ -135,38 +113,31 @@ public final class WriteDecision {
     if (allClosed()) {
       return settle();
     }
-    if (!grace && (newest != null || choice().isPresent())) {
-      grace = true;
-      return List.of(new Effect.Grace());
+    if (!ballot.isInGrace() && (ballot.toOutbid() != null || choice().isPresent())) {
+      return List.of(ballot.beginGrace());
     }
     return List.of();
   }
 
   private boolean allClosed() {
-    for (Slot slot : slots) {
-      if (slot != Slot.CLOSED) {
-        return false;
-      }
-    }
-    return true;
+    return !ballot.has(Slot.ASKED);
   }
 
   private Optional<Vote> choice() {
     return rules.missing() == Missing.COUNTS_AS_DONE
-        ? AnswerChoice.chooseForDelete(votes, rules.durability())
-        : AnswerChoice.choose(votes, rules.durability());
+        ? AnswerChoice.chooseForDelete(ballot.votes(), rules.durability())
+        : AnswerChoice.choose(ballot.votes(), rules.durability());
   }
 
   private List<Effect> settle() {
+    Timestamp newest = ballot.toOutbid();
     if (newest != null && newest.ticks() < Timestamp.MAX_TICKS) {
       return repeat(newest);
     }
     Optional<Vote> chosen = choice();
-    if (chosen.isEmpty() && !nobodyIsLeft && allClosed() && lacksOnlyServers()) {
-      int last = slots.length - 1;
-      slots[last] = Slot.ASKED;
-      grace = false;
-      return List.of(new Effect.Ask(last));
+    if (chosen.isEmpty() && !ballot.isNobodyLeft() && allClosed() && lacksOnlyServers()) {
+      ballot.endGrace();
+      return List.of(ballot.askAgain(ballot.size() - 1));
     }
     boolean done = chosen.isPresent() && chosen.get().statusClass() == 2;
     if (!done && rules.missing() == Missing.ASK_ANOTHER) {
@@ -174,7 +145,7 @@ public final class WriteDecision {
       if (!more.isEmpty()) {
         return more;
       }
-      if (votes.stream().anyMatch(vote -> vote.statusClass() == 2)) {
+      if (ballot.votes().stream().anyMatch(vote -> vote.statusClass() == 2)) {
         return finish(Outcome.UNAVAILABLE);
       }
     }
@@ -193,7 +164,7 @@ public final class WriteDecision {
     return rules
         .durability()
         .lacksOnlyServers(
-            votes.stream()
+            ballot.votes().stream()
                 .filter(
                     vote -> delete ? AnswerChoice.countsForDelete(vote) : vote.statusClass() == 2)
                 .map(Vote::voter)
@@ -201,15 +172,9 @@ public final class WriteDecision {
   }
 
   private List<Effect> repeat(Timestamp above) {
-    round++;
-    newest = null;
-    grace = false;
     askedElsewhere = false;
-    nobodyIsLeft = false;
-    votes.clear();
     unable.clear();
-    Arrays.fill(slots, Slot.ASKED);
-    return List.of(new Effect.Repeat(above));
+    return List.of(ballot.repeat(above));
   }
 
   /// Once in each round, asks one further device for each device that has nothing and knows of
@@ -220,15 +185,18 @@ public final class WriteDecision {
     }
     askedElsewhere = true;
     long missing =
-        votes.stream().filter(vote -> vote.status() == 404 && vote.stored() == null).count();
+        ballot.votes().stream()
+            .filter(vote -> vote.status() == 404 && vote.stored() == null)
+            .count();
     List<Effect> effects = new ArrayList<>();
-    for (int slot = 0; slot < slots.length && effects.size() < missing; slot++) {
-      if (slots[slot] == Slot.CLOSED) {
-        slots[slot] = Slot.ASKED;
-        effects.add(new Effect.Ask(slot));
+    for (int slot = 0; slot < ballot.size() && effects.size() < missing; slot++) {
+      if (ballot.state(slot) == Slot.CLOSED) {
+        effects.add(ballot.askAgain(slot));
       }
     }
-    grace = grace && effects.isEmpty();
+    if (!effects.isEmpty()) {
+      ballot.endGrace();
+    }
     return effects;
   }
 

@@ -25,14 +25,14 @@ class UploadDecisionTest {
   void beginsWhenAllConsent() {
     consent(0);
     assertThat(consent(1)).containsExactly(new Effect.Grace());
-    assertThat(consent(2)).containsExactly(new Effect.Begin(Set.of(0, 1, 2)));
+    assertThat(consent(2)).containsExactly(new UploadEffect.Begin(Set.of(0, 1, 2)));
   }
 
   @Test
   void beginsWithoutTheOneThatIsSlowToConsent() {
     consent(0);
     consent(2);
-    assertThat(upload.graceOver(1)).containsExactly(new Effect.Begin(Set.of(0, 2)));
+    assertThat(upload.graceOver(1)).containsExactly(new UploadEffect.Begin(Set.of(0, 2)));
     assertThat(consent(1)).isEmpty();
   }
 
@@ -46,7 +46,7 @@ class UploadDecisionTest {
   void isUnavailableBeforeTheBodyWhenTooFewConsent() {
     consent(0);
     upload.exhausted(1, 1);
-    List<Effect> effects = upload.exhausted(1, 2);
+    List<UploadEffect> effects = upload.exhausted(1, 2);
     assertThat(effects).containsExactly(new Effect.Finish(Effect.Outcome.UNAVAILABLE, true));
   }
 
@@ -78,7 +78,7 @@ class UploadDecisionTest {
   @Test
   void dropsASlowDeviceOnlyWhileAQuorumIsLeft() {
     beginAll();
-    assertThat(upload.stalled(1, Set.of(2))).containsExactly(new Effect.Drop(2));
+    assertThat(upload.stalled(1, Set.of(2))).containsExactly(new UploadEffect.Drop(2));
     assertThat(upload.stalled(1, Set.of(1))).isEmpty();
   }
 
@@ -87,7 +87,7 @@ class UploadDecisionTest {
     beginAll();
     assertThat(upload.stalled(1, Set.of(0, 1, 2))).isEmpty();
     assertThat(upload.stalled(1, Set.of(1, 2))).isEmpty();
-    assertThat(upload.stalled(1, Set.of(1))).containsExactly(new Effect.Drop(1));
+    assertThat(upload.stalled(1, Set.of(1))).containsExactly(new UploadEffect.Drop(1));
   }
 
   @Test
@@ -101,7 +101,7 @@ class UploadDecisionTest {
   @Test
   void goesOnWithoutAStuckDeviceThatIsNotNeeded() {
     beginAll();
-    assertThat(upload.stuck(1, Set.of(1))).containsExactly(new Effect.Drop(1));
+    assertThat(upload.stuck(1, Set.of(1))).containsExactly(new UploadEffect.Drop(1));
   }
 
   @Test
@@ -118,8 +118,8 @@ class UploadDecisionTest {
     upload.consented(1, 1, new Voter("d1", "a", false));
     upload.failed(1, 2);
     assertThat(upload.consented(1, 2, new Voter("d2", "a", true))).hasSize(1);
-    List<Effect> begin = upload.consented(1, 2, new Voter("d3", "b", true));
-    assertThat(begin).containsExactly(new Effect.Begin(Set.of(0, 1, 2)));
+    List<UploadEffect> begin = upload.consented(1, 2, new Voter("d3", "b", true));
+    assertThat(begin).containsExactly(new UploadEffect.Begin(Set.of(0, 1, 2)));
   }
 
   @Test
@@ -188,7 +188,7 @@ class UploadDecisionTest {
     consent(2);
   }
 
-  private List<Effect> consent(int slot) {
+  private List<UploadEffect> consent(int slot) {
     return upload.consented(upload.round(), slot, voter(slot));
   }
 

@@ -106,8 +106,8 @@ final class UploadRun {
     }
   }
 
-  private void apply(List<Effect> effects) {
-    for (Effect effect : effects) {
+  private void apply(List<? extends UploadEffect> effects) {
+    for (UploadEffect effect : effects) {
       switch (effect) {
         case Effect.Ask ask -> ask(ask.slot());
         case Effect.Repeat repeat -> {
@@ -118,13 +118,13 @@ final class UploadRun {
           apply(decision.start());
         }
         case Effect.Grace wanted -> grace = true;
-        case Effect.Begin begin -> {
+        case UploadEffect.Begin begin -> {
           asked.clear();
           List<Integer> others = new ArrayList<>(sending.keySet());
           others.removeAll(begin.slots());
           others.forEach(sending::remove);
         }
-        case Effect.Drop drop -> sending.remove(drop.slot());
+        case UploadEffect.Drop drop -> sending.remove(drop.slot());
         case Effect.Finish finish -> outcome = finish.outcome();
       }
     }

@@ -184,7 +184,7 @@ class WriteDecisionTest {
     return new WriteDecision(new WriteRules(THREE, Conflicts.OUTBID, Missing.ASK_ANOTHER, 202, 3));
   }
 
-  static Outcome outcome(List<Effect> effects) {
+  static Outcome outcome(List<? extends UploadEffect> effects) {
     assertThat(effects).hasSize(1).first().isInstanceOf(Effect.Finish.class);
     return ((Effect.Finish) effects.getFirst()).outcome();
   }

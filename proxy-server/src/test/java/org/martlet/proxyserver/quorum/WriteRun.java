@@ -85,8 +85,6 @@ final class WriteRun {
         }
         case Effect.Grace asked -> grace = true;
         case Effect.Finish finish -> outcome = finish.outcome();
-        case Effect.Begin begin -> throw new AssertionError(begin);
-        case Effect.Drop drop -> throw new AssertionError(drop);
       }
     }
   }
