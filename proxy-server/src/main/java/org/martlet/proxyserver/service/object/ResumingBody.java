@@ -31,13 +31,17 @@ final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
 
   private final StorageCluster cluster;
-  private final NodeIterator others;
+  private final Placement placement;
   private final BackendRequest request;
   private final Headers first;
   private final ContentRange range;
   private final @Nullable CRC32C crc;
   private BackendNode node;
   private long given;
+
+  /// Null until a device breaks off.
+  private @Nullable NodeIterator others;
+
   private volatile Body current;
   private volatile boolean closed;
 
@@ -49,7 +53,7 @@ final class ResumingBody implements Body {
       BackendNode node,
       ContentRange range) {
     this.cluster = cluster;
-    this.others = cluster.nodesForRead(placement);
+    this.placement = placement;
     this.request = request;
     this.first = answer.headers();
     this.range = range;
@@ -149,6 +153,9 @@ final class ResumingBody implements Body {
   }
 
   private CompletableFuture<Chunk> tryNext(Throwable why) {
+    if (others == null) {
+      others = cluster.nodesForRead(placement);
+    }
     Optional<BackendNode> next = others.next();
     while (next.isPresent() && next.get().key().equals(node.key())) {
       next = others.next();
