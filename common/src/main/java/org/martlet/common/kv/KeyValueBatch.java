@@ -88,6 +88,10 @@ public final class KeyValueBatch {
     }
   }
 
+  FamilyIds families() {
+    return families;
+  }
+
   /// The whole batch, for RocksDB.
   byte[] encoded() {
     for (int i = 0; i < 4; i++) {

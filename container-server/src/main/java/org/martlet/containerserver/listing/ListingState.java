@@ -16,8 +16,19 @@ public record ListingState(@Nullable ListingInfo info, Totals totals) {
   public static ListingState read(KeyValueReader from, ListingId id) throws KeyValueFault {
     List<byte @Nullable []> values =
         from.multiGet(ListingKeys.LISTINGS, List.of(ListingKeys.info(id), ListingKeys.totals(id)));
-    byte @Nullable [] info = values.get(0);
-    byte @Nullable [] totals = values.get(1);
+    return decode(values.get(0), values.get(1));
+  }
+
+  /// The same key by key, which a cache may answer. Only for the committer: nothing changes between
+  /// its reads.
+  static ListingState readForChange(KeyValueReader from, ListingId id) throws KeyValueFault {
+    return decode(
+        from.get(ListingKeys.LISTINGS, ListingKeys.info(id)),
+        from.get(ListingKeys.LISTINGS, ListingKeys.totals(id)));
+  }
+
+  private static ListingState decode(byte @Nullable [] info, byte @Nullable [] totals)
+      throws KeyValueFault {
     return new ListingState(
         info == null ? null : ListingInfo.decode(info),
         totals == null ? Totals.NONE : Totals.decode(totals));

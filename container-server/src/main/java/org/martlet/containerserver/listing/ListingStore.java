@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
+import org.martlet.common.kv.CachedStore;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueCursor;
@@ -51,6 +52,10 @@ public final class ListingStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ListingStore.class);
   private static final byte FORMAT = 2;
 
+  /// Every commit reads the state, the totals and some of the 256 digests of each listing that it
+  /// changes. This is enough for a few busy listings: 0.2 MiB of heap.
+  private static final int CACHED_VALUES = 1024;
+
   private static final String OTHER_KEY =
       "their digests were made with another digest_key, so replicas have to compare all rows: in"
           + " cluster.toml, set digest_key to the secret that was in force before it was changed."
@@ -83,7 +88,8 @@ public final class ListingStore implements AutoCloseable {
       ListingStoreConfig config,
       ListingEnvironment environment) {
     this.device = device;
-    this.store = store;
+    this.store =
+        new CachedStore(store, List.of(ListingKeys.LISTINGS, ListingKeys.DIGESTS), CACHED_VALUES);
     this.ofKey = ofKey;
     this.corruption = corruption;
     this.config = config;

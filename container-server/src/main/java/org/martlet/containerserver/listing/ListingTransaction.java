@@ -551,13 +551,11 @@ public final class ListingTransaction {
   }
 
   private void writeLeaves(KeyValueBatch batch) throws KeyValueFault {
-    List<byte[]> keys = leaves.keySet().stream().map(ByteBuffer::array).toList();
-    List<byte @Nullable []> values = stored.multiGet(ListingKeys.DIGESTS, keys);
-    for (int i = 0; i < keys.size(); i++) {
-      byte[] key = keys.get(i);
-      byte @Nullable [] value = values.get(i);
+    for (Map.Entry<ByteBuffer, Digest> change : leaves.entrySet()) {
+      byte[] key = change.getKey().array();
+      byte @Nullable [] value = stored.get(ListingKeys.DIGESTS, key);
       Digest old = value == null ? Digest.ZERO : ListingDigests.decode(value);
-      Digest digest = old.xor(leaves.getOrDefault(ByteBuffer.wrap(key), Digest.ZERO));
+      Digest digest = old.xor(change.getValue());
       if (digest.equals(Digest.ZERO)) {
         batch.delete(ListingKeys.DIGESTS, key);
       } else {
@@ -595,7 +593,7 @@ public final class ListingTransaction {
     if (known != null) {
       return known;
     }
-    ListingState state = ListingState.read(stored, id);
+    ListingState state = ListingState.readForChange(stored, id);
     Listing listing =
         new Listing(
             id,

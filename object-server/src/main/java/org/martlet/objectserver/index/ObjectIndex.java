@@ -19,6 +19,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.kv.CachedStore;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueCursor;
@@ -46,6 +47,11 @@ import org.martlet.objectserver.state.ObjectKey;
 public final class ObjectIndex implements AutoCloseable {
   private static final int LOOKED_BETWEEN = 1000;
   private static final int ATTEMPTS = 100;
+
+  /// For objects that are read often, and for those just written, whose due marks are cleared soon
+  /// after: 0.6 MiB of heap.
+  private static final int CACHED_ENTRIES = 4096;
+
   private static final byte[] NO_VERSIONS = {0};
   private static final byte[] VERSIONS = {1};
 
@@ -79,7 +85,7 @@ public final class ObjectIndex implements AutoCloseable {
   /// @param store opened with [#families]; closed with this
   /// @param digestSecret the cluster's secret
   public ObjectIndex(KeyValueStore store, UUID device, byte[] digestSecret) {
-    this.store = store;
+    this.store = new CachedStore(store, List.of(Keys.OBJECTS), CACHED_ENTRIES);
     this.device = device;
     this.digestSecret = digestSecret.clone();
     this.digests = new StateDigest(digestSecret);

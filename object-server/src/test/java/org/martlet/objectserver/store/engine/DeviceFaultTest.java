@@ -23,6 +23,7 @@ import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.model.ByteSize;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
@@ -40,6 +41,7 @@ import org.martlet.objectserver.store.VolumesReport;
 /// A disk that fails, is full or hangs.
 class DeviceFaultTest {
   private static final Predicate<Path> VOLUME = path -> path.toString().endsWith(".vol");
+  private static final ObjectKey NOT_CACHED = Samples.key(99);
   private static final Predicate<Path> BLOB = path -> path.toString().contains("/blobs/");
   private static final byte[] BODY = Samples.body(1, 1000);
 
@@ -415,7 +417,7 @@ class DeviceFaultTest {
     try (LogDeviceStore store = open(databases)) {
       assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Stored.class);
       databases.damagedReads.set(1);
-      assertThatThrownBy(() -> store.lookup(Samples.key(1))).isInstanceOf(StoreFault.class);
+      assertThatThrownBy(() -> store.lookup(NOT_CACHED)).isInstanceOf(StoreFault.class);
       assertThat(store.status()).isInstanceOf(DeviceStatus.Offline.class);
       assertThat(put(store, 2)).isInstanceOf(MutationOutcome.Unavailable.class);
     }
@@ -435,7 +437,7 @@ class DeviceFaultTest {
     LogDeviceStore store = open(databases);
     assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Stored.class);
     databases.damagedReads.set(1);
-    assertThatThrownBy(() -> store.lookup(Samples.key(1))).isInstanceOf(StoreFault.class);
+    assertThatThrownBy(() -> store.lookup(NOT_CACHED)).isInstanceOf(StoreFault.class);
     Machine after = machine.crash(CrashChoice.keepNothing());
     Machine.abandon(store);
     try (LogDeviceStore again = after.open()) {
