@@ -43,6 +43,7 @@ final class Committer implements Runnable {
 
   /// Commits groups until the queue is closed and empty.
   @Override
+  @SuppressWarnings("ThreadPriorityCheck") // only speed depends on the yield
   public void run() {
     for (List<Request> group = queue.take(); !group.isEmpty(); group = queue.take()) {
       try {
@@ -54,6 +55,12 @@ final class Committer implements Runnable {
       }
       if (parts.health().isOver()) {
         refuse(group);
+      }
+      if (group.size() > 1) {
+        // Several clients write. If the processors are busy, their next requests are among the work
+        // that waits for one: letting it go first makes groups larger, and syncs fewer. With an
+        // idle processor, this returns at once. See docs/adr/0021-batches-and-caches.md.
+        Thread.yield();
       }
     }
   }
