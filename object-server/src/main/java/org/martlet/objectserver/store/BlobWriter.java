@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 ///   stored, the file is deleted, at the latest when the device is next opened.
 /// - Threads: one at a time; blocks on the device.
 public interface BlobWriter extends AutoCloseable {
-  /// Appends all bytes that remain in the buffer; the buffer may be reused on return.
-  void write(ByteBuffer chunk) throws StoreFault;
+  /// Appends all bytes that remain in the buffers; they may be reused on return.
+  void write(ByteBuffer... chunks) throws StoreFault;
 
   /// Bytes written so far.
   long size();

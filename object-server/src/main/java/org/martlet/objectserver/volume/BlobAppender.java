@@ -40,11 +40,13 @@ public final class BlobAppender implements AutoCloseable {
     return checksums.size();
   }
 
-  /// Appends the remaining bytes of the buffer, and advances it.
-  public void append(ByteBuffer chunk) throws DiskFault {
+  /// Appends the remaining bytes of the buffers, and advances them.
+  public void append(ByteBuffer... chunks) throws DiskFault {
     long position = checksums.size();
-    checksums.update(chunk);
-    file.write(chunk, position);
+    for (ByteBuffer chunk : chunks) {
+      checksums.update(chunk);
+    }
+    file.write(chunks, position);
     for (; size() - writtenBack >= WRITEBACK_BYTES; writtenBack += WRITEBACK_BYTES) {
       file.beginWriteback(writtenBack, WRITEBACK_BYTES);
     }

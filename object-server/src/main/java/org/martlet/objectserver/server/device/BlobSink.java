@@ -1,19 +1,29 @@
 package org.martlet.objectserver.server.device;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.StoreFault;
 
 /// Writes a body to a file of its own as it arrives.
 ///
-/// It writes one chunk on the device's threads while it pulls the next one, never more.
+/// It writes some chunks on the device's threads while it pulls the next ones.
+///
+/// - Bound: twice [#CHUNKS_A_WRITE] chunks if the budget has memory to spare, otherwise two.
 ///
 /// - Threads: [#accept] and [#finish] by one at a time; writes on the device's threads.
 public final class BlobSink implements BodyPump.Sink {
+  /// Larger writes cost fewer changes of threads, and less in the file system.
+  static final int CHUNKS_A_WRITE = 4;
+
+  /// For the chunks that are being written, and those that wait.
+  static final long SPARE_BYTES = 2L * CHUNKS_A_WRITE * HttpServerConfig.DEFAULT_CHUNK;
+
   /// Sees the bytes of a body as they pass.
   @FunctionalInterface
   public interface Observer {
@@ -27,12 +37,18 @@ public final class BlobSink implements BodyPump.Sink {
   }
 
   private final Device device;
+  private final BodyBudget budget;
   private final Observer observer;
+  private final boolean hasSpare;
+  private final List<Chunk> waiting = new ArrayList<>(CHUNKS_A_WRITE);
   private @Nullable BlobWriter writer;
   private CompletableFuture<@Nullable Void> last = CompletableFuture.completedFuture(null);
 
-  public BlobSink(Device device, Observer observer) {
+  /// The caller must [#close] it.
+  BlobSink(Device device, BodyBudget budget, Observer observer) {
     this.device = device;
+    this.budget = budget;
+    this.hasSpare = budget.takeSpare(device, SPARE_BYTES);
     this.observer = observer;
   }
 
@@ -56,43 +72,53 @@ public final class BlobSink implements BodyPump.Sink {
 
   @Override
   public CompletableFuture<@Nullable Void> accept(Chunk chunk) {
+    waiting.add(chunk);
+    boolean hasRoom =
+        hasSpare && waiting.size() < CHUNKS_A_WRITE && !last.isCompletedExceptionally();
+    return hasRoom ? CompletableFuture.completedFuture(null) : writeWaiting();
+  }
+
+  /// @return the end of the write before this one
+  private CompletableFuture<@Nullable Void> writeWaiting() {
     CompletableFuture<@Nullable Void> before = last;
-    last = before.handle((done, failure) -> failure).thenCompose(f -> writeAfter(f, chunk));
+    if (!waiting.isEmpty()) {
+      List<Chunk> chunks = List.copyOf(waiting);
+      waiting.clear();
+      last = before.handle((done, failure) -> failure).thenCompose(f -> writeAfter(f, chunks));
+    }
     return before;
   }
 
-  private CompletableFuture<@Nullable Void> writeAfter(@Nullable Throwable failure, Chunk chunk) {
+  private CompletableFuture<@Nullable Void> writeAfter(
+      @Nullable Throwable failure, List<Chunk> chunks) {
     if (failure != null) {
-      chunk.release();
+      chunks.forEach(Chunk::release);
       return CompletableFuture.failedFuture(failure);
     }
-    return device.lane().resume(() -> write(chunk));
+    return device.lane().resume(() -> write(chunks));
   }
 
-  private @Nullable Void write(Chunk chunk) throws StoreFault {
-    BlobWriter open = writer;
-    if (open == null) {
-      chunk.release();
-      throw new IllegalStateException("a body came before its file was opened");
-    }
+  private @Nullable Void write(List<Chunk> chunks) throws StoreFault {
     try {
-      observer.see(chunk.bytes());
-      open.write(chunk.bytes());
+      chunks.forEach(chunk -> observer.see(chunk.bytes()));
+      opened().write(chunks.stream().map(Chunk::bytes).toArray(ByteBuffer[]::new));
       return null;
     } finally {
-      chunk.release();
+      chunks.forEach(Chunk::release);
     }
   }
 
   /// Runs the last step on the device's threads when everything is written, and closes the file.
+  @SuppressWarnings("FutureReturnValueIgnored") // the last write fails if an earlier one does
   public <T> CompletableFuture<T> finish(Finish<T> step) {
+    writeWaiting();
     return last.thenCompose(written -> device.lane().resumeAsync(() -> step.finish(opened())));
   }
 
   private BlobWriter opened() {
     BlobWriter open = writer;
     if (open == null) {
-      throw new IllegalStateException("a body was finished before its file was opened");
+      throw new IllegalStateException("a body came before its file was opened");
     }
     return open;
   }
@@ -100,16 +126,19 @@ public final class BlobSink implements BodyPump.Sink {
   /// Gives up the file, unless its body was submitted. Waits for a running write.
   @SuppressWarnings("FutureReturnValueIgnored") // only the end of the write matters
   void close() {
+    waiting.forEach(Chunk::release);
+    waiting.clear();
     last.whenComplete(
-        (done, failure) ->
-            device
-                .lane()
-                .execute(
-                    () -> {
-                      BlobWriter open = writer;
-                      if (open != null) {
-                        open.close();
-                      }
-                    }));
+        (done, failure) -> {
+          budget.release(device, hasSpare ? SPARE_BYTES : 0);
+          device.lane().execute(this::closeFile);
+        });
+  }
+
+  private void closeFile() {
+    BlobWriter open = writer;
+    if (open != null) {
+      open.close();
+    }
   }
 }

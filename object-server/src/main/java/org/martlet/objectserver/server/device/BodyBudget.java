@@ -75,6 +75,21 @@ public final class BodyBudget {
     return waiter.granted;
   }
 
+  /// Reserves bytes that the caller can do without, and must return with [#release]. Half of the
+  /// budget stays for those who need theirs.
+  ///
+  /// @return whether they are reserved
+  public boolean takeSpare(Object device, long bytes) {
+    synchronized (lines) {
+      if (left - bytes < capacity / 2) {
+        return false;
+      }
+      left -= bytes;
+      lines.computeIfAbsent(device, first -> new Line()).held += bytes;
+      return true;
+    }
+  }
+
   private void giveUp(Waiter waiter) {
     boolean waiting;
     synchronized (lines) {

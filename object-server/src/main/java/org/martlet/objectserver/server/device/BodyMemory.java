@@ -41,6 +41,11 @@ public final class BodyMemory {
     return gathered;
   }
 
+  /// A sink for a body that needs a file; give it to [#end].
+  public BlobSink newBlob(BlobSink.Observer observer) {
+    return new BlobSink(device, budget, observer);
+  }
+
   /// Frees all; idempotent.
   public void free() {
     long bytes = reserved;

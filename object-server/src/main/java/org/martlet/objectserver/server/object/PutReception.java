@@ -103,7 +103,7 @@ final class PutReception {
   /// Reserves memory for a body that is, or may be, small.
   private CompletableFuture<@Nullable Void> reserve() {
     if (!small && request.expectedBytes() >= 0) {
-      BlobSink sink = new BlobSink(device, this::observe);
+      BlobSink sink = memory.newBlob(this::observe);
       blob = sink;
       return sink.begin(List.of());
     }
@@ -121,7 +121,7 @@ final class PutReception {
       gathered.add(chunk);
       return DONE;
     }
-    BlobSink opened = new BlobSink(device, this::observe);
+    BlobSink opened = memory.newBlob(this::observe);
     blob = opened;
     CompletableFuture<@Nullable Void> begun =
         opened.begin(gathered.views()).whenComplete((done, failure) -> memory.free());

@@ -182,7 +182,7 @@ final class SingleMerge {
     if (taken.bodyBytes() <= inlineLimit) {
       return DONE;
     }
-    BlobSink sink = new BlobSink(device, bytes -> {});
+    BlobSink sink = memory.newBlob(bytes -> {});
     blob = sink;
     return sink.begin(reader.rest()).whenComplete((begun, failure) -> memory.free());
   }

@@ -68,7 +68,7 @@ final class BlobUpload implements BlobWriter {
   }
 
   @Override
-  public void write(ByteBuffer chunk) throws StoreFault {
+  public void write(ByteBuffer... chunks) throws StoreFault {
     checkUnfinished();
     if (appender.size() - checkedAt >= CHECK_BYTES) {
       check(parts);
@@ -76,7 +76,7 @@ final class BlobUpload implements BlobWriter {
     }
     DeviceHealth.Watch watch = parts.health().watch();
     try {
-      appender.append(chunk);
+      appender.append(chunks);
     } catch (DiskFault e) {
       throw fault(parts, e);
     } finally {

@@ -39,6 +39,17 @@ class BodyBudgetTest {
   }
 
   @Test
+  void sparesNoMoreThanHalf() {
+    BodyBudget budget = budget(Duration.ofHours(1));
+    assertThat(budget.takeSpare(A, 30)).isTrue();
+    assertThat(budget.takeSpare(B, 21)).isFalse();
+    assertThat(budget.take(B, 70)).isCompleted();
+
+    budget.release(A, 30);
+    assertThat(budget.left()).isEqualTo(30);
+  }
+
+  @Test
   void refusesWhatCanNeverFit() {
     assertRefused(budget(Duration.ofHours(1)).take(A, 101));
   }

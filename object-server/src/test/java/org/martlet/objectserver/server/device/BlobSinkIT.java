@@ -1,0 +1,127 @@
+package org.martlet.objectserver.server.device;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Chunk;
+import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.DeviceLane;
+import org.martlet.objectserver.server.ObjectNode;
+import org.martlet.objectserver.store.NewBody;
+
+class BlobSinkIT {
+  private final AtomicInteger held = new AtomicInteger();
+  private final CRC32C sent = new CRC32C();
+  private final CRC32C observed = new CRC32C();
+  private ObjectNode node;
+  private Device device;
+
+  /// A chunk that counts as held until it is released.
+  private final class Held implements Chunk {
+    private final byte[] bytes;
+
+    Held(int number) {
+      bytes = new byte[] {(byte) number, 1, 2};
+      sent.update(bytes);
+      held.incrementAndGet();
+    }
+
+    @Override
+    public int size() {
+      return bytes.length;
+    }
+
+    @Override
+    public ByteBuffer bytes() {
+      return ByteBuffer.wrap(bytes);
+    }
+
+    @Override
+    public Chunk retain() {
+      held.incrementAndGet();
+      return this;
+    }
+
+    @Override
+    public void release() {
+      held.decrementAndGet();
+    }
+  }
+
+  @BeforeEach
+  void start(@TempDir Path root) throws IOException {
+    node = new ObjectNode(root);
+    DeviceLane lane =
+        new DeviceLane(
+            "sda", new DeviceLane.Limits(1, 1, Duration.ofHours(1)), () -> 0, IOException::new);
+    // Then it does the work on the caller's thread.
+    lane.close(Duration.ofMinutes(1));
+    device = new Device("sda", node.store(), lane, new RepairQueue(0), new QuarantineCounts());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static BodyBudget budget(long bytes) {
+    return new BodyBudget(new ByteSize(bytes), 1, Duration.ofHours(1));
+  }
+
+  private BlobSink sink(BodyBudget budget, int chunks) {
+    BlobSink sink = new BlobSink(device, budget, observed::update);
+    sink.begin(List.of()).join();
+    for (int number = 0; number < chunks; number++) {
+      sink.accept(new Held(number)).join();
+    }
+    return sink;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4, 5, 8, 11})
+  void writesSeveralChunksAtOnceAndTheRestAtTheEnd(int chunks) {
+    BodyBudget budget = budget(2 * BlobSink.SPARE_BYTES);
+    BlobSink sink = sink(budget, chunks);
+    assertThat(held).hasValue(chunks % BlobSink.CHUNKS_A_WRITE);
+
+    NewBody body = sink.finish(writer -> CompletableFuture.completedFuture(writer.finish())).join();
+    sink.close();
+
+    assertThat(body.crc32c()).isEqualTo((int) sent.getValue());
+    assertThat(observed.getValue()).isEqualTo(sent.getValue());
+    assertThat(held).hasValue(0);
+    assertThat(budget.left()).isEqualTo(2 * BlobSink.SPARE_BYTES);
+  }
+
+  @Test
+  void keepsNoChunkWithoutMemoryToSpare() {
+    BodyBudget budget = budget(BlobSink.SPARE_BYTES);
+    BlobSink sink = sink(budget, 1);
+
+    assertThat(held).hasValue(0);
+    assertThat(budget.left()).isEqualTo(BlobSink.SPARE_BYTES);
+    sink.close();
+  }
+
+  @Test
+  void freesEverythingIfTheBodyBreaksOff() {
+    BodyBudget budget = budget(2 * BlobSink.SPARE_BYTES);
+    sink(budget, BlobSink.CHUNKS_A_WRITE + 1).close();
+
+    assertThat(held).hasValue(0);
+    assertThat(budget.left()).isEqualTo(2 * BlobSink.SPARE_BYTES);
+  }
+}
