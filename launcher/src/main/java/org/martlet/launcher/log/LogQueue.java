@@ -27,7 +27,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MAX_BYTES = 8 << 20;
   private static final int LINE_OVERHEAD = 64; // of an array and its place in the queue
   private static final long LAST_LINES_MILLIS = 1000;
-  private static final long GATHER_MILLIS = 5;
+  private static final long GATHER_MILLIS = 50;
   private static final int MAX_WRITE_BYTES = 64 << 10;
 
   private final Encoder<ILoggingEvent> encoder;
