@@ -38,7 +38,7 @@ import org.martlet.proxyserver.ProxyServerConfig;
 final class EmbeddedCluster {
   /// Less memory than for a real storage machine, because this process shares a laptop.
   private static final KeyValueConfig MEMORY =
-      new KeyValueConfig(ByteSize.ofMiB(96), ByteSize.ofMiB(48), 2, 256);
+      new KeyValueConfig(ByteSize.ofMiB(48), ByteSize.ofMiB(24), 2, 256);
 
   private static final ByteSize LEAST_SPACE = ByteSize.ofMiB(64);
 
