@@ -49,7 +49,7 @@ public final class ObjectIndex implements AutoCloseable {
   private static final int ATTEMPTS = 100;
 
   /// For objects that are read often, and for those just written, whose due marks are cleared soon
-  /// after: 0.6 MiB of heap.
+  /// after. Full of usual entries, they take 0.6 MiB of heap.
   private static final int CACHED_ENTRIES = 4096;
 
   private static final byte[] NO_VERSIONS = {0};

@@ -22,7 +22,7 @@ public final class BlobSink implements BodyPump.Sink {
   static final int CHUNKS_A_WRITE = 4;
 
   /// For the chunks that are being written, and those that wait.
-  static final long SPARE_BYTES = 2L * CHUNKS_A_WRITE * HttpServerConfig.DEFAULT_CHUNK;
+  static final int SPARE_BYTES = 2 * CHUNKS_A_WRITE * HttpServerConfig.DEFAULT_CHUNK;
 
   /// Sees the bytes of a body as they pass.
   @FunctionalInterface
@@ -48,7 +48,7 @@ public final class BlobSink implements BodyPump.Sink {
   BlobSink(Device device, BodyBudget budget, Observer observer) {
     this.device = device;
     this.budget = budget;
-    this.hasSpare = budget.takeSpare(device, SPARE_BYTES);
+    this.hasSpare = budget.takeSpare(SPARE_BYTES);
     this.observer = observer;
   }
 
@@ -130,7 +130,7 @@ public final class BlobSink implements BodyPump.Sink {
     waiting.clear();
     last.whenComplete(
         (done, failure) -> {
-          budget.release(device, hasSpare ? SPARE_BYTES : 0);
+          budget.releaseSpare(hasSpare ? SPARE_BYTES : 0);
           device.lane().execute(this::closeFile);
         });
   }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Refused;
@@ -22,6 +23,9 @@ import org.martlet.common.runtime.Invariant;
 ///   503. Callers that wait for their own device's share do not hold up others.
 /// - Threads: any.
 public final class BodyBudget {
+  /// The most bytes of [#takeSpare].
+  static final int SPARE = 32 << 20;
+
   private static final int SHARE_OF_FREE = 2;
 
   private record Waiter(
@@ -38,6 +42,7 @@ public final class BodyBudget {
   private final int maxWaiters;
   private final Duration maxWait;
   private final Map<Object, Line> lines = new HashMap<>();
+  private final Semaphore spare = new Semaphore(SPARE);
   private long left;
   private long turns;
 
@@ -75,19 +80,16 @@ public final class BodyBudget {
     return waiter.granted;
   }
 
-  /// Reserves bytes that the caller can do without, and must return with [#release]. Half of the
-  /// budget stays for those who need theirs.
+  /// Reserves bytes that the caller can do without, and must return with [#releaseSpare]. They are
+  /// not part of the budget: slow uploads keep them for long, and must not hold up small bodies.
   ///
   /// @return whether they are reserved
-  public boolean takeSpare(Object device, long bytes) {
-    synchronized (lines) {
-      if (left - bytes < capacity / 2) {
-        return false;
-      }
-      left -= bytes;
-      lines.computeIfAbsent(device, first -> new Line()).held += bytes;
-      return true;
-    }
+  boolean takeSpare(int bytes) {
+    return spare.tryAcquire(bytes);
+  }
+
+  void releaseSpare(int bytes) {
+    spare.release(bytes);
   }
 
   private void giveUp(Waiter waiter) {

@@ -26,6 +26,7 @@ class BlobSinkIT {
   private final AtomicInteger held = new AtomicInteger();
   private final CRC32C sent = new CRC32C();
   private final CRC32C observed = new CRC32C();
+  private final BodyBudget budget = new BodyBudget(ByteSize.ofMiB(1), 1, Duration.ofHours(1));
   private ObjectNode node;
   private Device device;
 
@@ -77,11 +78,7 @@ class BlobSinkIT {
     node.close();
   }
 
-  private static BodyBudget budget(long bytes) {
-    return new BodyBudget(new ByteSize(bytes), 1, Duration.ofHours(1));
-  }
-
-  private BlobSink sink(BodyBudget budget, int chunks) {
+  private BlobSink sink(int chunks) {
     BlobSink sink = new BlobSink(device, budget, observed::update);
     sink.begin(List.of()).join();
     for (int number = 0; number < chunks; number++) {
@@ -93,8 +90,7 @@ class BlobSinkIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 4, 5, 8, 11})
   void writesSeveralChunksAtOnceAndTheRestAtTheEnd(int chunks) {
-    BodyBudget budget = budget(2 * BlobSink.SPARE_BYTES);
-    BlobSink sink = sink(budget, chunks);
+    BlobSink sink = sink(chunks);
     assertThat(held).hasValue(chunks % BlobSink.CHUNKS_A_WRITE);
 
     NewBody body = sink.finish(writer -> CompletableFuture.completedFuture(writer.finish())).join();
@@ -103,25 +99,24 @@ class BlobSinkIT {
     assertThat(body.crc32c()).isEqualTo((int) sent.getValue());
     assertThat(observed.getValue()).isEqualTo(sent.getValue());
     assertThat(held).hasValue(0);
-    assertThat(budget.left()).isEqualTo(2 * BlobSink.SPARE_BYTES);
+    assertThat(budget.takeSpare(BodyBudget.SPARE)).isTrue();
   }
 
   @Test
   void keepsNoChunkWithoutMemoryToSpare() {
-    BodyBudget budget = budget(BlobSink.SPARE_BYTES);
-    BlobSink sink = sink(budget, 1);
+    budget.takeSpare(BodyBudget.SPARE);
+    BlobSink sink = sink(1);
 
     assertThat(held).hasValue(0);
-    assertThat(budget.left()).isEqualTo(BlobSink.SPARE_BYTES);
     sink.close();
+    assertThat(budget.takeSpare(1)).isFalse();
   }
 
   @Test
   void freesEverythingIfTheBodyBreaksOff() {
-    BodyBudget budget = budget(2 * BlobSink.SPARE_BYTES);
-    sink(budget, BlobSink.CHUNKS_A_WRITE + 1).close();
+    sink(BlobSink.CHUNKS_A_WRITE + 1).close();
 
     assertThat(held).hasValue(0);
-    assertThat(budget.left()).isEqualTo(2 * BlobSink.SPARE_BYTES);
+    assertThat(budget.takeSpare(BodyBudget.SPARE)).isTrue();
   }
 }

@@ -39,14 +39,14 @@ class BodyBudgetTest {
   }
 
   @Test
-  void sparesNoMoreThanHalf() {
+  void spareMemoryIsLimitedAndHoldsUpNoBody() {
     BodyBudget budget = budget(Duration.ofHours(1));
-    assertThat(budget.takeSpare(A, 30)).isTrue();
-    assertThat(budget.takeSpare(B, 21)).isFalse();
-    assertThat(budget.take(B, 70)).isCompleted();
+    assertThat(budget.takeSpare(BodyBudget.SPARE)).isTrue();
+    assertThat(budget.takeSpare(1)).isFalse();
+    assertThat(budget.take(A, 100)).isCompleted();
 
-    budget.release(A, 30);
-    assertThat(budget.left()).isEqualTo(30);
+    budget.releaseSpare(1);
+    assertThat(budget.takeSpare(1)).isTrue();
   }
 
   @Test
