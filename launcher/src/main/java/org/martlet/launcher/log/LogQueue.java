@@ -16,13 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.LogFields;
 
 /// Makes lines on the threads that log, and writes them on a thread of its own.
 ///
 /// - Bound: at most [#MAX_BYTES] of lines wait. Further ones are lost, and a line reports their
 ///   number. Nothing that an event refers to (a request, its headers) outlives the call.
-/// - Threads: any; never waits for the log's disk. The lines of [#GATHER_MILLIS] are written
-///   together: waking the writer for each line would cost a busy server more than making the lines.
+/// - Threads: any; never waits for the log's disk. The lines about requests of
+///   [#GATHER_MILLIS] are written together: waking the writer for each would cost a busy server
+///   more than making the lines. Any other line is written at once.
 final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MAX_BYTES = 8 << 20;
   private static final int LINE_OVERHEAD = 64; // of an array and its place in the queue
@@ -46,6 +48,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private long bytes;
   private long lost;
   private boolean ending;
+  private boolean urgent;
 
   /// @param encoder is used by many threads at once
   /// @param to started here, and stopped by the writer; writes complete lines ([Lines])
@@ -94,12 +97,18 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
       }
       waiting.add(line);
       bytes += line.length + LINE_OVERHEAD;
-      if (bytes >= MAX_WRITE_BYTES) {
+      urgent |= !isOfRequest(event);
+      if (bytes >= MAX_WRITE_BYTES || urgent) {
         hurry.signal();
       }
     } finally {
       lock.unlock();
     }
+  }
+
+  private static boolean isOfRequest(ILoggingEvent event) {
+    Object[] arguments = event.getArgumentArray();
+    return arguments != null && arguments.length == 1 && arguments[0] instanceof LogFields;
   }
 
   /// The waiting lines, in bytes of heap, approximately.
@@ -144,7 +153,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private void gather() {
     try {
       long left = TimeUnit.MILLISECONDS.toNanos(GATHER_MILLIS);
-      while (left > 0 && bytes < MAX_WRITE_BYTES && !ending) {
+      while (left > 0 && bytes < MAX_WRITE_BYTES && !ending && !urgent) {
         left = hurry.awaitNanos(left);
       }
     } catch (InterruptedException e) {
@@ -160,6 +169,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
       together.writeBytes(line);
       bytes -= line.length + LINE_OVERHEAD;
     }
+    urgent &= !waiting.isEmpty();
     return together.toByteArray();
   }
 
