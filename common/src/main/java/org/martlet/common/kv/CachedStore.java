@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// - Bound: a fixed number of slots, each with up to [#MAX_BYTES] of key and value. If two keys
 ///   need the same slot, the later one replaces the other.
 /// - Threads: as [KeyValueStore]. Reads take no lock; writes to cached families take turns.
-public final class CachedStore implements KeyValueStore {
+public final class CachedStore extends ForwardingStore {
   static final int MAX_BYTES = 320;
 
   private static final byte[] NO_KEY = {};
@@ -69,6 +69,11 @@ public final class CachedStore implements KeyValueStore {
     this.familyIds = families.stream().mapToInt(ids::idOf).toArray();
     this.slots = new AtomicReferenceArray<>(slots);
     fill(Entry.empty());
+  }
+
+  @Override
+  protected KeyValueStore delegate() {
+    return store;
   }
 
   @Override
@@ -162,57 +167,6 @@ public final class CachedStore implements KeyValueStore {
     for (int slot = 0; slot < slots.length(); slot++) {
       slots.set(slot, entry);
     }
-  }
-
-  @Override
-  public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-    return store.get(family, key, into);
-  }
-
-  @Override
-  public List<byte @Nullable []> multiGet(KeyValueFamily family, List<byte[]> keys)
-      throws KeyValueFault {
-    return store.multiGet(family, keys);
-  }
-
-  @Override
-  public KeyValueCursor cursor(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-    return store.cursor(family, range);
-  }
-
-  @Override
-  public KeyValueBatch newBatch() {
-    return store.newBatch();
-  }
-
-  @Override
-  public void sync() throws KeyValueFault {
-    store.sync();
-  }
-
-  @Override
-  public void flush() throws KeyValueFault {
-    store.flush();
-  }
-
-  @Override
-  public KeyValueSnapshot snapshot() throws KeyValueFault {
-    return store.snapshot();
-  }
-
-  @Override
-  public long approximateBytes(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-    return store.approximateBytes(family, range);
-  }
-
-  @Override
-  public long figure(KeyValueFigure figure) throws KeyValueFault {
-    return store.figure(figure);
-  }
-
-  @Override
-  public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-    store.compact(family, range);
   }
 
   @Override

@@ -58,13 +58,18 @@ public final class CountedKeyValues implements KeyValueOpener {
     }
   }
 
-  private final class Store implements KeyValueStore {
+  private final class Store extends ForwardingStore {
     private final KeyValueStore store;
     private final Reader reader;
 
     Store(KeyValueStore store) {
       this.store = store;
       this.reader = new Reader(store);
+    }
+
+    @Override
+    protected KeyValueStore delegate() {
+      return store;
     }
 
     @Override
@@ -90,46 +95,6 @@ public final class CountedKeyValues implements KeyValueOpener {
     @Override
     public KeyValueSnapshot snapshot() throws KeyValueFault {
       return new Snapshot(store.snapshot());
-    }
-
-    @Override
-    public KeyValueBatch newBatch() {
-      return store.newBatch();
-    }
-
-    @Override
-    public void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
-      store.write(batch, mode);
-    }
-
-    @Override
-    public void sync() throws KeyValueFault {
-      store.sync();
-    }
-
-    @Override
-    public void flush() throws KeyValueFault {
-      store.flush();
-    }
-
-    @Override
-    public long approximateBytes(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      return store.approximateBytes(family, range);
-    }
-
-    @Override
-    public long figure(KeyValueFigure figure) throws KeyValueFault {
-      return store.figure(figure);
-    }
-
-    @Override
-    public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      store.compact(family, range);
-    }
-
-    @Override
-    public void close() {
-      store.close();
     }
   }
 

@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.kv.ForwardingStore;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
-import org.martlet.common.kv.KeyValueFigure;
 import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.LogUse;
-import org.martlet.common.kv.WriteMode;
 
 /// Databases of which one hangs or is found corrupt once it is told so.
 ///
@@ -57,7 +56,7 @@ public final class FaultyKeyValues implements KeyValueOpener {
     return new Store(directory, inner.open(directory, families, log));
   }
 
-  private final class Store implements KeyValueStore {
+  private final class Store extends ForwardingStore {
     private final Path directory;
     private final KeyValueStore store;
 
@@ -66,7 +65,8 @@ public final class FaultyKeyValues implements KeyValueOpener {
       this.store = store;
     }
 
-    private KeyValueStore use() {
+    @Override
+    protected KeyValueStore delegate() {
       Path hangs = hung;
       if (hangs != null && directory.startsWith(hangs)) {
         hanging.countDown();
@@ -84,7 +84,7 @@ public final class FaultyKeyValues implements KeyValueOpener {
       if (broken != null && directory.startsWith(broken)) {
         throw new KeyValueFault(KeyValueFault.Kind.CORRUPT, "block checksum mismatch");
       }
-      return use();
+      return delegate();
     }
 
     @Override
@@ -93,43 +93,8 @@ public final class FaultyKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
-      use().write(batch, mode);
-    }
-
-    @Override
-    public void sync() throws KeyValueFault {
-      use().sync();
-    }
-
-    @Override
-    public void flush() throws KeyValueFault {
-      use().flush();
-    }
-
-    @Override
     public KeyValueSnapshot snapshot() throws KeyValueFault {
       return read().snapshot();
-    }
-
-    @Override
-    public long approximateBytes(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      return use().approximateBytes(family, range);
-    }
-
-    @Override
-    public long figure(KeyValueFigure figure) throws KeyValueFault {
-      return use().figure(figure);
-    }
-
-    @Override
-    public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      use().compact(family, range);
-    }
-
-    @Override
-    public void close() {
-      use().close();
     }
 
     @Override

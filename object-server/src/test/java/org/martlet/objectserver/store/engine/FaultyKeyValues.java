@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.martlet.common.kv.ForwardingStore;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
-import org.martlet.common.kv.KeyValueFigure;
 import org.martlet.common.kv.KeyValueOpener;
-import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.LogUse;
 import org.martlet.common.kv.WriteMode;
@@ -50,7 +49,7 @@ final class FaultyKeyValues implements KeyValueOpener {
     }
   }
 
-  private final class Store implements KeyValueStore {
+  private final class Store extends ForwardingStore {
     private final KeyValueStore store;
 
     Store(KeyValueStore store) {
@@ -58,8 +57,8 @@ final class FaultyKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public KeyValueBatch newBatch() {
-      return store.newBatch();
+    protected KeyValueStore delegate() {
+      return store;
     }
 
     @Override
@@ -78,31 +77,6 @@ final class FaultyKeyValues implements KeyValueOpener {
     public void flush() throws KeyValueFault {
       checkSpace();
       store.flush();
-    }
-
-    @Override
-    public KeyValueSnapshot snapshot() throws KeyValueFault {
-      return store.snapshot();
-    }
-
-    @Override
-    public long approximateBytes(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      return store.approximateBytes(family, range);
-    }
-
-    @Override
-    public long figure(KeyValueFigure figure) throws KeyValueFault {
-      return store.figure(figure);
-    }
-
-    @Override
-    public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
-      store.compact(family, range);
-    }
-
-    @Override
-    public void close() {
-      store.close();
     }
 
     @Override
