@@ -94,6 +94,10 @@ public final class BlobFiles {
     return disk.openForRead(path(id));
   }
 
+  public boolean exists(long id) throws DiskFault {
+    return disk.exists(path(id));
+  }
+
   /// Deletes a file if it exists. After a crash, it may be back until the next sweep.
   public void delete(long id) throws DiskFault {
     disk.delete(path(id));

@@ -276,8 +276,8 @@ final class Auditor {
           suspects.add(id);
         }
       }
-      if (!suspects.isEmpty()) {
-        int removed = orphans.remove(suspects);
+      int removed = suspects.isEmpty() ? 0 : orphans.remove(suspects);
+      if (removed > 0) {
         LOG.warn("removed {} blobs that no object refers to", removed);
         report = report.withOrphans(removed);
       }

@@ -24,6 +24,7 @@ final class Committer implements Runnable {
   private final DeviceParts parts;
   private final CommitQueue queue;
   private final IndexFlusher flusher;
+  private final BlobRemover remover;
   private final DeviceTimes times;
   private final Ticker ticker;
   private volatile WrittenReport written = WrittenReport.NOTHING;
@@ -32,11 +33,13 @@ final class Committer implements Runnable {
       DeviceParts parts,
       CommitQueue queue,
       IndexFlusher flusher,
+      BlobRemover remover,
       DeviceTimes times,
       Ticker ticker) {
     this.parts = parts;
     this.queue = queue;
     this.flusher = flusher;
+    this.remover = remover;
     this.times = times;
     this.ticker = ticker;
   }
@@ -75,7 +78,7 @@ final class Committer implements Runnable {
   }
 
   private void commit(List<Request> group) {
-    GroupCommit commit = new GroupCommit(parts, queue);
+    GroupCommit commit = new GroupCommit(parts, queue, remover);
     long began = ticker.read();
     try {
       commit.run(group);

@@ -50,6 +50,7 @@ final class GroupCommit {
 
   private final DeviceParts parts;
   private final CommitQueue queue;
+  private final BlobRemover remover;
   private final IndexChange change;
   private final GroupLog log;
   private final List<Runnable> answers = new ArrayList<>();
@@ -59,8 +60,9 @@ final class GroupCommit {
   private long relocatedBytes;
   private long blobBytes;
 
-  GroupCommit(DeviceParts parts, CommitQueue queue) {
+  GroupCommit(DeviceParts parts, CommitQueue queue, BlobRemover remover) {
     this.parts = parts;
+    this.remover = remover;
     this.queue = queue;
     this.change = parts.index().change();
     this.log = new GroupLog(parts, change);
@@ -168,15 +170,14 @@ final class GroupCommit {
     answers.forEach(Runnable::run);
   }
 
-  /// Removes the files that nothing refers to any more.
+  /// Gets rid of the files that nothing refers to any more.
   void cleanUp() throws IOException {
-    for (StagedBlob blob : unused) {
-      parts.blobs().delete(blob.id());
-    }
+    List<Long> superfluous = new ArrayList<>();
+    unused.forEach(blob -> superfluous.add(blob.id()));
     for (long id : orphans) {
       // Blobs from before this start were swept when the device was opened.
       if (parts.sequences().isOfThisStart(id)) {
-        parts.blobs().delete(id);
+        superfluous.add(id);
       } else {
         parts.blobs().quarantine(id);
       }
@@ -185,9 +186,10 @@ final class GroupCommit {
       if (quarantined.contains(id)) {
         parts.blobs().quarantine(id);
       } else {
-        parts.blobs().delete(id);
+        superfluous.add(id);
       }
     }
+    remover.remove(superfluous);
   }
 
   private void expire(Request.Expired expired) {
@@ -378,15 +380,23 @@ final class GroupCommit {
         });
   }
 
-  private void sweep(Request.Sweep request) throws KeyValueFault {
+  private void sweep(Request.Sweep request) throws IOException {
     int before = orphans.size();
     for (long id : request.blobs()) {
-      if (!parts.blobs().isUnsettled(id) && !parts.index().isReferenced(id)) {
+      if (isOrphan(id)) {
         orphans.add(id);
       }
     }
     int found = orphans.size() - before;
     answers.add(() -> request.answer().complete(found));
+  }
+
+  /// Looks for the file last, because the remover may delete it at any moment before.
+  private boolean isOrphan(long id) throws IOException {
+    return !parts.blobs().isUnsettled(id)
+        && !parts.index().isReferenced(id)
+        && !remover.isWaiting(id)
+        && parts.blobs().exists(id);
   }
 
   /// Copies a record to the end of the log, unless the object has changed since it was read.

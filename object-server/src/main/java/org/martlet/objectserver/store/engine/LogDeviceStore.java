@@ -69,9 +69,9 @@ import org.slf4j.LoggerFactory;
 
 /// A device whose log is its volumes.
 ///
-/// It has threads of its own: the committer, the only one that changes anything, and one each to
-/// flush the index, rewrite volumes and audit. Reads run on the callers' threads. The lock file
-/// `object.lock` keeps other processes out.
+/// It has threads of its own: the committer, the only one that changes objects, and one each to
+/// flush the index, remove blobs, rewrite volumes and audit. Reads run on the callers' threads. The
+/// lock file `object.lock` keeps other processes out.
 public final class LogDeviceStore implements DeviceStore {
   private static final Logger LOG = LoggerFactory.getLogger(LogDeviceStore.class);
   static final String LOCK = "object.lock";
@@ -88,6 +88,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final RecoveryReport recovery;
   private final CommitQueue queue;
   private final IndexFlusher flusher;
+  private final BlobRemover remover;
   private final ObjectReads reads;
   private final Compactor compactor;
   private final Auditor auditor;
@@ -120,6 +121,7 @@ public final class LogDeviceStore implements DeviceStore {
     DeviceStoreConfig.Background background = config.background();
     this.flusher =
         new IndexFlusher("flush-" + name, parts.index(), parts.health(), background.flush());
+    this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config);
@@ -146,7 +148,7 @@ public final class LogDeviceStore implements DeviceStore {
             parts,
             recovery,
             this);
-    this.committer = new Committer(parts, queue, flusher, times, environment.ticker());
+    this.committer = new Committer(parts, queue, flusher, remover, times, environment.ticker());
     this.committerThread = Thread.ofPlatform().daemon().name("commit-" + name).unstarted(committer);
   }
 
@@ -232,7 +234,12 @@ public final class LogDeviceStore implements DeviceStore {
 
   private List<BackgroundLoop> loops() {
     return List.of(
-        flusher.loop(), compactor.loop(), auditor.loop(), refiner.loop(), quarantine.loop());
+        flusher.loop(),
+        remover.loop(),
+        compactor.loop(),
+        auditor.loop(),
+        refiner.loop(),
+        quarantine.loop());
   }
 
   /// What happened when the device was opened.
@@ -574,6 +581,11 @@ public final class LogDeviceStore implements DeviceStore {
     flusher.flushNow();
   }
 
+  /// Deletes superfluous blobs now, on the caller's thread.
+  void removeBlobs() {
+    remover.removeWaiting();
+  }
+
   /// Verifies everything now, on the caller's thread.
   void audit() {
     auditor.pass();
@@ -673,6 +685,7 @@ public final class LogDeviceStore implements DeviceStore {
     boolean stopped = hasEnded();
     if (stopped && !parts.health().isOver()) {
       flusher.flush();
+      remover.removeWaiting();
     }
     parts.health().closed();
     if (!stopped) {

@@ -98,8 +98,7 @@ sealed interface Request {
     }
   }
 
-  /// Candidate orphans. Those that can never be referenced again are deleted. A superseded file is
-  /// removed after its group, so a file that is still there when this request runs is an orphan.
+  /// Candidate orphans. Those that can never be referenced again are deleted.
   record Sweep(List<Long> blobs, CompletableFuture<Integer> answer) implements Request {
     @Override
     public long bytes() {

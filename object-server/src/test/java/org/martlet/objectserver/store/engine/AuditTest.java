@@ -21,7 +21,6 @@ import org.martlet.objectserver.store.AuditReport;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
-import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
@@ -141,7 +140,7 @@ class AuditTest {
       writer.close();
       assertThat(blobs()).hasSize(before.size() + 1);
       store.audit();
-      submitNothing(store);
+      Checks.settle(store);
       assertThat(blobs()).isEqualTo(before);
       assertThat(store.auditReport().orphanBlobs()).isEqualTo(1);
       assertThat(Everything.of(store)).hasSize(12);
@@ -176,16 +175,13 @@ class AuditTest {
       Path foreign = directory.resolve("00000000000000" + directory.getFileName());
       machine.disk.create(foreign).close();
       store.audit();
-      submitNothing(store);
+      Checks.settle(store);
       assertThat(blobs()).hasSize(2);
       assertThat(machine.files(path -> path.toString().contains("/quarantine/blob-"))).hasSize(1);
     }
   }
 
   /// Files are removed after a group has been answered: when the next one is, they are.
-  private static void submitNothing(LogDeviceStore store) {
-    assertThat(store.clear(new DueMark(Samples.key(99), 0, 1)).join()).isFalse();
-  }
 
   @Test
   void aGoneRecordIsNotDamaged() throws IOException {

@@ -331,18 +331,18 @@ class LogDeviceStoreTest {
   @Test
   void removesTheFilesOfBodiesThatWereNotStored() throws IOException {
     byte[] body = Samples.body(1, 400_000);
-    try (DeviceStore store = machine.open()) {
+    try (LogDeviceStore store = machine.open()) {
       try (BlobWriter writer = store.newBlob()) {
         writer.write(ByteBuffer.wrap(body));
       }
       assertThat(blobs(machine)).isEmpty();
       Samples.putBlob(store, 1, 200, body);
       Samples.putBlob(store, 1, 100, body);
-      assertThat(store.clear(new DueMark(Samples.key(1), 0, 0)).join()).isFalse();
+      Checks.settle(store);
       assertThat(blobs(machine)).hasSize(1);
       Samples.putBlob(store, 1, 300, body);
       store.submit(Samples.delete(2, 1)).join();
-      assertThat(store.clear(new DueMark(Samples.key(1), 0, 0)).join()).isFalse();
+      Checks.settle(store);
       assertThat(blobs(machine)).hasSize(1);
       store.newBlob().write(ByteBuffer.wrap(body));
       assertThat(blobs(machine)).hasSize(2);

@@ -167,7 +167,7 @@ final class SteppedDevice implements AutoCloseable {
       case 'E' -> failPut();
       default -> stepOfFormat2(letter);
     }
-    settle();
+    Checks.settle(store);
   }
 
   private void stepOfFormat2(char letter) throws IOException {
@@ -338,11 +338,6 @@ final class SteppedDevice implements AutoCloseable {
           same.disk.failForces(path -> false);
           return same;
         });
-  }
-
-  /// What the committer does after its answers is done once it has answered another request.
-  private void settle() {
-    assertThat(store.clear(new DueMark(NOBODY, 0, 1)).join()).isFalse();
   }
 
   @Override
