@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 /// The commands in a handbook: fenced blocks whose info string begins with `sh`.
 ///
 /// - Shape: `sh on=s1,s2` runs on these machines, one after the other; `exit=1` says how it ends, 0
-///   without. A block without `on` is not run. A `text` block right below one that is run shows
-///   what it prints: its lines occur in this order, with other lines between them where there is a
-///   line `…`; a `…` in a line stands for anything.
+///   without; `in=checkout` runs it there, not in root's home. A block without `on` is not run. A
+///   `text` block right below one that is run shows what it prints: its lines occur in this order,
+///   with other lines between them where there is a line `…`; a `…` in a line stands for anything.
 final class Handbook {
   private static final Pattern FENCE = Pattern.compile("^```(\\S*)\\s*(.*)$");
   private static final Pattern OPTION = Pattern.compile("(\\w+)=(\\S+)");
@@ -24,7 +24,13 @@ final class Handbook {
   /// @param machines where it runs; empty for a block that is only to be read
   /// @param shown what it prints, if the handbook shows that
   record Block(
-      int line, String chapter, List<String> machines, int exit, String commands, String shown) {}
+      int line,
+      String chapter,
+      List<String> machines,
+      boolean inCheckout,
+      int exit,
+      String commands,
+      String shown) {}
 
   private final List<Block> blocks = new ArrayList<>();
   private final List<String> headings = new ArrayList<>();
@@ -88,6 +94,7 @@ final class Handbook {
         line,
         chapter,
         on.isEmpty() ? List.of() : List.of(on.split(",")),
+        "checkout".equals(options.get("in")),
         Integer.parseInt(options.getOrDefault("exit", "0")),
         text,
         "");
@@ -95,7 +102,15 @@ final class Handbook {
 
   private void show(String text) {
     Block of = blocks.removeLast();
-    blocks.add(new Block(of.line(), of.chapter(), of.machines(), of.exit(), of.commands(), text));
+    blocks.add(
+        new Block(
+            of.line(),
+            of.chapter(),
+            of.machines(),
+            of.inCheckout(),
+            of.exit(),
+            of.commands(),
+            text));
   }
 
   /// What of the shown lines was not printed; empty if all was.

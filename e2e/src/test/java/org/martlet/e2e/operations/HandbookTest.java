@@ -29,7 +29,7 @@ class HandbookTest {
         apt install martlet
         ```
 
-        ```sh on=s1,s2 exit=1
+        ```sh on=s1,s2 in=checkout exit=1
         one
         two
         ```
@@ -46,8 +46,8 @@ class HandbookTest {
     assertThat(handbook.headings()).containsExactly("Disks");
     assertThat(handbook.blocks())
         .containsExactly(
-            new Handbook.Block(3, "Disks", List.of(), 0, "apt install martlet", ""),
-            new Handbook.Block(7, "Disks", List.of("s1", "s2"), 1, "one\ntwo", "1 …"));
+            new Handbook.Block(3, "Disks", List.of(), false, 0, "apt install martlet", ""),
+            new Handbook.Block(7, "Disks", List.of("s1", "s2"), true, 1, "one\ntwo", "1 …"));
   }
 
   @Test

@@ -29,12 +29,11 @@ final class Machines implements AutoCloseable {
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   private final Process all;
-  private final Path home;
+
   private final Map<String, String> pids = new HashMap<>();
 
-  private Machines(Process all, Path home) {
+  private Machines(Process all) {
     this.all = all;
-    this.home = home;
   }
 
   /// Why there can be none here; empty where there can.
@@ -85,7 +84,7 @@ final class Machines implements AutoCloseable {
                 directory.toString()));
     command.addAll(names);
     Process all = new ProcessBuilder(command).redirectErrorStream(true).start();
-    Machines machines = new Machines(all, home);
+    Machines machines = new Machines(all);
     try {
       machines.awaitReady(directory, names);
     } catch (IOException | RuntimeException e) {
@@ -115,9 +114,10 @@ final class Machines implements AutoCloseable {
     throw new IOException("the machines did not start: " + said);
   }
 
-  /// Runs commands as root in the checkout, which every machine sees, until the first that fails;
-  /// exit code 124 if that takes minutes.
-  MartletProcess.Finished run(String machine, String commands) {
+  /// Runs commands as root until the first that fails; exit code 124 if that takes minutes.
+  ///
+  /// @param directory where they begin; every machine sees the checkout
+  MartletProcess.Finished run(String machine, Path directory, String commands) {
     String first =
         all.children()
             .findFirst()
@@ -136,6 +136,7 @@ final class Machines implements AutoCloseable {
             "--net",
             "--uts",
             "--root",
+            "--wd",
             "env",
             "-i",
             "HOME=/root",
@@ -147,7 +148,7 @@ final class Machines implements AutoCloseable {
             "bash",
             "-eu",
             "-c",
-            "cd " + home + "\n" + commands),
+            "cd " + directory + "\n" + commands),
         null);
   }
 

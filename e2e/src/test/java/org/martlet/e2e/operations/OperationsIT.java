@@ -51,7 +51,9 @@ class OperationsIT {
   private static void check(Machines machines, String page, Handbook.Block block, String machine)
       throws IOException {
     long begun = System.nanoTime();
-    MartletProcess.Finished finished = machines.run(machine, block.commands());
+    // In the checkout, commands would find the cluster that a `./martlet up` has left there.
+    Path directory = block.inCheckout() ? MartletProcess.home() : Path.of("/root");
+    MartletProcess.Finished finished = machines.run(machine, directory, block.commands());
     Files.writeString(
         TRANSCRIPT,
         "== %s.md, line %d on %s, %d ms%n%s%n-- exit code %d%n%s%n"
