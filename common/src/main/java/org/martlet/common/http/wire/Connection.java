@@ -138,7 +138,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
     input = new Input(ctx.alloc());
     ctx.channel()
         .config()
-        .setRecvByteBufAllocator(new PacedReads(() -> input().readable() >= MAX_HELD));
+        .setRecvByteBufAllocator(
+            new PacedReads(() -> input().readable() >= MAX_HELD, NetworkBuffers::arePlenty));
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.martlet.common.http.wire;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -13,7 +12,7 @@ import org.martlet.common.http.HttpFault;
 /// A body that arrives on a connection.
 ///
 /// - Back-pressure: before the first pull, it has only the data that came with the head.
-///   Afterwards, at most one chunk and one read are ahead of the consumer.
+///   Afterwards, at most a [ReadAhead] and one read are ahead of the consumer.
 /// - Threads: [#next], [#trailers] and [#close] on the consumer's; all others on the event loop.
 ///   Data that has already arrived is returned without the loop.
 public final class IncomingBody implements Body {
@@ -40,8 +39,7 @@ public final class IncomingBody implements Body {
   private final long length;
   private final int chunkSize;
 
-  /// One chunk that arrived before the consumer asked for it.
-  private final AtomicReference<@Nullable Chunk> ahead = new AtomicReference<>();
+  private final ReadAhead ahead = new ReadAhead();
 
   /// True when only `ahead` is left for the consumer.
   private volatile boolean complete;
@@ -65,7 +63,7 @@ public final class IncomingBody implements Body {
 
   @Override
   public Headers trailers() {
-    return complete && ahead.get() == null ? decoder.trailers() : new Headers();
+    return complete && ahead.isEmpty() ? decoder.trailers() : new Headers();
   }
 
   @Override
@@ -73,9 +71,9 @@ public final class IncomingBody implements Body {
     // This order is important: otherwise, a chunk that was put into `ahead` before the end could be
     // missed.
     boolean last = complete;
-    Chunk early = ahead.getAndSet(null);
+    Chunk early = ahead.poll();
     if (early != null) {
-      if (!last) {
+      if (!last && ahead.hasNewRoom()) {
         onLoop(this::feed);
       }
       return CompletableFuture.completedFuture(early);
@@ -93,13 +91,13 @@ public final class IncomingBody implements Body {
   @Override
   public void close() {
     boolean last = complete;
-    dropAhead();
+    ahead.release();
     if (!last) {
       HttpFault cause = new HttpFault(HttpFault.Kind.ABORTED, "the body was closed");
       onLoop(
           () -> {
             // The last piece may have arrived in between; then there is nothing else to end.
-            dropAhead();
+            ahead.release();
             end(cause, source::bodyAbandoned);
           });
     }
@@ -108,7 +106,7 @@ public final class IncomingBody implements Body {
   /// Processes the data that came with the head.
   public void start() {
     try {
-      ahead.set(decoder.take(input, chunkSize));
+      ahead.fill(this::take);
       noteEnd();
     } catch (BadMessage e) {
       fail(new HttpFault(HttpFault.Kind.PROTOCOL, e.reason()));
@@ -117,7 +115,7 @@ public final class IncomingBody implements Body {
 
   /// Whether the connection should be read for this body.
   public boolean wantsRead() {
-    return pulled && !complete && fault == null && (waiting != null || ahead.get() == null);
+    return pulled && !complete && fault == null && (waiting != null || ahead.hasRoom());
   }
 
   /// Why nothing can be read any more; null if it can.
@@ -140,8 +138,8 @@ public final class IncomingBody implements Body {
       if (taker != null) {
         given = nextChunk();
       }
-      if (pulled && ahead.get() == null && (taker == null || given != null)) {
-        ahead.set(decoder.take(input, chunkSize));
+      if (pulled && (taker == null || given != null)) {
+        ahead.fill(this::take);
       }
       noteEnd();
     } catch (BadMessage e) {
@@ -172,12 +170,16 @@ public final class IncomingBody implements Body {
   }
 
   private boolean hasRunDry() {
-    return input.hasEnded() && input.readable() == 0 && ahead.get() == null;
+    return input.hasEnded() && input.readable() == 0 && ahead.isEmpty();
   }
 
   private @Nullable Chunk nextChunk() throws BadMessage {
-    Chunk early = ahead.getAndSet(null);
-    return early == null ? decoder.take(input, chunkSize) : early;
+    Chunk early = ahead.poll();
+    return early == null ? take() : early;
+  }
+
+  private @Nullable Chunk take() throws BadMessage {
+    return decoder.take(input, chunkSize);
   }
 
   private void noteEnd() throws BadMessage {
@@ -193,7 +195,7 @@ public final class IncomingBody implements Body {
       return;
     }
     pulled = true;
-    Chunk early = ahead.getAndSet(null);
+    Chunk early = ahead.poll();
     if (early != null || complete) {
       give(next, early == null ? Chunk.END : early);
       feed();
@@ -210,19 +212,12 @@ public final class IncomingBody implements Body {
     }
   }
 
-  private void dropAhead() {
-    Chunk early = ahead.getAndSet(null);
-    if (early != null) {
-      early.release();
-    }
-  }
-
   private void end(HttpFault cause, Runnable tell) {
     if (complete || fault != null) {
       return;
     }
     fault = cause;
-    dropAhead();
+    ahead.release();
     CompletableFuture<Chunk> taker = waiting;
     waiting = null;
     tell.run();

@@ -53,6 +53,11 @@ public final class NetworkBuffers extends AbstractByteBufAllocator {
     return Math.clamp(limitBytes / piece / 2 / PIECES, 1, loops);
   }
 
+  /// Whether the pools have taken less than a third of the process's limit.
+  static boolean arePlenty() {
+    return PlatformDependent.usedDirectMemory() < PlatformDependent.maxDirectMemory() / 3;
+  }
+
   /// A buffer of that size; null if there is none now.
   static @Nullable ByteBuf tryBuffer(ByteBufAllocator buffers, int size) {
     try {

@@ -9,16 +9,23 @@ import java.util.function.BooleanSupplier;
 
 /// Provides the buffers into which one connection reads. Their sizes follow the amount of data.
 ///
+/// Long reads save system calls and changes of threads, but a slow peer keeps their buffers for a
+/// long time. So they are only made while there is plenty of memory.
+///
 /// After a peer has closed its side, epoll continues to read by itself until the socket is empty,
 /// and a socket may have tens of megabytes. Here this ends with [Enough] as soon as the connection
 /// has enough; the rest stays in the socket until it is needed.
 @SuppressWarnings("deprecation") // Netty asks for the older of its two kinds of handles
 final class PacedReads implements RecvByteBufAllocator {
-  /// One read at a time, of up to 64 KiB.
+  static final int LONG_READ = 256 * 1024;
+  static final int SHORT_READ = 64 * 1024;
+
+  /// One read at a time.
   private static final RecvByteBufAllocator SIZES =
-      new AdaptiveRecvByteBufAllocator(512, 2048, 65_536).maxMessagesPerRead(1);
+      new AdaptiveRecvByteBufAllocator(512, 2048, LONG_READ).maxMessagesPerRead(1);
 
   private final BooleanSupplier full;
+  private final BooleanSupplier plenty;
 
   /// Ends a read for which there is no room; no data is lost.
   static final class Enough extends RuntimeException {
@@ -30,8 +37,10 @@ final class PacedReads implements RecvByteBufAllocator {
   }
 
   /// @param full whether the connection accepts no more
-  PacedReads(BooleanSupplier full) {
+  /// @param plenty whether the process has plenty of memory
+  PacedReads(BooleanSupplier full, BooleanSupplier plenty) {
     this.full = full;
+    this.plenty = plenty;
   }
 
   @Override
@@ -49,7 +58,8 @@ final class PacedReads implements RecvByteBufAllocator {
       if (full.getAsBoolean()) {
         throw new Enough();
       }
-      return super.allocate(buffers);
+      boolean isTooLong = guess() > SHORT_READ && !plenty.getAsBoolean();
+      return buffers.ioBuffer(isTooLong ? SHORT_READ : guess());
     }
 
     @Override

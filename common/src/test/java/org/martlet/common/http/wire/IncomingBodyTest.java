@@ -91,6 +91,33 @@ class IncomingBodyTest {
     assertThat(allocator.metric().usedDirectMemory()).isZero();
   }
 
+  @Test
+  void theChunksOfALongReadAreTakenWithoutTheLoopAndTheRestIsReleased() throws Exception {
+    BodyDecoder decoder = new BodyDecoder(Framing.CHUNKED, MessageLimits.DEFAULT);
+    IncomingBody body = new IncomingBody(source, input, decoder, PIECE);
+    ByteBuf bytes = allocator.directBuffer(5 * PIECE);
+    bytes.writeCharSequence("100000\r\n", StandardCharsets.US_ASCII);
+    input.add(bytes.writeZero(4 * PIECE));
+    Loopback.get(body.next()).release();
+
+    CountDownLatch taken = new CountDownLatch(1);
+    loop.submit(() -> {}).sync();
+    loop.execute(() -> awaitQuietly(taken));
+    try {
+      for (int i = 0; i < 2; i++) {
+        Chunk chunk = body.next().resultNow();
+        assertThat(chunk.size()).isEqualTo(PIECE);
+        chunk.release();
+      }
+    } finally {
+      taken.countDown();
+    }
+    body.close();
+    loop.submit(() -> {}).sync();
+
+    assertThat(allocator.metric().usedDirectMemory()).isZero();
+  }
+
   private void arrive(IncomingBody body) {
     ByteBuf bytes = allocator.directBuffer(PIECE).writeZero(PIECE);
     input.add(bytes);
