@@ -265,6 +265,10 @@ final class NodeCluster implements AutoCloseable {
     return running.get(name);
   }
 
+  List<MartletProcess> processes() {
+    return List.copyOf(running.values());
+  }
+
   String url() {
     boolean secure = environment.containsKey("MARTLET_PROXY_SERVER__TLS__CERTIFICATE");
     return (secure ? "https" : "http") + "://127.0.0.1:" + proxyPort;
