@@ -13,7 +13,7 @@ public final class BodyDecoder {
   private static final int MAX_OVERHEAD = 16 * 1024;
 
   /// Small pieces are joined up to this many bytes.
-  private static final int GATHERED = 4096;
+  static final int GATHERED = 4096;
 
   private final MessageLimits limits;
   private final LineBuffer line = new LineBuffer();

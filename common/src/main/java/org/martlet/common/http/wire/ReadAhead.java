@@ -9,9 +9,10 @@ import org.martlet.common.http.Chunk;
 /// read as a batch, so that the consumer can take them all without a change of threads.
 ///
 /// - Bound: two batches, because there is room for one only after the one before was begun.
+/// - A chunk that is short enough to be on the heap ends its batch: no budget counts it there.
 /// - Threads: the event loop and one consumer.
 final class ReadAhead {
-  /// Enough for a long read. Short chunks are on the heap, so their number needs a limit.
+  /// Enough for a long read.
   static final int MOST_IN_A_BATCH = 8;
 
   /// Provides the chunks that have arrived.
@@ -35,6 +36,9 @@ final class ReadAhead {
       }
       chunks.add(chunk);
       lastBatch = count;
+      if (chunk.size() <= BodyDecoder.GATHERED) {
+        return;
+      }
     }
   }
 

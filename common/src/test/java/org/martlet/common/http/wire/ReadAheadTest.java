@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.martlet.common.http.Chunk;
 
 class ReadAheadTest {
+  @Example
+  void keepsOnlyOneChunkOfThoseThatAreOnTheHeap() throws BadMessage {
+    ReadAhead ahead = new ReadAhead();
+    ahead.fill(() -> Chunk.of(new byte[BodyDecoder.GATHERED]));
+
+    assertThat(ahead.poll()).isNotNull();
+    assertThat(ahead.poll()).isNull();
+  }
+
   /// @param steps an odd number of chunks arrives; at an even number, the consumer takes one
   @Property
   void keepsAtMostTwoBatchesInOrderAndTellsWhenThereIsRoomAgain(
@@ -28,7 +38,7 @@ class ReadAheadTest {
         }
       } else {
         for (int i = 0; i < step; i++) {
-          Chunk chunk = Chunk.of(new byte[1]);
+          Chunk chunk = Chunk.of(new byte[BodyDecoder.GATHERED + 1]);
           input.add(chunk);
           unread.add(chunk);
         }
