@@ -20,6 +20,11 @@ public record ConfigEntry(
     OPTIONAL
   }
 
+  /// Whether the key has tables, whose keys are entries of their own.
+  boolean isTables() {
+    return kind == Kind.OPTIONAL && (value.equals("[]") || value.equals("{}"));
+  }
+
   /// The dotted name of the key.
   public String path() {
     return table.isEmpty() ? key : table + "." + key;

@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.runtime.Failures;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.toml.TomlMapper;
@@ -94,9 +97,42 @@ public final class ConfigReader {
   static <T> LoadedConfig<T> parse(
       String source, String text, Overrides overrides, Function<ConfigTable, T> reader)
       throws ConfigException {
-    ObjectNode root = treeOf(source, text);
+    return parse(source, treeOf(source, text), new LineIndex(text), overrides, reader);
+  }
+
+  /// Reads a JSON object that has the shape of the TOML text.
+  ///
+  /// @param source its name in messages
+  public static <T> LoadedConfig<T> parseJson(
+      String source, String text, Function<ConfigTable, T> reader) throws ConfigException {
+    JsonMapper json =
+        JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+    try (JsonParser tokens = json.createParser(text)) {
+      if (json.readTree(text) instanceof ObjectNode root) {
+        return parse(source, root, new LineIndex(tokens), Overrides.NONE, reader);
+      }
+      throw failure(source, "not a JSON object");
+    } catch (JacksonException e) {
+      // Jackson's message would quote the text, which may be a secret.
+      TokenStreamLocation at = e.getLocation();
+      String message =
+          "not JSON, or a name appears twice"
+              + (at == null ? "" : ", at column " + at.getColumnNr());
+      throw new ConfigException(
+          source,
+          List.of(new ConfigProblem(at == null ? 0 : Math.max(0, at.getLineNr()), message)));
+    }
+  }
+
+  private static <T> LoadedConfig<T> parse(
+      String source,
+      ObjectNode root,
+      LineIndex lines,
+      Overrides overrides,
+      Function<ConfigTable, T> reader)
+      throws ConfigException {
     Map<String, String> variables = overrides.applyTo(root);
-    ConfigReading reading = new ConfigReading(new LineIndex(text), variables);
+    ConfigReading reading = new ConfigReading(lines, variables);
     reading.problems.addAll(overrides.problems());
     overrides.shareWith(root).forEach(reading::problem);
     ConfigTable table = new ConfigTable(reading, "", root);
@@ -106,7 +142,10 @@ public final class ConfigReader {
       reading.entries.forEach(
           entry -> overrides.slipFor(entry.path()).ifPresent(reading.problems::add));
       if (reading.problems.isEmpty()) {
-        return new LoadedConfig<>(config, reading.entries);
+        return new LoadedConfig<>(
+            config,
+            reading.entries,
+            reading.warnings.stream().map(one -> source + ": " + one).toList());
       }
     } catch (UnusableTable e) {
       reading.finished.forEach(ConfigTable::reportUnknownKeys);

@@ -3,15 +3,15 @@ package org.martlet.common.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The results of reading one file: problems, the keys that were asked for, and the tables that may
 /// have no other keys.
 final class ConfigReading {
-  private static final int MOST_SHOWN = 6;
-
   private final LineIndex lines;
   final List<ConfigProblem> problems = new ArrayList<>();
+  final List<ConfigProblem> warnings = new ArrayList<>();
   final List<ConfigEntry> entries = new ArrayList<>();
   final List<ConfigTable> finished = new ArrayList<>();
 
@@ -23,41 +23,71 @@ final class ConfigReading {
     this.variables = variables;
   }
 
-  /// Notes that a record refused its values.
-  void refusal(String path, @Nullable String message) {
-    String where = path.isEmpty() ? "" : "[" + path + "]: ";
-    problems.add(new ConfigProblem(lines.lineOf(path), where + message + given(path)));
+  int lineOf(String path) {
+    return lines.lineOf(path);
   }
 
-  /// The values that are set in a table: a record that refuses its values does not know where they
-  /// come from.
-  private String given(String path) {
-    List<String> given =
+  /// Notes that a record refused its values. It does not know where they come from.
+  ///
+  /// @param culprits the paths of the keys to blame. If there are none, as for a required key,
+  ///     those that the message names are blamed
+  void refusal(String table, String message, List<String> culprits) {
+    List<ConfigEntry> blamed =
         entries.stream()
-            .filter(entry -> entry.isSet() && entry.table().equals(path))
-            .filter(entry -> !entry.value().equals("[]") && !entry.value().equals("{}"))
-            .map(entry -> entry.key() + " = " + entry.value() + from(entry.path()))
+            .filter(entry -> entry.isSet() && entry.table().equals(table) && !entry.isTables())
+            .filter(
+                entry ->
+                    culprits.isEmpty() ? names(message, entry) : culprits.contains(entry.path()))
             .toList();
-    int more = given.size() - MOST_SHOWN;
-    return given.isEmpty()
-        ? ""
-        : "; set there: "
-            + String.join(", ", given.subList(0, Math.min(given.size(), MOST_SHOWN)))
-            + (more > 0 ? " and " + more + " more" : "");
+    String first =
+        blamed.isEmpty() ? culprits.stream().findFirst().orElse(table) : blamed.getFirst().path();
+    int line = variableOf(first).isPresent() ? 0 : lines.lineOf(first);
+    String where = table.isEmpty() ? "" : "[" + table + "]: ";
+    String because =
+        blamed.stream()
+            .map(entry -> entry.key() + " = " + entry.value() + from(entry.path(), line))
+            .collect(Collectors.joining(" and ", " (because of ", ")"));
+    problems.add(new ConfigProblem(line, where + message + (blamed.isEmpty() ? "" : because)));
   }
 
-  private String from(String path) {
-    String variable = variables.get(path);
-    return variable != null ? " (" + variable + ")" : " (line " + lines.lineOf(path) + ")";
+  private static boolean names(String message, ConfigEntry entry) {
+    return message.startsWith(entry.key() + " ");
+  }
+
+  /// @param told the line that the message has already
+  private String from(String path, int told) {
+    int line = lines.lineOf(path);
+    return variableOf(path)
+        .map(variable -> " from " + variable)
+        .orElse(line == told || line == 0 ? "" : " in line " + line);
   }
 
   void problem(String path, String message) {
-    String variable = variables.get(path);
-    if (variable != null) {
-      problems.add(new ConfigProblem(0, path + ", set by " + variable + ", " + message));
-      return;
-    }
-    problems.add(
-        new ConfigProblem(lines.lineOf(path), path.isEmpty() ? message : path + " " + message));
+    problems.add(about(path, message));
+  }
+
+  void warning(String path, String message) {
+    warnings.add(about(path, message));
+  }
+
+  private ConfigProblem about(String path, String message) {
+    return variableOf(path)
+        .map(variable -> new ConfigProblem(0, path + ", set by " + variable + ", " + message))
+        .orElseGet(
+            () ->
+                new ConfigProblem(
+                    lines.lineOf(path), path.isEmpty() ? message : path + " " + message));
+  }
+
+  /// Whether a variable sets just this key.
+  boolean isVariable(String path) {
+    return variables.containsKey(path);
+  }
+
+  /// The variable that sets a key, or the nearest table or list around it.
+  private Optional<String> variableOf(String path) {
+    int around = Math.max(path.lastIndexOf('.'), path.lastIndexOf('['));
+    return Optional.ofNullable(variables.get(path))
+        .or(() -> around < 0 ? Optional.empty() : variableOf(path.substring(0, around)));
   }
 }

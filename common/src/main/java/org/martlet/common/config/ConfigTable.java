@@ -12,11 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.ConfigEntry.Kind;
 import org.martlet.common.model.ByteSize;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /// One table of a configuration file, which its reader asks for each key.
 ///
@@ -34,11 +38,12 @@ public final class ConfigTable {
   /// Whether this table, or one around it, may exist any number of times.
   private final boolean free;
 
-  /// Whether other readers of the file use further keys in this table.
+  /// Whether keys that were not asked for may be good: other readers of the file use them, or this
+  /// one has not come that far.
   private boolean shared;
 
-  /// Whether this stands in for a table whose record was refused: it has no values and notes
-  /// nothing.
+  /// Whether this stands in for a table whose record was refused: it lacks some or all of the
+  /// values, and notes nothing.
   private final boolean standIn;
 
   ConfigTable(ConfigReading reading, String path, @Nullable JsonNode node) {
@@ -68,31 +73,70 @@ public final class ConfigTable {
 
   /// A required text.
   public String requiredText(String key) {
-    return required(key, "", Values::text, Values::quoted);
+    return required(key, ask(key), "", Values::text, Values::quoted);
   }
 
   public Optional<String> optionalText(String key) {
-    return optional(key, Values::text, Values::quoted);
+    return optional(key, ask(key), Values::text, Values::quoted);
+  }
+
+  /// A text, or a whole number as a text.
+  public Optional<String> optionalWord(String key) {
+    return optional(
+        key,
+        ask(key),
+        value -> value.isIntegralNumber() ? value.toString() : Values.text(value),
+        Values::quoted);
+  }
+
+  /// A JSON document, given as a text or as a table.
+  public Optional<String> optionalJson(String key) {
+    return optional(
+        key,
+        ask(key),
+        value -> value.isObject() ? value.toString() : Values.text(value),
+        Values::quoted);
+  }
+
+  /// A table of texts with free names, in the order of the file.
+  public Map<String, String> textsByName(String key) {
+    return value(key, askTyped(key), Map.of(), Values::textsByName, Object::toString);
+  }
+
+  /// Whether the key is set.
+  public boolean has(String key) {
+    return node != null && node.has(key);
+  }
+
+  /// The line at which this table begins, from 1; 0 if it is unknown.
+  public int line() {
+    return reading.lineOf(path);
+  }
+
+  /// The line of a key, or else of this table.
+  public int line(String key) {
+    return reading.lineOf(pathOf(key));
   }
 
   public boolean bool(String key, boolean byDefault) {
-    return value(key, byDefault, Values::bool, Object::toString);
+    return value(key, askTyped(key), byDefault, Values::bool, Object::toString);
   }
 
   /// A whole number within bounds, both inclusive.
   public int integer(String key, int byDefault, int min, int max) {
-    return value(key, (long) byDefault, node -> Values.integer(node, min, max), Object::toString)
-        .intValue();
+    return (int) integer(key, (long) byDefault, min, max);
   }
 
   /// A whole number within bounds, both inclusive.
   public long integer(String key, long byDefault, long min, long max) {
-    return value(key, byDefault, node -> Values.integer(node, min, max), Object::toString);
+    return value(
+        key, askTyped(key), byDefault, node -> Values.integer(node, min, max), Object::toString);
   }
 
   /// A number within bounds, both inclusive.
   public double decimal(String key, double byDefault, double min, double max) {
-    return value(key, byDefault, node -> Values.decimal(node, min, max), Object::toString);
+    return value(
+        key, askTyped(key), byDefault, node -> Values.decimal(node, min, max), Object::toString);
   }
 
   /// A number of bytes: `"64 KiB"`, or a plain number.
@@ -112,6 +156,7 @@ public final class ConfigTable {
   public Optional<Duration> optionalDuration(String key) {
     return optional(
         key,
+        ask(key),
         node -> DurationText.parse(Values.text(node)),
         duration -> Values.quoted(DurationText.format(duration)));
   }
@@ -122,11 +167,12 @@ public final class ConfigTable {
   }
 
   public Path requiredPath(String key) {
-    return required(key, Path.of(""), Values::path, path -> Values.quoted(path.toString()));
+    return required(
+        key, ask(key), Path.of(""), Values::path, path -> Values.quoted(path.toString()));
   }
 
   public Optional<Path> optionalPath(String key) {
-    return optional(key, Values::path, path -> Values.quoted(path.toString()));
+    return optional(key, ask(key), Values::path, path -> Values.quoted(path.toString()));
   }
 
   /// One of the constants of an enum, written in lower case with `-` for `_`.
@@ -139,37 +185,57 @@ public final class ConfigTable {
         constant -> Values.quoted(Values.nameOf(constant)));
   }
 
-  /// A text that is never printed.
+  /// A text that is never printed. Instead of any secret, `KEY_file` may name a file with it.
   public Secret secret(String key, Secret byDefault) {
-    return value(key, byDefault, Values::secret, secret -> Values.quoted(secret.toString()));
+    return value(key, askSecret(key), byDefault, Values::secret, ConfigTable::hidden);
   }
 
   public Secret requiredSecret(String key) {
-    return required(
-        key, new Secret(""), Values::secret, secret -> Values.quoted(secret.toString()));
+    return required(key, askSecret(key), new Secret(""), Values::secret, ConfigTable::hidden);
   }
 
   public Optional<Secret> optionalSecret(String key) {
-    return optional(key, Values::secret, secret -> Values.quoted(secret.toString()));
+    return optional(key, askSecret(key), Values::secret, ConfigTable::hidden);
+  }
+
+  private static String hidden(Secret secret) {
+    return Values.quoted(secret.toString());
   }
 
   /// A list of texts.
   public List<String> texts(String key, List<String> byDefault) {
+    return texts(key, byDefault, text -> text);
+  }
+
+  /// A list of texts that can be written in several ways.
+  ///
+  /// @param usual gives the form of each that is in force
+  public List<String> texts(String key, List<String> byDefault, UnaryOperator<String> usual) {
     return value(
         key,
+        ask(key, GivenText::list),
         byDefault,
-        Values::texts,
+        list -> Values.texts(list).stream().map(usual).toList(),
         texts -> "[" + String.join(", ", texts.stream().map(Values::quoted).toList()) + "]");
+  }
+
+  /// Notes that a value cannot be meant as it is, although servers start with it.
+  ///
+  /// @param message continues after the name of the key, and says what to do
+  public void warn(String key, String message) {
+    if (!standIn) {
+      reading.warning(pathOf(key), message);
+    }
   }
 
   /// A table within this one. If the file does not have it, everything in it has its default.
   public <T> T table(String key, Function<ConfigTable, T> reader) {
-    return inner(key, requireTable(key, ask(key)), free).read(reader);
+    return inner(key, requireTable(key, askTyped(key)), free).read(reader);
   }
 
   /// Any number of tables: `[[key]]`.
   public <T> List<T> tables(String key, Function<ConfigTable, T> reader) {
-    JsonNode array = ask(key);
+    JsonNode array = askTyped(key);
     List<T> read = new ArrayList<>();
     if (array != null && !array.isArray()) {
       problem(key, "must be a list of tables: [[" + pathOf(key) + "]]");
@@ -186,7 +252,7 @@ public final class ConfigTable {
 
   /// Tables with free names: `[key.name]`, in the order of the file.
   public <T> Map<String, T> named(String key, Function<ConfigTable, T> reader) {
-    JsonNode tables = requireTable(key, ask(key));
+    JsonNode tables = requireTable(key, askTyped(key));
     Map<String, T> read = new LinkedHashMap<>();
     if (tables != null) {
       tables
@@ -229,10 +295,42 @@ public final class ConfigTable {
         throw new UnusableTable();
       }
       if (reading.problems.size() == before) {
-        reading.refusal(path, e.getMessage());
+        reading.refusal(path, String.valueOf(e.getMessage()), culprits(reader));
       }
     }
-    return new ConfigTable(reading, path, null, free, true).read(reader);
+    return fromDefaults(reader);
+  }
+
+  /// The refusal may have come before the reader had asked for all keys. This run asks for the
+  /// rest.
+  private <T> T fromDefaults(Function<ConfigTable, T> reader) {
+    ConfigTable empty = new ConfigTable(reading, path, null, free, true);
+    try {
+      return reader.apply(empty);
+    } catch (IllegalArgumentException e) {
+      throw new UnusableTable();
+    } catch (UnusableTable e) {
+      shared = true;
+      throw e;
+    } finally {
+      asked.addAll(empty.asked);
+    }
+  }
+
+  /// The paths of the keys without which the record is not refused.
+  private List<String> culprits(Function<ConfigTable, ?> reader) {
+    List<String> culprits = new ArrayList<>();
+    for (String key : asked) {
+      if (node instanceof ObjectNode all && all.has(key)) {
+        try {
+          new ConfigTable(reading, path, all.deepCopy().without(key), free, true).read(reader);
+          culprits.add(pathOf(key));
+        } catch (UnusableTable e) {
+          // It is refused without this key, too.
+        }
+      }
+    }
+    return culprits;
   }
 
   private void finish() {
@@ -243,15 +341,26 @@ public final class ConfigTable {
 
   private <T> T value(
       String key, T byDefault, Function<JsonNode, T> parser, Function<T, String> printer) {
-    JsonNode set = ask(key);
+    return value(key, ask(key), byDefault, parser, printer);
+  }
+
+  private <T> T value(
+      String key,
+      @Nullable JsonNode set,
+      T byDefault,
+      Function<JsonNode, T> parser,
+      Function<T, String> printer) {
     T value = parsed(key, set, parser).orElse(byDefault);
     note(key, printer.apply(value), Kind.DEFAULTED, set != null);
     return value;
   }
 
   private <T> T required(
-      String key, T nothing, Function<JsonNode, T> parser, Function<T, String> printer) {
-    JsonNode set = ask(key);
+      String key,
+      @Nullable JsonNode set,
+      T nothing,
+      Function<JsonNode, T> parser,
+      Function<T, String> printer) {
     if (set == null) {
       problem(key, "is missing");
     }
@@ -261,8 +370,10 @@ public final class ConfigTable {
   }
 
   private <T> Optional<T> optional(
-      String key, Function<JsonNode, T> parser, Function<T, String> printer) {
-    JsonNode set = ask(key);
+      String key,
+      @Nullable JsonNode set,
+      Function<JsonNode, T> parser,
+      Function<T, String> printer) {
     Optional<T> value = parsed(key, set, parser);
     note(key, value.map(printer).orElse(""), Kind.OPTIONAL, set != null);
     return value;
@@ -287,7 +398,53 @@ public final class ConfigTable {
     return node == null ? null : node.get(key);
   }
 
-  private void problem(String key, String message) {
+  /// For a key that takes no text.
+  private @Nullable JsonNode askTyped(String key) {
+    return ask(key, GivenText::typed);
+  }
+
+  /// @param meaning of a text that a variable gives for the key's path
+  private @Nullable JsonNode ask(String key, BiFunction<String, String, JsonNode> meaning) {
+    JsonNode set = ask(key);
+    if (set == null || !set.isString() || !reading.isVariable(pathOf(key))) {
+      return set;
+    }
+    try {
+      return meaning.apply(set.stringValue(), pathOf(key));
+    } catch (IllegalArgumentException e) {
+      problem(key, String.valueOf(e.getMessage()));
+      return null;
+    }
+  }
+
+  /// A variable for the key overrides its file, as it overrides its value.
+  private @Nullable JsonNode askSecret(String key) {
+    JsonNode set = ask(key);
+    String fileKey = key + "_file";
+    JsonNode file = ask(fileKey);
+    if (file == null || reading.isVariable(pathOf(key))) {
+      return set;
+    }
+    if (set != null) {
+      problem(fileKey, "and " + key + " are both set: delete one of them");
+      return set;
+    }
+    try {
+      String secret = parsed(fileKey, file, Values::text).map(GivenText::in).orElse("");
+      if (secret.isEmpty() && file.isString()) {
+        problem(fileKey, "names an empty file: " + file.stringValue());
+      }
+      return StringNode.valueOf(secret);
+    } catch (IllegalArgumentException e) {
+      problem(fileKey, String.valueOf(e.getMessage()));
+      return StringNode.valueOf("");
+    }
+  }
+
+  /// Notes that a value is wrong.
+  ///
+  /// @param message continues after the name of the key, and says what to do
+  public void problem(String key, String message) {
     if (!standIn) {
       reading.problem(pathOf(key), message);
     }

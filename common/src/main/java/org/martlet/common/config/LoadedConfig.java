@@ -5,9 +5,17 @@ import java.util.List;
 /// A valid configuration.
 ///
 /// @param entries every key that was asked for, in that order
-public record LoadedConfig<T>(T config, List<ConfigEntry> entries) {
+/// @param warnings about values that cannot be meant as they are; each names the file and the line
+public record LoadedConfig<T>(T config, List<ConfigEntry> entries, List<String> warnings) {
   public LoadedConfig {
     entries = List.copyOf(entries);
+    warnings = List.copyOf(warnings);
+  }
+
+  /// The same without the keys that have their defaults.
+  public LoadedConfig<T> withoutDefaults() {
+    return new LoadedConfig<>(
+        config, entries.stream().filter(ConfigEntry::isSet).toList(), warnings);
   }
 
   /// All settings in force as a TOML file, including defaults, with secrets hidden.
@@ -33,8 +41,7 @@ public record LoadedConfig<T>(T config, List<ConfigEntry> entries) {
   }
 
   private static void line(StringBuilder text, ConfigEntry entry) {
-    boolean isTables = entry.value().equals("[]") || entry.value().equals("{}");
-    if (entry.kind() != ConfigEntry.Kind.OPTIONAL || (entry.isSet() && !isTables)) {
+    if (entry.kind() != ConfigEntry.Kind.OPTIONAL || (entry.isSet() && !entry.isTables())) {
       text.append(entry.key()).append(" = ").append(entry.value()).append('\n');
     }
   }

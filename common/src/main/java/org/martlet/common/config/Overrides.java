@@ -1,23 +1,17 @@
 package org.martlet.common.config;
 
-import java.io.IOException;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.runtime.Failures;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 /// Environment variables that override values of a configuration file. They help where variables
 /// are easier to set than files: `MARTLET_OBJECT_SERVER__SERVER__PORT=6300` is `port` in `[server]`
@@ -27,7 +21,8 @@ import tools.jackson.dataformat.toml.TomlMapper;
 ///   two underscores; in capitals, with `_` for `-`. A value is text, except if it begins like a
 ///   TOML list, table or quoted text, or is a number, `true` or `false`: `[{account = "test"}]`. If
 ///   the name ends in `_FILE`, the value names a file with the text, such as a mounted secret; line
-///   ends at its end are ignored. An empty variable has no effect.
+///   ends at its end are ignored. A key that takes no text reads such a file as
+///   TOML. An empty variable has no effect.
 public final class Overrides {
   /// For a file that no variable changes.
   public static final Overrides NONE = new Overrides("", Map.of(), Map.of(), List.of(), Map.of());
@@ -35,9 +30,6 @@ public final class Overrides {
   private static final String PREFIX = "MARTLET_";
   private static final String SEPARATOR = "__";
   private static final String FROM_FILE = "_FILE";
-  private static final int MAX_FILE_BYTES = 64 * 1024;
-  private static final Pattern TYPED =
-      Pattern.compile("(?s)[\\[{\"].*|true|false|[+-]?\\d{1,18}(?:\\.\\d+)?");
 
   /// The variable with its value; by path.
   private record Given(String variable, JsonNode value) {}
@@ -88,7 +80,21 @@ public final class Overrides {
                 others.put(letters(variable), variable);
               }
             });
+    values.replaceAll((path, given) -> asTable(path, given, values.keySet(), problems));
     return new Overrides(prefix, values, others, problems, Map.of());
+  }
+
+  /// A file for a table in which other variables set keys must be read before they do.
+  private static Given asTable(
+      String path, Given given, Set<String> paths, List<ConfigProblem> problems) {
+    if (given.value.isString() && paths.stream().anyMatch(other -> other.startsWith(path + "."))) {
+      try {
+        return new Given(given.variable, GivenText.typed(given.value.stringValue(), path));
+      } catch (IllegalArgumentException e) {
+        problems.add(new ConfigProblem(0, given.variable + " " + e.getMessage()));
+      }
+    }
+    return given;
   }
 
   /// A variable's name in capitals, without the underscores.
@@ -138,45 +144,13 @@ public final class Overrides {
     String name = fromFile ? rest.substring(0, rest.length() - FROM_FILE.length()) : rest;
     String path = name.toLowerCase(Locale.ROOT).replace(SEPARATOR, ".");
     try {
-      JsonNode value = fromFile ? StringNode.valueOf(contentOf(text)) : parsed(text);
+      JsonNode value = fromFile ? StringNode.valueOf(GivenText.in(text)) : GivenText.parsed(text);
       Given other = values.put(path, new Given(variable, value));
       if (other != null) {
         throw new IllegalArgumentException("sets the same key as " + other.variable);
       }
     } catch (IllegalArgumentException e) {
       problems.add(new ConfigProblem(0, variable + " " + e.getMessage()));
-    }
-  }
-
-  private static String contentOf(String file) {
-    try {
-      Path path = Path.of(file);
-      String text = TextFile.readExactly(path, MAX_FILE_BYTES).stripTrailing();
-      if (TextFile.hasMark(text)) {
-        // Ignoring it silently would change a secret or a hash prefix that is in use.
-        throw new IllegalArgumentException(
-            "names a file that begins with an invisible byte-order mark: save "
-                + file
-                + " without it; where it is a part of the value in use, give the value as"
-                + " \"\\uFEFF\u2026\" instead");
-      }
-      return text;
-    } catch (InvalidPathException | IOException e) {
-      throw new IllegalArgumentException(
-          "names a file that cannot be read: " + file + ": " + Failures.reason(e), e);
-    }
-  }
-
-  /// Messages do not repeat the value, because it may be a secret.
-  private static JsonNode parsed(String text) {
-    if (!TYPED.matcher(text).matches()) {
-      return StringNode.valueOf(text);
-    }
-    try {
-      return new TomlMapper().readTree("v = " + text).get("v");
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException(
-          "starts like a TOML value but is not one; put text that starts like this in quotes", e);
     }
   }
 

@@ -1,6 +1,7 @@
 package org.martlet.common.config;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -28,6 +29,15 @@ public final class TextFile {
   /// @throws IOException if it is larger, or cannot be read
   public static String read(Path file, long maxBytes) throws IOException {
     return withoutMark(readExactly(file, maxBytes));
+  }
+
+  /// The same for a stream, such as a pipe.
+  public static String read(InputStream in, int maxBytes) throws IOException {
+    byte[] bytes = in.readNBytes(maxBytes + 1);
+    if (bytes.length > maxBytes) {
+      throw new IOException("larger than " + new ByteSize(maxBytes) + ", too large for it");
+    }
+    return withoutMark(decode(bytes));
   }
 
   /// Reads a file in which every character counts, such as a secret.

@@ -2,8 +2,10 @@ package org.martlet.common.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.martlet.common.model.ByteSize;
 import tools.jackson.databind.JsonNode;
 
@@ -74,6 +76,15 @@ final class Values {
     return node.isIntegralNumber()
         ? new ByteSize(integer(node, 0, Long.MAX_VALUE))
         : ByteSize.parse(text(node));
+  }
+
+  static Map<String, String> textsByName(JsonNode node) {
+    if (!node.isObject()) {
+      throw new IllegalArgumentException("not a table such as { name = \"text\" }: " + node);
+    }
+    Map<String, String> texts = new LinkedHashMap<>();
+    node.forEachEntry((name, value) -> texts.put(name, text(value)));
+    return texts;
   }
 
   static List<String> texts(JsonNode node) {

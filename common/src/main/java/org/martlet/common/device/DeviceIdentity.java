@@ -29,13 +29,19 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   /// The oldest format. Every device has it until its format is raised.
   public static final int FIRST_FORMAT = 1;
 
-  private static final String FILE = "device.json";
+  /// The directory on a device that may hold the home of its machine, or a copy of that.
+  public static final String HOME = "martlet-home";
+
+  /// The directory that `mkfs` makes for `fsck`. Only root can read it.
+  public static final String LOST_AND_FOUND = "lost+found";
+
+  public static final String FILE = "device.json";
   private static final String NEW_FILE = "device.json.new";
   private static final int MAX_BYTES = 64 * 1024;
 
-  /// The files that an empty directory may have: those from `mkfs`, and those from an interrupted
-  /// [#create].
-  private static final Set<String> NOTHING = Set.of("lost+found", NEW_FILE);
+  /// The files that an empty directory may have: those from `mkfs`, those from an interrupted
+  /// [#create], and a home.
+  private static final Set<String> NOTHING = Set.of(LOST_AND_FOUND, NEW_FILE, HOME);
 
   /// Reads the identity of a device; changes nothing.
   ///
@@ -68,7 +74,7 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
           root
               + " is not a device: it has no "
               + FILE
-              + "; mount its disk, or make it a new device with martlet init-device");
+              + "; mount its disk, or make it a new device with martlet disk add or martlet init-device");
     }
     if (!bytes.flip().hasRemaining()) {
       throw new DeviceRefused(
@@ -92,6 +98,12 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
     return disk.exists(root.resolve(FILE));
   }
 
+  /// Whether a directory is a device that a server has opened.
+  public static boolean isUsed(Disk disk, Path root) throws IOException {
+    return isPresent(disk, root)
+        && disk.list(root).stream().anyMatch(name -> !name.equals(FILE) && !NOTHING.contains(name));
+  }
+
   /// Makes a new device of the first format.
   public static DeviceIdentity create(Disk disk, Path root, String clusterId, UUID device)
       throws IOException {
@@ -108,15 +120,20 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   /// @throws IOException if the disk fails
   public static DeviceIdentity create(
       Disk disk, Path root, String clusterId, UUID device, int format) throws IOException {
+    checkEmpty(disk, root);
+    DeviceIdentity identity = new DeviceIdentity(device, clusterId, format);
+    identity.write(disk, root);
+    return identity;
+  }
+
+  /// @throws DeviceRefused if the directory has files that keep it from becoming a device
+  public static void checkEmpty(Disk disk, Path root) throws IOException {
     List<String> found = new ArrayList<>(disk.list(root));
     found.removeAll(NOTHING);
     if (!found.isEmpty()) {
       throw new DeviceRefused(
           root + " is not empty, it holds " + found.getFirst() + ": nothing was changed");
     }
-    DeviceIdentity identity = new DeviceIdentity(device, clusterId, format);
-    identity.write(disk, root);
-    return identity;
   }
 
   /// Raises the format to the newest one. Programs that do not know it refuse the device from then

@@ -23,6 +23,9 @@ public record EventRules(List<EventRule> all) {
   /// The rule that selects this event of an object. The owner of a rule from an earlier release may
   /// have meant its filter literally or encoded, so it selects by both readings.
   public Optional<EventRule> find(EventKind kind, String object) {
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
     return Stream.concat(all.stream(), all.stream().map(EventRule::asEncoded))
         .filter(rule -> rule.matches(kind, object))
         .findFirst();

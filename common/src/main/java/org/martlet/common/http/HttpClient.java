@@ -17,6 +17,11 @@ public interface HttpClient extends AutoCloseable {
   /// pulled only after [Upload#proceed].
   Upload open(Endpoint to, Request request, Timeouts timeouts);
 
+  /// Whether a connection to the server is open, or none is needed.
+  default boolean isConnected(Endpoint to) {
+    return true;
+  }
+
   @Override
   void close();
 

@@ -13,6 +13,12 @@ public interface ServerRequest {
     return false;
   }
 
+  /// Whether the server has closed the connection because it stops. To the handler, that looks as
+  /// if the client had gone.
+  default boolean wasCutOff() {
+    return false;
+  }
+
   /// Whether the client waits for `100 Continue` before it sends the body. The server sends it
   /// automatically when the body is first pulled. If the response comes before that, the body is
   /// never read.

@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A database that remembers the small values of some families that were read or written lately,
 /// and which keys have none. Even from RocksDB's own cache, a lookup takes microseconds.
 ///
-/// Only [#get(KeyValueFamily, byte[])] uses the cache.
+/// Only [#get(KeyValueFamily, byte[])] and [#peek] use the cache.
 ///
 /// - Invariant: a read gets what the database has at some moment during the call. So the cache
 ///   never lags behind a cursor, or behind another key of the same batch.
@@ -95,6 +96,31 @@ public final class CachedStore extends ForwardingStore {
       slots.compareAndSet(slot, kept, read);
     }
     return value;
+  }
+
+  /// What the cache has of a key. Never asks the database, so it does not block.
+  ///
+  /// @return empty if the cache does not know the key
+  public Optional<Known> peek(KeyValueFamily family, byte[] key) {
+    int id = familyIds[families.indexOf(family)];
+    Entry kept = slots.get(slot(id, key));
+    return kept.family == id && Arrays.equals(kept.key, key)
+        ? Optional.of(new Known(kept.value))
+        : Optional.empty();
+  }
+
+  /// The value of a key that the cache knows.
+  public static final class Known {
+    private final byte @Nullable [] value;
+
+    private Known(byte @Nullable [] value) {
+      this.value = value;
+    }
+
+    /// Empty if the key has none.
+    public Optional<byte[]> value() {
+      return Optional.ofNullable(copy(value));
+    }
   }
 
   private static byte @Nullable [] copy(byte @Nullable [] value) {

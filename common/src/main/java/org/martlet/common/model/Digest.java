@@ -19,6 +19,16 @@ public record Digest(long high, long low) {
     return new Digest(from.getLong(), from.getLong());
   }
 
+  /// The opposite of [#toString].
+  ///
+  /// @throws IllegalArgumentException if the text is not 32 hexadecimal digits
+  public static Digest parse(String hex) {
+    if (hex.length() != 2 * BYTES) {
+      throw new IllegalArgumentException("a digest has 32 hexadecimal digits, not " + hex.length());
+    }
+    return read(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
+  }
+
   public void write(ByteBuffer to) {
     to.putLong(high).putLong(low);
   }

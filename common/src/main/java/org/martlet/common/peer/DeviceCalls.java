@@ -51,6 +51,17 @@ public final class DeviceCalls {
     public byte[] body() {
       return body;
     }
+
+    /// Whether the device says that it is a primary for the request.
+    ///
+    /// @throws IllegalArgumentException if it does not say
+    public boolean isPrimary() {
+      return switch (headers.getOr(BackendHeaders.PRIMARY, "")) {
+        case "true" -> true;
+        case "false" -> false;
+        default -> throw new IllegalArgumentException(BackendHeaders.PRIMARY + " is missing");
+      };
+    }
   }
 
   /// Decodes the bytes of an answer.

@@ -102,6 +102,15 @@ public final class BackendHeaders {
   /// it, the object server uses its device's index among the primaries.
   public static final String REPLICA_INDEX = "X-Backend-Replica-Index";
 
+  /// In the response to a change: the record's row in the listing, see [RowReport].
+  public static final String ROW = "X-Backend-Row";
+
+  /// The content type of that row.
+  public static final String ROW_TYPE = "X-Backend-Row-Type";
+
+  /// Once for each container device that has that row.
+  public static final String ROW_TAKEN_BY = "X-Backend-Row-Taken-By";
+
   /// `yes`: an object PUT or DELETE that does not change a listing.
   public static final String NO_LISTING_UPDATE = "X-Backend-No-Listing-Update";
 
@@ -139,7 +148,8 @@ public final class BackendHeaders {
   public static final String NEXT_ROW = "X-Backend-Next-Row";
 
   /// On a PUT or DELETE of an object: `true` keeps the present versions and writes a new one;
-  /// `suspended` on a DELETE replaces the version `null` by a delete marker.
+  /// `suspended` on a DELETE replaces the version `null` by a delete marker. On a GET or HEAD:
+  /// `true` says that the object may have versions, which [#STATE] must cover.
   public static final String VERSIONED = "X-Backend-Versioned";
 
   /// The version of an object in a request or an answer: its data timestamp in the internal form,
@@ -197,6 +207,15 @@ public final class BackendHeaders {
   /// answer without a promise.
   public static final String CLAIM = "X-Backend-Claim";
 
+  /// In any answer of a device that has no full vote about the name: see [Standing].
+  public static final String STANDING = "X-Backend-Standing";
+
+  /// In the response to a GET or HEAD of an object: the digest of its [ShownState].
+  public static final String STATE = "X-Backend-State";
+
+  /// On a HEAD of an object: `true` asks only for [#STATE] and the clocks.
+  public static final String STATE_ONLY = "X-Backend-State-Only";
+
   /// In the answer to a claim: the device became a primary of the object by a ring whose data is
   /// still moving, and may lack data that others have.
   public static final String NEWCOMER = "X-Backend-Newcomer";
@@ -205,11 +224,37 @@ public final class BackendHeaders {
   /// none.
   public static final String CLAIMED = "X-Backend-Claimed";
 
+  /// `true` on a change: 409 unless its clock is later than all that the device has of the name.
+  public static final String TENTATIVE = "X-Backend-Tentative";
+
+  /// `true` on a plain change: 409 if the device has promised a later clock to a [#CLAIM].
+  public static final String HEEDS_PROMISES = "X-Backend-Heeds-Promises";
+
+  /// In that 409: the clock of the promise. In the 202 to a [#CLAIM]: that of the promise before.
+  public static final String PROMISED = "X-Backend-Promised";
+
+  /// `true` in the 409 to a plain change: the device has had this change from a replica.
+  public static final String HELD = "X-Backend-Held";
+
+  /// Instead of [#HELD]: it has not had the change for at least this many milliseconds.
+  public static final String NOT_HELD_FOR = "X-Backend-Not-Held-For";
+
+  /// `true` on a HEAD: the answer needs only [#STORED_TIMESTAMP], with the clock that a
+  /// [#TENTATIVE] change must exceed.
+  public static final String LATEST_CLOCK = "X-Backend-Latest-Clock";
+
   /// Names a proxy process. A HEAD with it takes a lease; a change with it gets [#LEASE_WAIT].
   public static final String LEASE_HOLDER = "X-Backend-Lease-Holder";
 
   /// On the response to a change: the milliseconds for which other proxies' leases still run.
   public static final String LEASE_WAIT = "X-Backend-Lease-Wait";
+
+  /// `true` on a container's PUT or DELETE: the sender tells the account, so the response does not
+  /// wait for the server's own report.
+  public static final String TELLS_ACCOUNT = "X-Backend-Tells-Account";
+
+  /// `true` on the response to a container's PUT: this replica did not have it.
+  public static final String CREATED = "X-Backend-Created";
 
   /// On the response to a PUT or POST: the latest clock of the entries that it could not replace.
   public static final String SUPERSEDED = "X-Backend-Superseded-By";
@@ -222,6 +267,18 @@ public final class BackendHeaders {
 
   /// On the response to a HEAD or GET: the weight (`RowsClock`) of the replica's rows.
   public static final String ROWS_WEIGHT = "X-Backend-Rows-Weight";
+
+  /// On the same responses: the digest of the whole listing, its own state included.
+  public static final String LISTING_DIGEST = "X-Backend-Listing-Digest";
+
+  /// `true` on the GET of a listing: the response has the [#SPAN] of its page.
+  public static final String TELL_SPAN = "X-Backend-Tell-Span";
+
+  /// The rows on which a page depends. On a HEAD: asks for their [#SPAN_DIGEST].
+  public static final String SPAN = "X-Backend-Span";
+
+  /// The digest of the rows of a [#SPAN], deleted ones included.
+  public static final String SPAN_DIGEST = "X-Backend-Span-Digest";
 
   private BackendHeaders() {}
 }

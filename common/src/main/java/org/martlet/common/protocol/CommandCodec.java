@@ -83,6 +83,8 @@ public final class CommandCodec {
       to.add(BackendHeaders.NO_LISTING_UPDATE, "yes");
     }
     flag(BackendHeaders.OPEN_EXPIRED, change.opensExpired(), to);
+    flag(BackendHeaders.TENTATIVE, change.isTentative(), to);
+    flag(BackendHeaders.HEEDS_PROMISES, change.heedsPromises(), to);
     return to;
   }
 
@@ -245,7 +247,9 @@ public final class CommandCodec {
             : OptionalLong.of(BackendFields.seconds(IF_DELETE_AT, deleteAt)),
         !isTrue(from, BackendHeaders.REPLICATION)
             && !isTrue(from, BackendHeaders.NO_LISTING_UPDATE),
-        BackendFields.opensExpired(from));
+        BackendFields.opensExpired(from),
+        isTrue(from, BackendHeaders.TENTATIVE),
+        isTrue(from, BackendHeaders.HEEDS_PROMISES));
   }
 
   private static DeviceCommand makeCurrent(Headers from) {

@@ -16,6 +16,10 @@ import org.martlet.common.model.Timestamp;
 ///     deletions, and for any claimed change
 /// @param updatesListing whether the device reports the change to the container
 /// @param opensExpired whether an expired object counts as existing
+/// @param isTentative whether the sender does not know if its clock is above those of the name. If
+///     it is not, the device refuses the change, and does not merge it
+/// @param heedsPromises whether the device refuses it if it has promised a later clock to an
+///     exclusive write
 public record DeviceChange(
     DeviceCommand command,
     Timestamp at,
@@ -23,10 +27,12 @@ public record DeviceChange(
     List<Timestamp> claimed,
     OptionalLong ifDeleteAt,
     boolean updatesListing,
-    boolean opensExpired) {
+    boolean opensExpired,
+    boolean isTentative,
+    boolean heedsPromises) {
   static DeviceChange of(DeviceCommand command, Timestamp at) {
     return new DeviceChange(
-        command, at, Optional.empty(), List.of(), OptionalLong.empty(), true, false);
+        command, at, Optional.empty(), List.of(), OptionalLong.empty(), true, false, false, false);
   }
 
   /// Whether this is the second step of an exclusive write.
@@ -37,26 +43,73 @@ public record DeviceChange(
   /// The same with another clock.
   public DeviceChange withClock(Timestamp other) {
     return new DeviceChange(
-        command, other, event, claimed, ifDeleteAt, updatesListing, opensExpired);
+        command,
+        other,
+        event,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heedsPromises);
   }
 
   public DeviceChange withEvent(Optional<String> text) {
-    return new DeviceChange(command, at, text, claimed, ifDeleteAt, updatesListing, opensExpired);
+    return new DeviceChange(
+        command,
+        at,
+        text,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heedsPromises);
   }
 
   public DeviceChange withClaimed(List<Timestamp> states) {
-    return new DeviceChange(command, at, event, states, ifDeleteAt, updatesListing, opensExpired);
+    return new DeviceChange(
+        command,
+        at,
+        event,
+        states,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heedsPromises);
   }
 
   public DeviceChange withIfDeleteAt(OptionalLong seconds) {
-    return new DeviceChange(command, at, event, claimed, seconds, updatesListing, opensExpired);
+    return new DeviceChange(
+        command,
+        at,
+        event,
+        claimed,
+        seconds,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heedsPromises);
   }
 
   public DeviceChange withoutListingUpdate() {
-    return new DeviceChange(command, at, event, claimed, ifDeleteAt, false, opensExpired);
+    return new DeviceChange(
+        command, at, event, claimed, ifDeleteAt, false, opensExpired, isTentative, heedsPromises);
   }
 
   public DeviceChange withOpenExpired(boolean opens) {
-    return new DeviceChange(command, at, event, claimed, ifDeleteAt, updatesListing, opens);
+    return new DeviceChange(
+        command, at, event, claimed, ifDeleteAt, updatesListing, opens, isTentative, heedsPromises);
+  }
+
+  public DeviceChange withTentative(boolean is) {
+    return new DeviceChange(
+        command, at, event, claimed, ifDeleteAt, updatesListing, opensExpired, is, heedsPromises);
+  }
+
+  public DeviceChange withHeedsPromises(boolean heeds) {
+    return new DeviceChange(
+        command, at, event, claimed, ifDeleteAt, updatesListing, opensExpired, isTentative, heeds);
   }
 }

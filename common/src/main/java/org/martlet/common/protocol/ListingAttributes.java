@@ -54,6 +54,9 @@ public final class ListingAttributes {
   /// The object that a website shows for every error; set through the S3 API.
   public static final String ERROR_PAGE = CONTAINER + "Web-Error-Page";
 
+  /// The mark of a deletion that has begun, and the beginning of the name of its verdict.
+  public static final String CLOSING = CONTAINER + "Closing";
+
   /// Whether segments that no manifest names are removed.
   public static final String REMOVE_SEGMENTS = CONTAINER + "Remove-Unreferenced-Segments";
 

@@ -64,6 +64,12 @@ public record Selection(
     return conditions.status(etag, head.lastModified().orElse(0));
   }
 
+  /// The same as [#encode(Timestamp, boolean)], for a read whose [ShownState] is compared.
+  public Headers encode(Timestamp now, boolean opensExpired, Versioning versioning) {
+    Headers headers = encode(now, opensExpired);
+    return versioning == Versioning.NEVER ? headers : headers.add(BackendHeaders.VERSIONED, "true");
+  }
+
   /// The headers for a device. `If-Range` is not among them: the reader decides it.
   ///
   /// @param now decides whether the object has expired

@@ -28,6 +28,11 @@ public final class StoragePolicies {
     }
   }
 
+  /// The only policy of a cluster that defines none.
+  public static StoragePolicies single(Consistency consistency) {
+    return new StoragePolicies(List.of(new StoragePolicy(0, "Policy-0", true, false, consistency)));
+  }
+
   public List<StoragePolicy> all() {
     return policies;
   }

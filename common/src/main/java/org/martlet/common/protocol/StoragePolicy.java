@@ -8,7 +8,9 @@ package org.martlet.common.protocol;
 /// @param isDefault whether it applies to containers without a policy of their own; exactly one
 ///     policy is the default
 /// @param deprecated no new containers may use it
-public record StoragePolicy(int index, String name, boolean isDefault, boolean deprecated) {
+/// @param consistency of its objects, and of the listings and settings of its containers
+public record StoragePolicy(
+    int index, String name, boolean isDefault, boolean deprecated, Consistency consistency) {
   public StoragePolicy {
     if (index < 0) {
       throw new IllegalArgumentException("a policy index is negative: " + index);
@@ -20,6 +22,11 @@ public record StoragePolicy(int index, String name, boolean isDefault, boolean d
     if (isDefault && deprecated) {
       throw new IllegalArgumentException("policy " + name + " is both default and deprecated");
     }
+  }
+
+  /// A policy whose configuration says nothing about consistency.
+  public StoragePolicy(int index, String name, boolean isDefault, boolean deprecated) {
+    this(index, name, isDefault, deprecated, Consistency.AVAILABLE);
   }
 
   private static boolean nameCharacter(int c) {

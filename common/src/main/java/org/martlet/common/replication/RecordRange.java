@@ -2,8 +2,10 @@ package org.martlet.common.replication;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.model.Timestamp;
 
 /// A range of records in the order of their names.
 ///
@@ -25,6 +27,13 @@ public record RecordRange(RecordName first, @Nullable RecordName until) {
   /// One record.
   public static RecordRange of(RecordName name) {
     return new RecordRange(name, name.next().orElse(null));
+  }
+
+  /// The versions of an object from the newest one to this moment, inclusive.
+  public static RecordRange versionsSince(ObjectHash hash, Timestamp moment) {
+    RecordName beforeVersions = new RecordName(hash, Facet.CLAIM, Timestamp.ZERO);
+    return new RecordRange(
+        beforeVersions.next().orElseThrow(), RecordName.version(hash, moment).next().orElse(null));
   }
 
   public boolean contains(RecordName name) {

@@ -17,4 +17,11 @@ public record RowSpan(String after, String to) {
   public boolean isOpen() {
     return to.isEmpty();
   }
+
+  /// The shortest span that contains both.
+  public RowSpan with(RowSpan other) {
+    boolean endsLater = RowNames.compare(RowNames.orPastAll(to), RowNames.orPastAll(other.to)) > 0;
+    return new RowSpan(
+        RowNames.compare(after, other.after) < 0 ? after : other.after, endsLater ? to : other.to);
+  }
 }

@@ -1,5 +1,6 @@
 package org.martlet.common.ring;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.martlet.common.model.Md5;
@@ -62,6 +63,15 @@ public final class RingFile {
             SectionedRingWriter.write(file, ring, format, out);
           }
         });
+  }
+
+  /// The bytes that [#write(Path, Ring)] would give a file, for a ring that fits into version 1.
+  ///
+  /// @throws IOException if it does not fit
+  public static byte[] content(Path file, Ring ring) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    RingFileWriter.write(file, ring, out);
+    return out.toByteArray();
   }
 
   /// A ring from a file.

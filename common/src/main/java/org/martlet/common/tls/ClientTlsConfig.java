@@ -3,6 +3,7 @@ package org.martlet.common.tls;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 
 /// How to connect to a cluster's servers: the table `[tls]` of its file.
 ///
@@ -26,6 +27,6 @@ public record ClientTlsConfig(
     return new ClientTlsConfig(
         table.bool("between_servers", NONE.betweenServers),
         table.optionalPath("ca"),
-        table.optionalText("server_name"));
+        HostKeys.optionalName(table, "server_name"));
   }
 }

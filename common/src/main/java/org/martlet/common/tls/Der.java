@@ -37,6 +37,13 @@ final class Der {
     return out.toByteArray();
   }
 
+  /// Elements one after the other, as a part of a sequence.
+  static byte[] joined(byte[]... elements) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Arrays.stream(elements).forEach(out::writeBytes);
+    return out.toByteArray();
+  }
+
   static byte[] sequence(byte[]... parts) {
     return of(SEQUENCE, parts);
   }

@@ -16,19 +16,21 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import org.martlet.common.model.Sha256;
 
-/// Makes a certificate with its key (EC, P-256), for trying Martlet and for tests. The JDK has no
-/// public way to make one.
+/// Makes a certificate with its key (EC, P-256). The JDK has no public way to make one.
 ///
-/// - Shape: X.509 version 3 (RFC 5280), signed with ECDSA and SHA-256.
+/// - Shape: X.509 version 3 (RFC 5280), signed with ECDSA and SHA-256. It has the key identifiers
+///   that strict clients demand, such as Python's since 3.13.
 public final class NewCertificate {
   private static final byte[] ECDSA_SHA256 = Der.sequence(Der.object(1, 2, 840, 10045, 4, 3, 2));
   private static final byte[] TRUE = {(byte) 0xff};
   private static final int SERIAL_BITS = 127;
+  private static final int KEY_ID_BYTES = 20;
   private static final Instant SHORT_YEARS_END = Instant.parse("2050-01-01T00:00:00Z");
 
   private final X509Certificate certificate;
@@ -45,7 +47,18 @@ public final class NewCertificate {
   /// Makes a certificate that can sign others.
   public static NewCertificate authority(String name, Validity valid) {
     KeyPair keys = keys();
-    return make(name(name), keys, name(name), keys.getPrivate(), valid, List.of());
+    return make(name(name), keys, name(name), keys, valid, List.of());
+  }
+
+  /// Reads an authority that was made and saved earlier.
+  public static NewCertificate read(TlsFiles files) throws TlsProblem {
+    X509Certificate certificate = Certificates.read(files.certificate()).getFirst();
+    PrivateKey key = PrivateKeys.read(files.key(), certificate.getPublicKey());
+    if (!key.getAlgorithm().equals("EC") || !PrivateKeys.match(key, certificate.getPublicKey())) {
+      throw new TlsProblem(
+          files.key(), "it is not the EC key of the first certificate in " + files.certificate());
+    }
+    return new NewCertificate(certificate, key);
   }
 
   /// Makes a certificate that signs itself. Clients must be told to trust it.
@@ -53,13 +66,23 @@ public final class NewCertificate {
   /// @param hosts names and addresses of the server
   public static NewCertificate selfSigned(String name, List<String> hosts, Validity valid) {
     KeyPair keys = keys();
-    return make(name(name), keys, name(name), keys.getPrivate(), valid, hosts);
+    return make(name(name), keys, name(name), keys, valid, hosts);
   }
 
   /// Makes a certificate that this authority signs.
   public NewCertificate issue(String name, List<String> hosts, Validity valid) {
     byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
-    return make(name(name), keys(), issuer, key, valid, hosts);
+    KeyPair signer = new KeyPair(certificate.getPublicKey(), key);
+    return make(name(name), keys(), issuer, signer, valid, hosts);
+  }
+
+  /// Whether a certificate that was made here is for exactly these names and addresses.
+  public static boolean isFor(X509Certificate certificate, List<String> hosts) {
+    return Arrays.equals(certificate.getExtensionValue("2.5.29.17"), Der.octets(names(hosts)));
+  }
+
+  public X509Certificate certificate() {
+    return certificate;
   }
 
   public String certificatePem() {
@@ -97,9 +120,11 @@ public final class NewCertificate {
       byte[] subject,
       KeyPair keys,
       byte[] issuer,
-      PrivateKey signer,
+      KeyPair signer,
       Validity valid,
       List<String> hosts) {
+    byte[] extensions =
+        Der.sequence(hosts.isEmpty() ? ofAuthority() : ofServer(hosts), keyIds(keys, signer));
     byte[] content =
         Der.sequence(
             Der.of(0xa0, Der.integer(BigInteger.TWO)),
@@ -109,10 +134,10 @@ public final class NewCertificate {
             Der.sequence(time(valid.from()), time(valid.until())),
             subject,
             keys.getPublic().getEncoded(),
-            Der.of(0xa3, hosts.isEmpty() ? ofAuthority() : ofServer(hosts)));
+            Der.of(0xa3, extensions));
     try {
       Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign(signer);
+      signature.initSign(signer.getPrivate());
       signature.update(content);
       byte[] whole = Der.sequence(content, ECDSA_SHA256, Der.bits(signature.sign()));
       X509Certificate made =
@@ -127,20 +152,34 @@ public final class NewCertificate {
 
   /// May sign certificates (`basicConstraints`, `keyUsage`).
   private static byte[] ofAuthority() {
-    return Der.sequence(
+    return Der.joined(
         extension(Der.object(2, 5, 29, 19), true, Der.sequence(Der.of(0x01, TRUE))),
         extension(Der.object(2, 5, 29, 15), true, Der.of(0x03, new byte[] {1, 6})));
   }
 
   /// Is a server with these names (`subjectAltName`, `extendedKeyUsage`).
   private static byte[] ofServer(List<String> hosts) {
-    List<byte[]> names = new ArrayList<>();
-    hosts.forEach(host -> names.add(host(host)));
-    return Der.sequence(
+    return Der.joined(
         extension(Der.object(2, 5, 29, 19), true, Der.sequence()),
         extension(
             Der.object(2, 5, 29, 37), false, Der.sequence(Der.object(1, 3, 6, 1, 5, 5, 7, 3, 1))),
-        extension(Der.object(2, 5, 29, 17), false, Der.sequence(names.toArray(byte[][]::new))));
+        extension(Der.object(2, 5, 29, 17), false, names(hosts)));
+  }
+
+  private static byte[] names(List<String> hosts) {
+    return Der.sequence(hosts.stream().map(NewCertificate::host).toArray(byte[][]::new));
+  }
+
+  /// Says which key it has, and which key has signed it (`subjectKeyIdentifier`,
+  /// `authorityKeyIdentifier`).
+  private static byte[] keyIds(KeyPair own, KeyPair signer) {
+    return Der.joined(
+        extension(Der.object(2, 5, 29, 14), false, Der.octets(keyId(own))),
+        extension(Der.object(2, 5, 29, 35), false, Der.sequence(Der.of(0x80, keyId(signer)))));
+  }
+
+  private static byte[] keyId(KeyPair keys) {
+    return Arrays.copyOf(Sha256.digest().digest(keys.getPublic().getEncoded()), KEY_ID_BYTES);
   }
 
   private static byte[] extension(byte[] id, boolean critical, byte[] value) {

@@ -23,6 +23,8 @@ final class PrivateKeys {
 
   private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
 
+  private static final byte[] TEXT = {1, 2, 3};
+
   private PrivateKeys() {}
 
   /// Reads the key that belongs to a certificate.
@@ -100,23 +102,39 @@ final class PrivateKeys {
     if (!key.getAlgorithm().equals(certified.getAlgorithm())) {
       return false;
     }
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> key.getAlgorithm();
-        };
-    byte[] text = {1, 2, 3};
     try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(key);
-      signature.update(text);
-      byte[] signed = signature.sign();
+      byte[] signed = sign(key);
+      Signature signature = signatureFor(key);
       signature.initVerify(certified);
-      signature.update(text);
+      signature.update(TEXT);
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
       return false;
     }
+  }
+
+  /// Whether the JDK can sign with it. It reads keys on more curves than that.
+  static boolean signs(PrivateKey key) {
+    try {
+      return sign(key).length > 0;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  private static byte[] sign(PrivateKey key) throws GeneralSecurityException {
+    Signature signature = signatureFor(key);
+    signature.initSign(key);
+    signature.update(TEXT);
+    return signature.sign();
+  }
+
+  private static Signature signatureFor(PrivateKey key) throws NoSuchAlgorithmException {
+    return Signature.getInstance(
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        });
   }
 }

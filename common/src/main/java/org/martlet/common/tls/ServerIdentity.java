@@ -2,6 +2,7 @@ package org.martlet.common.tls;
 
 import java.nio.file.Path;
 import java.security.PrivateKey;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.List;
 /// The identity of a server: its certificate, those of the authorities that signed it, and the key.
 public final class ServerIdentity {
   private static final Duration USUAL_NOTICE = Duration.ofDays(14);
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 
   private final List<X509Certificate> chain;
   private final PrivateKey key;
@@ -26,6 +28,9 @@ public final class ServerIdentity {
     List<X509Certificate> chain = Certificates.read(files.certificate());
     X509Certificate own = chain.getFirst();
     PrivateKey key = PrivateKeys.read(files.key(), own.getPublicKey());
+    if (key.getAlgorithm().equals(own.getPublicKey().getAlgorithm()) && !PrivateKeys.signs(key)) {
+      throw new TlsProblem(files.certificate(), KeyKind.of(own.getPublicKey()).unusable());
+    }
     if (!PrivateKeys.match(key, own.getPublicKey())) {
       boolean later = chain.stream().anyMatch(one -> PrivateKeys.match(key, one.getPublicKey()));
       throw later
@@ -63,6 +68,20 @@ public final class ServerIdentity {
 
   public PrivateKey key() {
     return key;
+  }
+
+  public KeyKind keyKind() {
+    return KeyKind.of(chain.getFirst().getPublicKey());
+  }
+
+  /// Whether the certificate's purposes, if it names any, include that of a server.
+  public boolean isForServers() {
+    try {
+      List<String> purposes = chain.getFirst().getExtendedKeyUsage();
+      return purposes == null || purposes.contains(SERVER_AUTH);
+    } catch (CertificateParsingException e) {
+      return false;
+    }
   }
 
   /// When the certificate expires.

@@ -10,7 +10,9 @@ import org.martlet.common.config.ConfigTable;
 /// @param files none for a server without TLS
 /// @param minVersion `1.2` or `1.3`
 /// @param acceptPlain whether the same port also accepts plain HTTP
-public record ServerTlsConfig(Optional<TlsFiles> files, String minVersion, boolean acceptPlain) {
+/// @param servesPlain whether the server accepts plain HTTP at this port or at another
+public record ServerTlsConfig(
+    Optional<TlsFiles> files, String minVersion, boolean acceptPlain, boolean servesPlain) {
   private static final Set<String> VERSIONS = Set.of("1.2", "1.3");
 
   public static final ServerTlsConfig NONE = new ServerTlsConfig(Optional.empty(), "1.2", false);
@@ -20,6 +22,16 @@ public record ServerTlsConfig(Optional<TlsFiles> files, String minVersion, boole
       throw new IllegalArgumentException(
           "min_version is neither \"1.2\" nor \"1.3\": " + minVersion);
     }
+  }
+
+  /// For a server without other ports.
+  public ServerTlsConfig(Optional<TlsFiles> files, String minVersion, boolean acceptPlain) {
+    this(files, minVersion, acceptPlain, acceptPlain);
+  }
+
+  /// The same for a server that has another port for plain HTTP.
+  public ServerTlsConfig besidePlainPort() {
+    return new ServerTlsConfig(files, minVersion, acceptPlain, true);
   }
 
   /// The usual settings with these files.

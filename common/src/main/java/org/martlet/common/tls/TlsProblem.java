@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public final class TlsProblem extends IOException {
   private static final long serialVersionUID = 1;
 
-  TlsProblem(Path file, String fault) {
+  public TlsProblem(Path file, String fault) {
     super(file + ": " + fault);
   }
 

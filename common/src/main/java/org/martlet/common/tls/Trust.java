@@ -50,6 +50,12 @@ public final class Trust extends X509ExtendedTrustManager {
     return new Trust(file, serverName);
   }
 
+  /// Trusts the server that has this certificate file, at whichever address it is reached.
+  public static Trust ofServer(Path certificate) throws TlsProblem {
+    return new Trust(
+        certificate, names(Certificates.read(certificate).getFirst()).stream().findFirst());
+  }
+
   private static X509ExtendedTrustManager authorities(Path file) throws TlsProblem {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");

@@ -239,8 +239,27 @@ class ConfigReaderTest {
   void reportsWhatARecordRefusesAndGoesOn() {
     assertThat(problems("[limits]\nlow = \"2 MiB\"\n[listen]\nport = 0\n"))
         .containsExactlyInAnyOrder(
-            "line 1: [limits]: low is above high; set there: low = \"2 MiB\" (line 2)",
+            "line 2: [limits]: low is above high (because of low = \"2 MiB\")",
             "line 4: listen.port is not from 1 to 65535: 0");
+  }
+
+  @Test
+  void blamesOnlyTheKeysThatARefusalIsAbout() {
+    assertThat(problems("[limits]\ntimeout = \"1 s\"\nlow = \"200 KiB\"\nhigh = \"100 KiB\"\n"))
+        .containsExactly(
+            "line 3: [limits]: low is above high (because of low = \"200 KiB\" and high ="
+                + " \"100 KiB\" in line 4)");
+  }
+
+  @Test
+  void keysAfterARefusalAreNotUnknown() {
+    Function<ConfigTable, Object> reader =
+        root -> List.of(Integer.parseInt(root.text("a", "1")), root.table("listen", Listen::read));
+
+    assertThat(problems("a = \"x\"\nzebra = 1\n[listen]\nport = 1\n", reader))
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("line 1: ").endsWith("(because of a = \"x\")"),
+            second -> assertThat(second).isEqualTo("line 2: zebra is unknown"));
   }
 
   @Test
@@ -267,7 +286,7 @@ class ConfigReaderTest {
             "line 2: users must be a list of tables: [[users]]");
     assertThat(problems("[[users]]\nname = \"a\"\nkey = \"k\"\n[[users]]\nkey = 5\nnme = \"b\"\n"))
         .containsExactlyInAnyOrder(
-            "users[2].name is missing",
+            "line 4: users[2].name is missing",
             "line 5: users[2].key is not a text in quotes",
             "line 6: users[2].nme is unknown; did you mean name?");
   }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OverridesTest {
   private static final String FILE = "object-server.toml";
@@ -196,5 +198,82 @@ class OverridesTest {
                     "MARTLET_HEAP", "1g",
                     "PATH", "/bin")))
         .containsExactly("MARTLET_OBJECTSERVER__X");
+  }
+
+  private String fileWith(String content) throws IOException {
+    return Files.writeString(Files.createTempFile(directory, "value", ""), content).toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{name = \"x\"}]\n",
+        "\r\n[\r\n  {name = \"x\"},\r\n]\r\n",
+        "# ours\n[[users]]\nname = \"x\"\n"
+      })
+  void tablesComeFromAFile(String content) throws Exception {
+    assertThat(parse("", Map.of("MARTLET_OBJECT_SERVER__USERS_FILE", fileWith(content))).users())
+        .containsExactly(new User("x"));
+  }
+
+  @Test
+  void aFileIsTomlOnlyForKeysThatTakeNoText() throws Exception {
+    Config config =
+        parse(
+            "",
+            Map.of(
+                "MARTLET_OBJECT_SERVER__FAST_FILE", fileWith("true\n"),
+                "MARTLET_OBJECT_SERVER__SERVER_SIDE_FILE", fileWith("{host = \"h\"}"),
+                "MARTLET_OBJECT_SERVER__SERVER_SIDE__PORT_FILE", fileWith("1\n"),
+                "MARTLET_OBJECT_SERVER__SERVER_SIDE__SECRET_FILE", fileWith("[1]")));
+
+    assertThat(config)
+        .isEqualTo(new Config(new Listen("h", 1, new Secret("[1]")), true, List.of()));
+  }
+
+  @Test
+  void mistakesInTablesFromAFileNameTheVariableAndNotTheContent() throws Exception {
+    String variable = "MARTLET_OBJECT_SERVER__USERS_FILE";
+    assertThat(problems("", Map.of(variable, fileWith("[{name = \"hush}]"))))
+        .containsExactly("users, set by " + variable + ", starts like a TOML value but is not one");
+    assertThat(problems("", Map.of(variable, fileWith("[{}]"))))
+        .containsExactly("users[1].name, set by " + variable + ", is missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a,b", "a, b,", "a\r\nb\r\n", "[\"a\", \"b\"]"})
+  void aListOfTextsNeedsNoToml(String given) throws Exception {
+    for (Map<String, String> environment :
+        List.of(
+            Map.of("MARTLET_OBJECT_SERVER__LIST", given),
+            Map.of("MARTLET_OBJECT_SERVER__LIST_FILE", fileWith(given)))) {
+      Overrides overrides = Overrides.of(FILE, environment);
+      assertThat(
+              ConfigReader.parse(FILE, "", overrides, root -> root.texts("list", List.of()))
+                  .config())
+          .containsExactly("a", "b");
+    }
+  }
+
+  @Test
+  void theConfigurationNamesTheFileOfASecret() throws Exception {
+    String named = "[server_side]\nsecret_file = \"%s\"\n";
+    String text = named.formatted(fileWith("hush\r\n"));
+
+    assertThat(parse(text, Map.of()).listen().secret().reveal()).isEqualTo("hush");
+    assertThat(parse(text, Map.of("MARTLET_OBJECT_SERVER__SERVER_SIDE__SECRET", "v")).listen())
+        .extracting(Listen::secret)
+        .isEqualTo(new Secret("v"));
+    assertThat(problems(text + "secret = \"x\"\n", Map.of()))
+        .containsExactly(
+            "line 2: server_side.secret_file and secret are both set: delete one of them");
+    assertThat(problems(named.formatted(fileWith("\n")), Map.of()))
+        .singleElement()
+        .asString()
+        .startsWith("line 2: server_side.secret_file names an empty file");
+    assertThat(problems(named.formatted(directory.resolve("none")), Map.of()))
+        .singleElement()
+        .asString()
+        .startsWith("line 2: server_side.secret_file names a file that cannot be read");
   }
 }

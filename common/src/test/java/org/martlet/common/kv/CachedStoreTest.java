@@ -67,6 +67,20 @@ class CachedStoreTest extends KeyValueContract {
   }
 
   @Test
+  void aPeekNeverAsksTheDatabaseAndNeverLagsBehindIt() throws Exception {
+    CachedStore store = (CachedStore) open();
+    assertThat(store.peek(ROWS, bytes("a"))).isEmpty();
+    put(store, "a", "1");
+    assertThat(store.peek(ROWS, bytes("a")).orElseThrow().value()).hasValue(bytes("1"));
+
+    after.put("write", () -> assertThat(store.peek(ROWS, bytes("a"))).isEmpty());
+    put(store, "a", "2");
+    assertThat(after).isEmpty();
+    assertThat(store.peek(ROWS, bytes("a")).orElseThrow().value()).hasValue(bytes("2"));
+    assertThat(databases.takeLooks()).isZero();
+  }
+
+  @Test
   void answersWhatWasWrittenOrReadWithoutTheDatabase() throws Exception {
     KeyValueStore store = open();
     put(store, "a", "1");

@@ -379,6 +379,8 @@ class CommandCodecTest {
             ? OptionalLong.empty()
             : OptionalLong.of(random.nextLong(10_000_000_000L)),
         random.nextBoolean(),
+        random.nextBoolean(),
+        random.nextBoolean(),
         random.nextBoolean());
   }
 

@@ -2,6 +2,7 @@ package org.martlet.common.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.martlet.common.tls.OddCertificates.pem;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,11 +80,6 @@ class ServerIdentityTest {
     int algorithm = 2 + pkcs8[header + version + 1];
     int octets = header + version + algorithm;
     return pkcs8.length - octets - 2 - (pkcs8[octets + 1] < 0 ? 1 : 0);
-  }
-
-  private static String pem(String label, byte[] content) {
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-        .formatted(label, Base64.getMimeEncoder().encodeToString(content), label);
   }
 
   @Test

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.JsonFaults;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 import tools.jackson.core.JacksonException;
@@ -48,7 +49,7 @@ record Scenario(RingBuilder start, long seed, List<List<Change>> rounds) {
     } catch (TextFile.NotText e) {
       throw new CliException(file + ": " + e.getMessage());
     } catch (JacksonException e) {
-      throw new CliException(file + ": not JSON: " + e.getOriginalMessage());
+      throw new CliException(file + ": not JSON: " + JsonFaults.inWords(e));
     }
     if (!root.isObject()) {
       throw new CliException(file + ": not a JSON object");

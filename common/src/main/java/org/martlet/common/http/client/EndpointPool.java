@@ -87,6 +87,15 @@ final class EndpointPool {
     }
   }
 
+  boolean isConnected() {
+    lock.lock();
+    try {
+      return !connections.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Removes a call from the queue; false if it is not there.
   boolean forget(ClientCall call) {
     lock.lock();
@@ -247,7 +256,7 @@ final class EndpointPool {
     client
         .loops()
         .lookups()
-        .address(endpoint.host())
+        .address(endpoint.host(), call.timeouts().connect().dividedBy(4))
         .whenComplete((address, failure) -> orFail(call, () -> lookedUp(call, address, failure)));
   }
 

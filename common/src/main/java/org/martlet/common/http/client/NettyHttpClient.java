@@ -48,6 +48,11 @@ public final class NettyHttpClient implements HttpClient {
     return submit(to, request, timeouts, true);
   }
 
+  @Override
+  public boolean isConnected(Endpoint to) {
+    return state.pool(to).isConnected();
+  }
+
   /// The number of open connections, busy and idle.
   public int connections() {
     return state.connectionCount();

@@ -59,6 +59,12 @@ public final class LocalClient implements HttpClient {
     return call == null ? network.open(to, request, timeouts) : call;
   }
 
+  @Override
+  public boolean isConnected(Endpoint to) {
+    LocalDoor door = doors.get(to);
+    return (door != null && door.isOpen()) || network.isConnected(to);
+  }
+
   /// Ends requests whose timeout is over.
   public void sweep() {
     long now = ticker.read();

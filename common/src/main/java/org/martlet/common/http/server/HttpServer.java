@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.martlet.common.config.DurationText;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.wire.EventLoops;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A listening HTTP/1.0 and HTTP/1.1 server.
 ///
@@ -23,6 +26,7 @@ import org.martlet.common.http.wire.EventLoops;
 ///   §6.3).
 /// - Threads: [#start] and [#close] block. An [HttpHandler] says where it is called.
 public final class HttpServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
   private static final Duration CUT = Duration.ofSeconds(1);
 
   private final ServerState state;
@@ -166,6 +170,14 @@ public final class HttpServer implements AutoCloseable {
     loops.catchUp();
     state.drain();
     state.awaitEmpty(state.config().timeouts().drain());
+    int running = state.requestCount();
+    if (running > 0) {
+      LOG.warn(
+          "the server stops, and cuts off the requests that still run: {}. It gives them up to {}"
+              + " (drain_timeout of a proxy, drain of a storage server)",
+          running,
+          DurationText.format(state.config().timeouts().drain()));
+    }
     state.closeAll();
     state.awaitEnd(CUT);
   }

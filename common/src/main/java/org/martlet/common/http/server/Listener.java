@@ -8,6 +8,8 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.unix.FileDescriptor;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A socket on which a server accepts connections. None is lost when it is closed.
 ///
@@ -19,13 +21,22 @@ import java.util.concurrent.TimeUnit;
 /// - Threads: the channel's event loop; [#close] any.
 @SuppressWarnings("FutureReturnValueIgnored") // the channel tells of failures by itself
 final class Listener extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
   /// If a handshake has begun, its last packet arrives within this time.
   private static final int PASS_MILLIS = 5;
 
   /// If other processes allow new connections, there may always be another one.
   private static final int MAX_PASSES = 40;
 
+  /// After a failure; otherwise the waiting connection would cause the next one at once.
+  private static final int PAUSE_SECONDS = 1;
+
   private final Channel channel;
+
+  /// Asked for now, since that loads a library, which takes a file.
+  private final OpenFiles files = OpenFiles.ofThisProcess();
+
   private volatile boolean shared;
   private boolean tookSome;
 
@@ -53,6 +64,17 @@ final class Listener extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext ctx, Object connection) {
     tookSome = true;
     ctx.fireChannelRead(connection);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    LOG.warn("new connections at {} must wait: {}", channel.localAddress(), files.explain(cause));
+    if (channel.config().isAutoRead()) {
+      channel.config().setAutoRead(false);
+      channel
+          .eventLoop()
+          .schedule(() -> channel.config().setAutoRead(true), PAUSE_SECONDS, TimeUnit.SECONDS);
+    }
   }
 
   /// Like [#close], but for the case that all processes with the socket close it now.

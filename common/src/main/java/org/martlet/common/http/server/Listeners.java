@@ -20,6 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.martlet.common.http.wire.EventLoops;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// All sockets on which one server accepts connections: its own ports, which it may share with
 /// other processes, and ports that another process keeps.
@@ -27,6 +29,7 @@ import org.martlet.common.http.wire.EventLoops;
 /// - Threads: any; [#open] and [#close] block.
 @SuppressWarnings("FutureReturnValueIgnored") // channels tell of failures by themselves
 final class Listeners {
+  private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
   private static final int BACKLOG = 4096;
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(64 * 1024, 192 * 1024);
@@ -63,6 +66,9 @@ final class Listeners {
     ServerBootstrap bootstrap = bootstrap(loops, connections);
     InetSocketAddress address = new InetSocketAddress(config.host(), config.port());
     Port first = port(bootstrap, loops, config.sharedPort(), address);
+    OpenFiles.ofThisProcess()
+        .tooFewFor(first.number(), config.maxConnections())
+        .ifPresent(warning -> LOG.warn("{}", warning));
     return new Listeners(bootstrap, loops, config.sharedPort(), first);
   }
 

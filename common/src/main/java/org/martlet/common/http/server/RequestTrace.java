@@ -12,6 +12,7 @@ import org.martlet.common.http.Request;
 /// - Threads: the connection's event loop, except for [#concerns], which comes before the answer.
 final class RequestTrace {
   private static final int CLIENT_GONE = 499;
+  private static final int STOPPING = 503;
 
   private final ServerMeters meters;
   private final Request request;
@@ -59,6 +60,11 @@ final class RequestTrace {
   /// The client disconnected.
   void gone(long received, long sent) {
     end(status == 0 ? CLIENT_GONE : status, status == 0, received, sent);
+  }
+
+  /// The server closed the connection because it stops.
+  void cutOff(long received, long sent) {
+    end(status == 0 ? STOPPING : status, status == 0, received, sent);
   }
 
   private void end(int code, boolean whole, long received, long sent) {

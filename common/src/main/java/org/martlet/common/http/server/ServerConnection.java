@@ -58,6 +58,7 @@ final class ServerConnection extends Connection implements ServerState.Guest {
   private @Nullable UnreadRest unread;
   private boolean keepsAfterRest;
   private boolean paused;
+  private volatile boolean cutOff;
 
   ServerConnection(ServerState server) {
     this.server = server;
@@ -197,7 +198,8 @@ final class ServerConnection extends Connection implements ServerState.Guest {
     }
     boolean atWork = exchange != null && !exchange.isAnswered();
     try {
-      closeExchange(new HttpFault(HttpFault.Kind.CLOSED, "the client went away", cause));
+      String why = cutOff ? "the server stops" : "the client went away";
+      closeExchange(new HttpFault(HttpFault.Kind.CLOSED, why, cause));
     } finally {
       input().release();
       endRest();
@@ -320,7 +322,13 @@ final class ServerConnection extends Connection implements ServerState.Guest {
   /// Closes the connection in any state; any thread.
   @Override
   public void closeNow() {
+    cutOff = true;
     channel().close();
+  }
+
+  /// Whether [#closeNow] was called; any thread.
+  boolean wasCutOff() {
+    return cutOff;
   }
 
   private boolean step() throws BadMessage {

@@ -159,7 +159,11 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
   /// The connection was closed.
   void closed(HttpFault cause) {
     closed = true;
-    trace.gone(decoder.received(), sentBytes());
+    if (wasCutOff()) {
+      trace.cutOff(decoder.received(), sentBytes());
+    } else {
+      trace.gone(decoder.received(), sentBytes());
+    }
     if (writer != null) {
       writer.stop();
       writer = null;
@@ -175,6 +179,11 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
   /// Whether the handler has finished its answer.
   boolean isAnswered() {
     return answered;
+  }
+
+  @Override
+  public boolean wasCutOff() {
+    return connection.wasCutOff();
   }
 
   @Override

@@ -1,19 +1,14 @@
 package org.martlet.common.http.server;
 
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import javax.net.ssl.SSLException;
-import org.martlet.common.http.wire.TlsLibrary;
 import org.martlet.common.tls.FileStamp;
-import org.martlet.common.tls.ServerIdentity;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.common.tls.TlsProblem;
@@ -37,18 +32,20 @@ public final class ServerTls implements AutoCloseable {
   /// Guards the context: it must not be released while another thread uses it for a connection.
   private final ReentrantLock lock = new ReentrantLock();
 
-  private SslContext context;
-  private volatile ServerIdentity identity;
+  private volatile ServedCertificate served;
+  private volatile Optional<Inner> inner = Optional.empty();
   private FileStamp stamp;
   private Instant reminded = Instant.MIN;
+
+  private record Inner(String host, ServerTls tls) {}
 
   private ServerTls(ServerTlsConfig config, TlsFiles files, InstantSource clock) throws TlsProblem {
     this.config = config;
     this.files = files;
     this.clock = clock;
     this.stamp = FileStamp.of(files.certificate(), files.key());
-    this.identity = ServerIdentity.read(files, clock.instant());
-    this.context = context(identity);
+    this.served = ServedCertificate.first(config, clock.instant());
+    served.warning().ifPresent(warning -> LOG.warn("{}", warning));
     remind();
   }
 
@@ -58,6 +55,16 @@ public final class ServerTls implements AutoCloseable {
   /// @throws TlsProblem that explains the problem and the remedy
   public static ServerTls open(ServerTlsConfig config, InstantSource clock) throws TlsProblem {
     return new ServerTls(config, config.files().orElseThrow(), clock);
+  }
+
+  /// Does what [#open] does with the files, and keeps nothing.
+  ///
+  /// @return a warning, if a server would start but some clients could not connect
+  /// @throws TlsProblem if it would not start
+  public static Optional<String> tryOut(ServerTlsConfig config, Instant now) throws TlsProblem {
+    ServedCertificate tried = ServedCertificate.first(config, now);
+    tried.release();
+    return tried.warning();
   }
 
   /// Reads the files again if they have changed. Logs a reminder if the certificate expires soon.
@@ -77,52 +84,40 @@ public final class ServerTls implements AutoCloseable {
 
   private void replace() {
     try {
-      ServerIdentity next = ServerIdentity.read(files, clock.instant());
-      SslContext made = context(next);
-      ReferenceCountUtil.release(context);
-      context = made;
-      identity = next;
+      ServedCertificate next = ServedCertificate.next(config, clock.instant());
+      served.release();
+      served = next;
       reminded = Instant.MIN;
       LOG.info(
           "read {} again: new connections get the certificate for {}, which expires at {}",
           files.certificate(),
-          next,
-          next.end());
+          next.identity(),
+          end());
+      next.warning().ifPresent(warning -> LOG.warn("{}", warning));
     } catch (TlsProblem e) {
       LOG.error(
           "cannot use the new certificate; the old one stays until {}. The server tries again when"
               + " a file changes. {}",
-          identity.end(),
+          end(),
           e.getMessage());
     }
   }
 
   private void remind() {
     Instant now = clock.instant();
-    if (now.isBefore(identity.renewal()) || now.isBefore(reminded.plus(REMINDER))) {
+    if (now.isBefore(served.identity().renewal()) || now.isBefore(reminded.plus(REMINDER))) {
       return;
     }
     reminded = now;
     LOG.warn(
         "the certificate in {} expires at {}: renew it; the server reads a new file by itself",
         files.certificate(),
-        identity.end());
-  }
-
-  private SslContext context(ServerIdentity of) throws TlsProblem {
-    try {
-      return TlsLibrary.prepare(
-              SslContextBuilder.forServer(of.key(), of.chain()), config.minVersion())
-          .build();
-    } catch (SSLException | IllegalArgumentException e) {
-      throw new TlsProblem(
-          files.certificate(), "the certificate cannot be used: " + e.getMessage(), e);
-    }
+        end());
   }
 
   /// When the present certificate expires.
   public Instant end() {
-    return identity.end();
+    return served.identity().end();
   }
 
   /// How many connections failed before the TLS handshake was complete.
@@ -138,11 +133,30 @@ public final class ServerTls implements AutoCloseable {
     return config.acceptPlain();
   }
 
+  /// From now on, shows another certificate to clients that ask for this host, or for no name as
+  /// they do at an IP address.
+  public void showAt(String host, ServerTls other) {
+    inner = Optional.of(new Inner(host, other));
+  }
+
+  /// Whether the certificate depends on the name that a client asks for.
+  boolean hasSeveral() {
+    return inner.isPresent();
+  }
+
+  /// @param name empty if the client asks for none
+  ServerTls forName(String name) {
+    return inner
+        .filter(other -> name.isEmpty() || name.equalsIgnoreCase(other.host()))
+        .map(Inner::tls)
+        .orElse(this);
+  }
+
   /// The handler for one connection.
   SslHandler handler(ByteBufAllocator buffers) {
     lock.lock();
     try {
-      return context.newHandler(buffers);
+      return served.context().newHandler(buffers);
     } finally {
       lock.unlock();
     }
@@ -153,7 +167,7 @@ public final class ServerTls implements AutoCloseable {
   public void close() {
     lock.lock();
     try {
-      ReferenceCountUtil.release(context);
+      served.release();
     } finally {
       lock.unlock();
     }

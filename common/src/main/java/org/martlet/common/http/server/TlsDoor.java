@@ -2,6 +2,7 @@ package org.martlet.common.http.server;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
@@ -86,9 +87,10 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
     }
     decided = true;
     if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE) {
-      SslHandler handler = tls.handler(ctx.alloc());
-      handler.setHandshakeTimeout(0, TimeUnit.MILLISECONDS);
-      handler.setCloseNotifyFlushTimeoutMillis(GOODBYE_MILLIS);
+      ChannelInboundHandler handler =
+          tls.hasSeveral()
+              ? new CertificateChoice(name -> handler(tls.forName(name), ctx))
+              : handler(tls, ctx);
       ctx.pipeline().addBefore(ctx.name(), null, handler);
       handler.channelRead(ctx.pipeline().context(handler), bytes);
     } else {
@@ -96,6 +98,13 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
       begin(ctx);
       ctx.fireChannelRead(bytes);
     }
+  }
+
+  private static SslHandler handler(ServerTls shown, ChannelHandlerContext ctx) {
+    SslHandler handler = shown.handler(ctx.alloc());
+    handler.setHandshakeTimeout(0, TimeUnit.MILLISECONDS);
+    handler.setCloseNotifyFlushTimeoutMillis(GOODBYE_MILLIS);
+    return handler;
   }
 
   @Override

@@ -1,8 +1,11 @@
 package org.martlet.common.http.wire;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,13 +18,15 @@ import org.martlet.common.runtime.FatalErrors;
 /// Looks up host names, which blocks, on threads of its own.
 ///
 /// A name server may take seconds for the name of a machine that is gone. So all callers that want
-/// the same name share one lookup, and that name occupies one thread only.
+/// the same name share one lookup, and that name occupies one thread only. It may also lose the
+/// question about a healthy machine, so a caller that cannot wait gets the name's last address.
 ///
-/// - Bounds: [#THREADS] names at a time, and [#MAX_WAITING] more in a queue.
+/// - Bounds: [#THREADS] names at a time, [#MAX_WAITING] more in a queue, [#MAX_KNOWN] addresses.
 /// - Threads: any.
 public final class NameLookups implements AutoCloseable {
   private static final int THREADS = 64;
   private static final int MAX_WAITING = 1024;
+  private static final int MAX_KNOWN = 10_000;
 
   /// Blocks until it knows the address of a name.
   interface Resolver {
@@ -30,6 +35,8 @@ public final class NameLookups implements AutoCloseable {
 
   private final Resolver resolver;
   private final Map<String, CompletableFuture<InetAddress>> running = new ConcurrentHashMap<>();
+  private final Cache<String, InetAddress> known =
+      CacheBuilder.newBuilder().maximumSize(MAX_KNOWN).build();
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           THREADS,
@@ -44,9 +51,25 @@ public final class NameLookups implements AutoCloseable {
     threads.allowCoreThreadTimeOut(true);
   }
 
-  /// Fails with [UnknownHostException], or with [RejectedExecutionException] if too many names
-  // wait.
-  public CompletableFuture<InetAddress> address(String name) {
+  /// Fails with [UnknownHostException], or [RejectedExecutionException] if too many names wait.
+  ///
+  /// @param patience after this time, the last address will do, if there is one. If another server
+  ///     has it by now, that one refuses requests for this name
+  @SuppressWarnings("FutureReturnValueIgnored") // a failure is passed on
+  public CompletableFuture<InetAddress> address(String name, Duration patience) {
+    InetAddress last = known.getIfPresent(name);
+    if (last == null) {
+      return lookUp(name);
+    }
+    CompletableFuture<InetAddress> own = new CompletableFuture<>();
+    lookUp(name)
+        .handle(
+            (found, failure) ->
+                failure == null ? own.complete(found) : own.completeExceptionally(failure));
+    return own.completeOnTimeout(last, patience.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private CompletableFuture<InetAddress> lookUp(String name) {
     CompletableFuture<InetAddress> lookup = new CompletableFuture<>();
     CompletableFuture<InetAddress> earlier = running.putIfAbsent(name, lookup);
     if (earlier != null) {
@@ -72,6 +95,7 @@ public final class NameLookups implements AutoCloseable {
       FatalErrors.passOn(e);
       return;
     }
+    known.put(name, address);
     running.remove(name);
     lookup.complete(address);
   }

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.EndlessBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.wire.EventLoops;
 
@@ -137,6 +142,34 @@ class DrainIT {
       assertThat(body.closed().await(20, TimeUnit.SECONDS)).isTrue();
       Loopback.await("the connection's end", () -> loopback.server().connections() == 0);
       Loopback.await("the request's end", () -> loopback.server().activeRequests() == 0);
+    }
+  }
+
+  @Test
+  void anUploadThatIsCutOffIsNotBlamedOnItsClient() throws Exception {
+    CompletableFuture<ServerRequest> received = new CompletableFuture<>();
+    CompletableFuture<RequestLog.Ended> logged = new CompletableFuture<>();
+    try (EventLoops loops = EventLoops.start(1);
+        HttpServer server =
+            HttpServer.start(
+                HttpServerConfig.on("127.0.0.1", 0).withTimeouts(stopping(LONG, LONG)),
+                loops,
+                request -> {
+                  received.complete(request);
+                  return new CompletableFuture<>();
+                },
+                ServerMeters.unseen(),
+                logged::complete,
+                InstantSource.system());
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+      String head = "PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n";
+      client.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+      ServerRequest request = Loopback.get(received);
+      assertThat(request.wasCutOff()).isFalse();
+      server.hurry();
+      server.close();
+      assertThat(Loopback.get(logged).status()).isEqualTo(503);
+      assertThat(request.wasCutOff()).isTrue();
     }
   }
 

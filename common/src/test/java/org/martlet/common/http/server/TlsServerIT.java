@@ -13,12 +13,17 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +96,30 @@ class TlsServerIT {
         try (SSLSocket socket = connect(loopback.server().port(), version)) {
           assertThat(ask(socket, GET + "Connection: close\r\n\r\n")).endsWith("\r\n\r\nsecure");
           assertThat(socket.getSession().getProtocol()).isEqualTo(version);
+        }
+      }
+    }
+  }
+
+  @Test
+  void anotherCertificateIsShownForOneHostAndWithoutAName() throws Exception {
+    ServerTlsConfig inner = ServerTlsConfig.with(authority.issue("inner", "node1.example.com"));
+    try (ServerTls tls = tls(false);
+        ServerTls other = ServerTls.open(inner, InstantSource.system());
+        Loopback loopback = Loopback.serving(TELLS, tls)) {
+      tls.showAt("Node1.example.com", other);
+      Map<String, String> shown =
+          Map.of("", "CN=inner", "node1.example.com", "CN=inner", "s3.example.com", "CN=server");
+      for (String name : shown.keySet()) {
+        try (SSLSocket socket = connect(loopback.server().port())) {
+          SSLParameters asked = socket.getSSLParameters();
+          asked.setServerNames(name.isEmpty() ? List.of() : List.of(new SNIHostName(name)));
+          // A greeting that needs several reads, as those with post-quantum keys do.
+          asked.setApplicationProtocols(
+              Stream.generate(() -> "x".repeat(250)).limit(20).toArray(String[]::new));
+          socket.setSSLParameters(asked);
+          assertThat(ask(socket, GET + "Connection: close\r\n\r\n")).endsWith("secure");
+          assertThat(socket.getSession().getPeerPrincipal().getName()).isEqualTo(shown.get(name));
         }
       }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,14 +16,16 @@ import org.junit.jupiter.api.Test;
 
 class NameLookupsTest {
   private static final InetAddress FOUND = InetAddress.getLoopbackAddress();
+  private static final Duration FOREVER = Duration.ofDays(1);
 
   private final CompletableFuture<Void> nameServerGivesUp = new CompletableFuture<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final List<String> lost = new CopyOnWriteArrayList<>();
   @AutoClose private final NameLookups lookups = new NameLookups(this::resolve);
 
   private InetAddress resolve(String name) throws UnknownHostException {
     asked.add(name);
-    if (name.startsWith("gone")) {
+    if (name.startsWith("gone") || lost.contains(name)) {
       nameServerGivesUp.join();
       throw new UnknownHostException(name);
     }
@@ -32,9 +35,9 @@ class NameLookupsTest {
   @Test
   void namesThatGetNoAnswerDelayNoOtherName() {
     List<CompletableFuture<InetAddress>> waiting =
-        IntStream.range(0, 300).mapToObj(i -> lookups.address("gone" + i % 3)).toList();
+        IntStream.range(0, 300).mapToObj(i -> lookups.address("gone" + i % 3, FOREVER)).toList();
 
-    assertThat(lookups.address("node1").join()).isEqualTo(FOUND);
+    assertThat(lookups.address("node1", FOREVER).join()).isEqualTo(FOUND);
 
     nameServerGivesUp.complete(null);
     for (CompletableFuture<InetAddress> lookup : waiting) {
@@ -44,11 +47,24 @@ class NameLookupsTest {
   }
 
   @Test
-  void neitherAnAddressNorAFailureIsRemembered() {
+  void aCallerThatCannotWaitGetsTheLastAddress() {
+    assertThat(lookups.address("node1", Duration.ZERO).join()).isEqualTo(FOUND);
+    lost.add("node1");
+    CompletableFuture<InetAddress> patient = lookups.address("node1", FOREVER);
+
+    assertThat(lookups.address("node1", Duration.ZERO).join()).isEqualTo(FOUND);
+
+    nameServerGivesUp.complete(null);
+    assertThat(patient.handle((found, failure) -> failure).join())
+        .isInstanceOf(UnknownHostException.class);
+  }
+
+  @Test
+  void everyCallAsksAgain() {
     nameServerGivesUp.complete(null);
     for (int i = 0; i < 2; i++) {
-      assertThat(lookups.address("node1").join()).isEqualTo(FOUND);
-      assertThatThrownBy(lookups.address("gone")::join)
+      assertThat(lookups.address("node1", FOREVER).join()).isEqualTo(FOUND);
+      assertThatThrownBy(lookups.address("gone", FOREVER)::join)
           .hasCauseInstanceOf(UnknownHostException.class);
     }
     assertThat(asked).containsExactly("node1", "gone", "node1", "gone");
@@ -57,7 +73,7 @@ class NameLookupsTest {
   @Test
   void aLookupAfterTheEndFails() {
     lookups.close();
-    assertThatThrownBy(lookups.address("node1")::join)
+    assertThatThrownBy(lookups.address("node1", FOREVER)::join)
         .hasCauseInstanceOf(RejectedExecutionException.class);
   }
 }

@@ -1,0 +1,26 @@
+package org.martlet.common.device;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// A storage service whose devices are opened and closed while it runs. Calls for one name never
+/// overlap; all but [#failure] may block.
+public interface DeviceHost {
+  /// Serves a device, or begins to open it.
+  void open(String name, Path directory) throws IOException;
+
+  /// Refuses the requests for a device, and shows the reason to operators.
+  void refuse(String name, Path directory, String reason);
+
+  /// Why a device that was opened will not serve any more.
+  Optional<String> failure(String name);
+
+  /// Closes a device, which operators still see as offline; can be repeated.
+  ///
+  /// @return false if its disk hangs, so that files are still open
+  boolean release(String name, String why);
+
+  /// Forgets a device that is not open.
+  void forget(String name);
+}

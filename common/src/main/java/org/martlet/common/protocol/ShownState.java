@@ -1,0 +1,85 @@
+package org.martlet.common.protocol;
+
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.Timestamp;
+
+/// What a device's response to a read shows of an object, whichever range and conditions were asked
+/// for. Devices that show the same state give the same response to the same request.
+///
+/// A tombstone is another state than no record, although clients see neither: a deletion that only
+/// one device has can still be lost.
+///
+/// - Source: `docs/internals/protocol/objects.md`, "The state".
+public final class ShownState {
+  /// The digest from a device that has no record of what was asked for.
+  public static final String NO_RECORD = "0";
+
+  /// A state covers at most this many versions, the newest ones.
+  public static final int MAX_VERSIONS = 64;
+
+  private final int status;
+  private final ObjectHead head;
+
+  /// Null from a server of an earlier release, and in the response to an invalid request.
+  private final @Nullable String digest;
+
+  private ShownState(int status, ObjectHead head, @Nullable String digest) {
+    this.status = status;
+    this.head = head;
+    this.digest = digest;
+  }
+
+  public static ShownState of(int status, Headers headers) {
+    return new ShownState(
+        status, ObjectHead.of(status, headers), headers.get(BackendHeaders.STATE));
+  }
+
+  /// Without two digests, this compares what both responses have.
+  public boolean isSame(ShownState other) {
+    if (digest != null && other.digest != null) {
+      return digest.equals(other.digest);
+    }
+    if (!head.isKnown() || !other.head.isKnown()) {
+      return head.isKnown() == other.head.isKnown() && status == other.status;
+    }
+    if (!head.etag().isEmpty() && !other.head.etag().isEmpty()) {
+      return head.etag().equals(other.head.etag()) && head.hasSameClocks(other.head);
+    }
+    return data().equals(other.data()) && head.stored().equals(other.head.stored());
+  }
+
+  /// Whether the device has never heard of the object, or has forgotten it.
+  public boolean isBlank() {
+    return digest == null ? status == 404 && !head.isKnown() : digest.equals(NO_RECORD);
+  }
+
+  /// Whether the clocks leave it open that this has something which the other lacks.
+  public boolean mayBeAheadOf(ShownState other) {
+    return !isBlank()
+        && !isSame(other)
+        && (!other.data().isAfter(data()) || head.stored().isAfter(other.head.stored()));
+  }
+
+  /// The version whose record the response describes.
+  public VersionId version() {
+    return head.version();
+  }
+
+  /// Versions before this moment are no part of the state: the one that is shown hides them.
+  public Timestamp hidesBefore() {
+    if (!version().isNull()) {
+      return version().moment();
+    }
+    return head.isLive() || head.isMarker() ? data() : Timestamp.ZERO;
+  }
+
+  private Timestamp data() {
+    return head.namedData().orElseGet(head::stored);
+  }
+
+  @Override
+  public String toString() {
+    return status + " " + head;
+  }
+}
