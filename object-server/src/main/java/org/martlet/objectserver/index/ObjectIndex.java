@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ public final class ObjectIndex implements AutoCloseable {
   private static final byte[] NO_VERSIONS = {0};
   private static final byte[] VERSIONS = {1};
 
-  private final KeyValueStore store;
+  private final CachedStore store;
   private final UUID device;
   private final byte[] digestSecret;
   private final StateDigest digests;
@@ -277,6 +278,22 @@ public final class ObjectIndex implements AutoCloseable {
   public @Nullable IndexEntry get(ObjectKey key) throws KeyValueFault {
     byte[] value = store.get(Keys.OBJECTS, Keys.object(key));
     return value == null ? null : EntryCodec.decode(value);
+  }
+
+  /// The entry of a name without versions, if memory has all that this takes. Never blocks.
+  ///
+  /// @param own the key of the name's own record
+  public Optional<IndexEntry> peek(ObjectKey own) throws KeyValueFault {
+    if (hasVersions
+        && store
+            .peek(Keys.OBJECTS, Keys.name(own))
+            .filter(note -> note.value().isEmpty())
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<byte[]> value =
+        store.peek(Keys.OBJECTS, Keys.object(own)).flatMap(CachedStore.Known::value);
+    return value.isPresent() ? Optional.of(EntryCodec.decode(value.get())) : Optional.empty();
   }
 
   /// The record of the current version of a name, which may be the name's own record.

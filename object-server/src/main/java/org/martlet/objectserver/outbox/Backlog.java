@@ -192,8 +192,7 @@ final class Backlog {
       endPass();
       return;
     }
-    boolean forward =
-        ended.stream().anyMatch(outcome -> outcome.resultNow() == Delivery.Outcome.DELIVERED);
+    boolean forward = ended.stream().anyMatch(outcome -> outcome.resultNow().isDelivered());
     schedule(Optional.of(marks.getLast()), forward ? Duration.ZERO : REST);
   }
 

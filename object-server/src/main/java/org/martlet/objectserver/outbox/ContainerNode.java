@@ -6,4 +6,9 @@ import org.martlet.common.http.Endpoint;
 ///
 /// @param endpoint of its container server
 /// @param device its name there
-public record ContainerNode(Endpoint endpoint, String device) {}
+public record ContainerNode(Endpoint endpoint, String device) {
+  /// Names the device in the whole cluster, as proxies do: `host:port/device`.
+  String key() {
+    return endpoint + "/" + device;
+  }
+}

@@ -56,6 +56,7 @@ final class ContainerSender {
   private final Runnable back;
 
   private final ArrayDeque<Delivery> queue = new ArrayDeque<>();
+  private final Patience patience;
   private boolean sending;
   private int batchRows = BATCH_ROWS;
   private int failures;
@@ -90,6 +91,7 @@ final class ContainerSender {
     this.clock = clock;
     this.delivered = delivered;
     this.back = back;
+    this.patience = new Patience(config.answerWait());
   }
 
   /// Queues the row of a new change, unless the queue is full.
@@ -110,6 +112,16 @@ final class ContainerSender {
   /// Whether clients should not wait for the device.
   synchronized boolean isBypassed() {
     return clock.millis() < bypassUntil;
+  }
+
+  /// How many milliseconds a client may wait for a row.
+  ///
+  /// @param isNeeded whether there is no majority without this device
+  synchronized long patience(boolean isNeeded) {
+    if (isBypassed()) {
+      return 0;
+    }
+    return isNeeded ? config.answerWait().most().toMillis() : patience.left(clock.millis());
   }
 
   /// Sends an empty batch if the device did not answer, and rows have lately been meant for it.
@@ -163,6 +175,7 @@ final class ContainerSender {
   private void send(Map<ObjectPath, List<Delivery>> batch) {
     synchronized (this) {
       sentAt = clock.millis();
+      patience.began(sentAt);
     }
     List<List<Delivery>> groups = List.copyOf(batch.values());
     request(batch).whenComplete((statuses, failure) -> takeInLater(groups, statuses, failure));
@@ -212,6 +225,9 @@ final class ContainerSender {
   private void takeIn(
       List<List<Delivery>> groups, @Nullable List<Integer> statuses, @Nullable Throwable failure) {
     List<Delivery> all = groups.stream().flatMap(List::stream).toList();
+    synchronized (this) {
+      patience.ended(clock.millis());
+    }
     try {
       decide(groups, all, statuses, failure);
     } catch (RuntimeException e) {
@@ -275,11 +291,15 @@ final class ContainerSender {
   private void takeInStatuses(List<List<Delivery>> groups, List<Integer> statuses) {
     boolean faulty = false;
     List<Delivery> arrived = new ArrayList<>();
+    List<Delivery> atNewcomer = new ArrayList<>();
     List<Delivery> refused = new ArrayList<>();
     for (int i = 0; i < groups.size(); i++) {
       int status = statuses.get(i);
       if (status / 100 == 2) {
         arrived.addAll(groups.get(i));
+        if (status == UpdateBatch.STORED_BY_NEWCOMER) {
+          atNewcomer.addAll(groups.get(i));
+        }
       } else if (status == 404) {
         complete(groups.get(i), Delivery.Outcome.UNKNOWN_CONTAINER);
       } else if (BatchRejected.isMeantBy(status)) {
@@ -291,6 +311,7 @@ final class ContainerSender {
     }
     if (!arrived.isEmpty()) {
       delivered.accept(arrived);
+      complete(atNewcomer, Delivery.Outcome.DELIVERED_TO_NEWCOMER);
       complete(arrived, Delivery.Outcome.DELIVERED);
     }
     if (faulty) {

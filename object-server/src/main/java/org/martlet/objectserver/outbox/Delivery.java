@@ -25,12 +25,18 @@ record Delivery(
   enum Outcome {
     /// On stable storage at the container device.
     DELIVERED,
+    /// The same, but the device counts only for those who know the ring before.
+    DELIVERED_TO_NEWCOMER,
     /// The container device has no such container.
     UNKNOWN_CONTAINER,
     /// The container device does not accept this row.
     REJECTED,
     /// The request failed, or was not sent.
-    FAILED
+    FAILED;
+
+    boolean isDelivered() {
+      return this == DELIVERED || this == DELIVERED_TO_NEWCOMER;
+    }
   }
 
   static Delivery of(OutboxDevice device, DueMark mark, ObjectRecord record, String origin) {

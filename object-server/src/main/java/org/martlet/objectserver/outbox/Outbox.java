@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.ObjectPath;
@@ -43,9 +45,15 @@ public final class Outbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
   private static final int UNKNOWN_CONTAINERS = 10_000;
 
-  private record InFlight(String device, DueMark mark) {
+  /// With fewer replicas, a majority needs all of them.
+  private static final int FEWEST_WITH_A_SPARE = 3;
+
+  private static final CompletableFuture<List<String>> NOBODY =
+      CompletableFuture.completedFuture(List.of());
+
+  private record InFlight(OutboxDevice device, DueMark mark) {
     static InFlight of(Delivery delivery) {
-      return new InFlight(delivery.device().name(), delivery.mark());
+      return new InFlight(delivery.device(), delivery.mark());
     }
   }
 
@@ -78,7 +86,7 @@ public final class Outbox implements AutoCloseable {
   private final Map<ContainerNode, ContainerSender> senders = new ConcurrentHashMap<>();
   private final Map<InFlight, Delivery> inFlight = new ConcurrentHashMap<>();
   private final Cache<Place, Pause> unknown;
-  private final List<Backlog> backlogs = new ArrayList<>();
+  private final Map<String, Backlog> backlogs = new ConcurrentSkipListMap<>();
   private final MeterRegistry metrics;
   private final Counter sentRows;
   private final Counter givenUp;
@@ -136,51 +144,69 @@ public final class Outbox implements AutoCloseable {
   public void attach(OutboxDevice device) {
     Backlog backlog = new Backlog(device, this, config.interval(), thread, clock);
     backlog.register(metrics);
-    synchronized (backlogs) {
-      backlogs.add(backlog);
-    }
+    backlogs.put(device.name(), backlog);
     backlog.start();
+  }
+
+  /// Stops sending the delayed updates of a device; they stay marked on it.
+  public void detach(String device) {
+    Backlog backlog = backlogs.remove(device);
+    if (backlog != null) {
+      backlog.stop();
+    }
   }
 
   /// Sends the rows of a change that was just committed.
   ///
-  /// Completes, always normally, when all targets have answered, or at once if they are bypassed,
-  /// or at the latest after the configured wait. Updates that were not delivered, for whatever
-  /// reason, are sent later. The change is durable, and nothing that happens here may fail its
-  /// answer.
+  /// Completes, always normally, when all targets have answered or are overdue ([Patience]).
+  /// Updates that were not delivered, for whatever reason, are sent later. The change is durable,
+  /// and nothing that happens here may fail its answer.
   ///
   /// @param record as it is after the change
   /// @param sequence of the change
   /// @param origin the transaction id of the request that made it; empty if it is not known
-  public CompletableFuture<@Nullable Void> send(
+  /// @return the devices that have the row by then, except newcomers; each as `host:port/device`
+  public CompletableFuture<List<String>> send(
       OutboxDevice device, ObjectRecord record, long sequence, DueTargets due, String origin) {
-    CompletableFuture<@Nullable Void> all = CompletableFuture.completedFuture(null);
+    CompletableFuture<List<String>> all = NOBODY;
     for (long rest = due.mask(); rest != 0; rest &= rest - 1) {
-      int target = Long.numberOfTrailingZeros(rest);
-      DueMark mark = new DueMark(record.key(), target, sequence);
+      DueMark mark = new DueMark(record.key(), Long.numberOfTrailingZeros(rest), sequence);
       try {
-        Delivery delivery = Delivery.of(device, mark, record, origin);
-        if (!dispatch(delivery, false)) {
-          delivery = inFlight.get(InFlight.of(delivery)); // the backlog may have been faster
-        }
-        if (delivery != null && !sender(node(delivery)).isBypassed()) {
-          all = all.thenCombine(delivery.done(), (before, outcome) -> null);
-        }
+        all = all.thenCombine(send(Delivery.of(device, mark, record, origin)), Outbox::both);
       } catch (RuntimeException e) {
         faults.add(e);
       }
     }
-    if (!all.isDone()) {
-      limitWait(all);
-    }
     return all;
   }
 
+  private static List<String> both(List<String> some, List<String> others) {
+    return some.isEmpty() ? others : Stream.concat(some.stream(), others.stream()).toList();
+  }
+
+  private CompletableFuture<List<String>> send(Delivery delivery) {
+    List<ContainerNode> replicas = ring.replicas(delivery.container());
+    ContainerNode node = node(delivery, replicas);
+    // The backlog may have been faster.
+    @Nullable Delivery running =
+        dispatch(delivery, node, false) ? delivery : inFlight.get(InFlight.of(delivery));
+    long patience = sender(node).patience(replicas.size() < FEWEST_WITH_A_SPARE);
+    if (running == null || patience == 0) {
+      return NOBODY;
+    }
+    CompletableFuture<List<String>> taken =
+        running
+            .done()
+            .thenApply(
+                outcome -> outcome == Delivery.Outcome.DELIVERED ? List.of(node.key()) : List.of());
+    limitWait(taken, patience);
+    return taken;
+  }
+
   @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
-  private void limitWait(CompletableFuture<@Nullable Void> wait) {
+  private void limitWait(CompletableFuture<List<String>> wait, long millis) {
     Future<?> timeout =
-        timeouts.schedule(
-            () -> wait.complete(null), config.answerWait().toMillis(), TimeUnit.MILLISECONDS);
+        timeouts.schedule(() -> wait.complete(List.of()), millis, TimeUnit.MILLISECONDS);
     wait.whenComplete((done, failure) -> timeout.cancel(false));
   }
 
@@ -188,7 +214,7 @@ public final class Outbox implements AutoCloseable {
   ///
   /// @return the running delivery; empty if there is nothing to do now
   Optional<Delivery> retry(OutboxDevice device, DueMark mark) throws StoreFault {
-    if (inFlight.containsKey(new InFlight(device.name(), mark))) {
+    if (inFlight.containsKey(new InFlight(device, mark))) {
       return Optional.empty();
     }
     Optional<StoredObject> found = device.store().read(mark.key());
@@ -199,12 +225,12 @@ public final class Outbox implements AutoCloseable {
     StoredObject object = found.get();
     DueMark current = new DueMark(mark.key(), mark.target(), object.sequence());
     Delivery delivery = Delivery.of(device, current, object.record(), "");
-    return dispatch(delivery, true) ? Optional.of(delivery) : Optional.empty();
+    ContainerNode node = node(delivery, ring.replicas(delivery.container()));
+    return dispatch(delivery, node, true) ? Optional.of(delivery) : Optional.empty();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // deliveries never fail
-  private boolean dispatch(Delivery delivery, boolean leftOver) {
-    ContainerNode node = node(delivery);
+  private boolean dispatch(Delivery delivery, ContainerNode node, boolean leftOver) {
     if (leftOver && isPaused(new Place(node, delivery.container()))) {
       return false;
     }
@@ -224,8 +250,7 @@ public final class Outbox implements AutoCloseable {
     }
   }
 
-  private ContainerNode node(Delivery delivery) {
-    List<ContainerNode> replicas = ring.replicas(delivery.container());
+  private static ContainerNode node(Delivery delivery, List<ContainerNode> replicas) {
     return replicas.get(delivery.mark().target() % replicas.size());
   }
 
@@ -238,9 +263,7 @@ public final class Outbox implements AutoCloseable {
   }
 
   private void hurry() {
-    synchronized (backlogs) {
-      backlogs.forEach(Backlog::hurry);
-    }
+    backlogs.values().forEach(Backlog::hurry);
   }
 
   private void delivered(List<Delivery> deliveries) {
@@ -265,7 +288,7 @@ public final class Outbox implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark that stays is tried again
   private void clear(OutboxDevice device, DueMark mark) {
-    InFlight key = new InFlight(device.name(), mark);
+    InFlight key = new InFlight(device, mark);
     try {
       device.store().clear(mark).whenComplete((cleared, failure) -> inFlight.remove(key));
     } catch (RuntimeException e) {
@@ -277,7 +300,7 @@ public final class Outbox implements AutoCloseable {
   private void ended(Delivery delivery, ContainerNode node, Delivery.Outcome outcome) {
     Place place = new Place(node, delivery.container());
     switch (outcome) {
-      case DELIVERED -> unknown.invalidate(place);
+      case DELIVERED, DELIVERED_TO_NEWCOMER -> unknown.invalidate(place);
       case FAILED -> inFlight.remove(InFlight.of(delivery));
       case REJECTED, UNKNOWN_CONTAINER -> giveUpOrPause(delivery, place);
     }
@@ -322,17 +345,13 @@ public final class Outbox implements AutoCloseable {
 
   /// The delayed updates of each device.
   public List<LeftOver> leftOver() {
-    synchronized (backlogs) {
-      return backlogs.stream().map(Backlog::leftOver).toList();
-    }
+    return backlogs.values().stream().map(Backlog::leftOver).toList();
   }
 
   /// Stops sending; delayed updates are there when the server starts again.
   @Override
   public void close() {
-    synchronized (backlogs) {
-      backlogs.forEach(Backlog::stop);
-    }
+    backlogs.values().forEach(Backlog::stop);
     thread.shutdown();
   }
 }

@@ -15,7 +15,7 @@ import org.martlet.common.http.Timeouts;
 /// @param timeouts of one request
 /// @param queue how many rows may wait for one container device
 public record OutboxConfig(
-    Duration answerWait,
+    AnswerWait answerWait,
     Duration bypass,
     Duration retryMax,
     Duration interval,
@@ -24,7 +24,7 @@ public record OutboxConfig(
     int queue) {
   public static final OutboxConfig DEFAULT =
       new OutboxConfig(
-          Duration.ofSeconds(1),
+          new AnswerWait(Duration.ofMillis(25), Duration.ofSeconds(1)),
           Duration.ofSeconds(10),
           Duration.ofMinutes(5),
           Duration.ofSeconds(5),
@@ -33,7 +33,7 @@ public record OutboxConfig(
           4096);
 
   public OutboxConfig {
-    if (answerWait.isNegative() || bypass.isNegative() || !interval.isPositive()) {
+    if (bypass.isNegative() || !interval.isPositive()) {
       throw new IllegalArgumentException("a wait is negative, or the interval is not positive");
     }
     if (retryMax.compareTo(bypass) < 0) {

@@ -6,13 +6,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.runtime.DeviceTags;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.FaultCounts;
@@ -269,12 +269,15 @@ final class DeviceMeters {
         .register(registry);
   }
 
-  /// Devices that were not opened keep their state until the process ends.
-  void registerRefused(Map<String, String> refused) {
-    for (String name : refused.keySet()) {
-      for (State state : State.values()) {
-        state(name, state, () -> State.REFUSED);
-      }
+  /// For a device that was not opened.
+  void registerRefused(String name) {
+    for (State state : State.values()) {
+      state(name, state, () -> State.REFUSED);
     }
+  }
+
+  /// Removes all meters of a device, also those of its outbox.
+  void remove(String name) {
+    DeviceTags.remove(registry, "martlet.object.", name);
   }
 }

@@ -2,10 +2,9 @@ package org.martlet.objectserver.server;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
@@ -34,20 +33,31 @@ final class InspectionHandler {
       new DeviceLane.Limits(1, 4, Duration.ofSeconds(60));
 
   private final PathHasher hasher;
-  private final Map<String, DeviceLane> lanes = new TreeMap<>();
+  private final LongSupplier nanos;
+  private final Map<String, DeviceLane> lanes = new ConcurrentHashMap<>();
   private final JsonMapper json = JsonMapper.builder().build();
 
   /// @param nanos counts up from an arbitrary number
-  InspectionHandler(PathHasher hasher, Collection<Device> devices, LongSupplier nanos) {
+  InspectionHandler(PathHasher hasher, LongSupplier nanos) {
     this.hasher = hasher;
-    for (Device device : devices) {
-      lanes.put(
-          device.name(),
-          new DeviceLane(
-              "inspect-" + device.name(),
-              LIMITS,
-              nanos,
-              () -> new Refused(503, "Too many inspections of the device at once")));
+    this.nanos = nanos;
+  }
+
+  void add(String device) {
+    lanes.put(
+        device,
+        new DeviceLane(
+            "inspect-" + device,
+            LIMITS,
+            nanos,
+            () -> new Refused(503, "Too many inspections of the device at once")));
+  }
+
+  /// A running inspection ends by itself, because its device is closed.
+  void remove(String device) {
+    DeviceLane lane = lanes.remove(device);
+    if (lane != null) {
+      lane.close(Duration.ZERO);
     }
   }
 
@@ -60,7 +70,7 @@ final class InspectionHandler {
     }
     DeviceLane lane = lanes.get(device.name());
     if (lane == null) {
-      throw new IllegalStateException("a device without a lane: " + device.name());
+      throw new Refused(507, "Drive " + device.name() + " is closed");
     }
     if (path == null) {
       return lane.call(() -> answer(device.store().describe()));

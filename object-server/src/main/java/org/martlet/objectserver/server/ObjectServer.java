@@ -1,9 +1,6 @@
 package org.martlet.objectserver.server;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,21 +16,18 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
-import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
-import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.PooledBuffers;
 import org.martlet.objectserver.server.device.Primaries;
-import org.martlet.objectserver.server.device.QuarantineCounts;
 import org.martlet.objectserver.server.device.ReadBuffers;
-import org.martlet.objectserver.server.device.RepairQueue;
 import org.martlet.objectserver.server.object.Answers;
 import org.martlet.objectserver.server.object.ChangeHandler;
 import org.martlet.objectserver.server.object.ListingUpdates;
 import org.martlet.objectserver.server.object.ObjectCall;
 import org.martlet.objectserver.server.object.ReadHandler;
+import org.martlet.objectserver.server.object.Standings;
 import org.martlet.objectserver.server.peer.DigestExchange;
 import org.martlet.objectserver.server.peer.ExpiringHandler;
 import org.martlet.objectserver.server.peer.ForgetHandler;
@@ -46,7 +40,6 @@ import org.martlet.objectserver.server.peer.RepairHandler;
 import org.martlet.objectserver.server.peer.ReplicationHandler;
 import org.martlet.objectserver.server.peer.WholeBody;
 import org.martlet.objectserver.state.ObjectKey;
-import org.martlet.objectserver.store.DeviceStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,33 +53,32 @@ import org.slf4j.LoggerFactory;
 public final class ObjectServer implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectServer.class);
   private static final Duration SWEEP = Duration.ofMillis(250);
-  private static final Duration STOP = Duration.ofSeconds(15);
   private static final Duration INSPECTION_STOP = Duration.ofSeconds(1);
   private static final String METHODS = "GET, HEAD, PUT, POST, DELETE, OPTIONS";
 
   private final ObjectClusterView cluster;
   private final ObjectServerEnvironment surroundings;
-  private final SortedMap<String, Device> devices = new TreeMap<>();
-  private final Map<String, String> refused;
+  private final DeviceTable devices;
   private final Outbox outbox;
   private final ChangeHandler changes;
   private final ReadHandler reads;
+  private final Standings standings;
   private final ReplicationHandler replication;
   private final ReconHandler recon;
   private final InspectionHandler inspections;
   private final ScheduledExecutorService timer;
 
-  /// @param found the devices; requests for a device that is not open get 507
+  /// Begins without [#devices].
+  ///
+  /// @param rejoin how long a device may be away
   public ObjectServer(
       RequestLimits limits,
       OutboxConfig outboxConfig,
-      FoundDevices found,
+      RejoinRule rejoin,
       ObjectClusterView cluster,
       ObjectServerEnvironment surroundings) {
     this.cluster = cluster;
     this.surroundings = surroundings;
-    this.refused = Map.copyOf(found.refused());
-    found.stores().forEach((name, store) -> devices.put(name, device(name, store, limits)));
     this.outbox =
         new Outbox(
             outboxConfig,
@@ -102,27 +94,25 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.changes =
         new ChangeHandler(
             surroundings.bodies(), buffers, listings, primaries, surroundings.clock());
-    this.reads = new ReadHandler(buffers, readChunk, surroundings.clock(), surroundings.random());
-    this.replication = replication(listings, buffers, readChunk, found.rejoin());
+    this.reads =
+        new ReadHandler(primaries, buffers, readChunk, surroundings.clock(), surroundings.random());
+    this.standings = new Standings(primaries);
+    this.replication = replication(listings, buffers, readChunk, rejoin);
+    this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
+    DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies().all());
+    this.devices = new DeviceTable(limits, surroundings, outbox, inspections, meters);
     this.recon =
-        new ReconHandler(version(), devices.values(), refused, outbox, surroundings.metrics());
-    this.inspections =
-        new InspectionHandler(cluster.hasher(), devices.values(), surroundings.ticker()::read);
+        new ReconHandler(
+            version(), devices.opened(), devices.refused(), outbox, surroundings.metrics());
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("object-timer").factory());
     start();
   }
 
-  private Device device(String name, DeviceStore store, RequestLimits limits) {
-    RepairQueue repairs = new RepairQueue(surroundings.clock().millis());
-    QuarantineCounts quarantined = new QuarantineCounts();
-    store.whenQuarantined(
-        key -> {
-          quarantined.add(key.policy());
-          repairs.add(key, RepairQueue.Reason.DAMAGED);
-        });
-    return new Device(name, store, lane(name, limits), repairs, quarantined);
+  /// The devices that it serves.
+  public DeviceTable devices() {
+    return devices;
   }
 
   private ReplicationHandler replication(
@@ -143,36 +133,10 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new ReplicationHandler.Incoming(surroundings.bodies(), buffers));
   }
 
-  private DeviceLane lane(String name, RequestLimits limits) {
-    return new DeviceLane(
-        "object-" + name,
-        new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
-        surroundings.ticker()::read,
-        () -> new Refused(503, "The device is busy"));
-  }
-
   @SuppressWarnings("FutureReturnValueIgnored") // lanes do not throw
   private void start() {
-    DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies().all());
-    devices.values().forEach(meters::register);
-    meters.registerRefused(refused);
-    devices.values().forEach(d -> outbox.attach(new OutboxDevice(d.name(), d.store(), d.lane())));
     timer.scheduleWithFixedDelay(
-        this::refuseOverdue, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  /// If a timer's task throws, the timer does not run again, and requests would pile up at a device
-  /// that hangs.
-  private void refuseOverdue() {
-    inspections.refuseOverdue();
-    for (Device device : devices.values()) {
-      try {
-        device.lane().refuseOverdue();
-        device.store().refuseOverdue();
-      } catch (RuntimeException e) {
-        LOG.error("device {}: cannot refuse requests that wait too long", device.name(), e);
-      }
-    }
+        devices::refuseOverdue, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private static String version() {
@@ -228,7 +192,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
       return inspections.get(
           deviceAsked(request, InspectionHandler.PATH), request.rawQuery(), this::policy);
     }
-    return dispatch(call(server, path));
+    return standings.answer(call(server, path), this::dispatch);
   }
 
   /// Whether a path names a device and then this.
@@ -269,13 +233,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
 
   private Device device(String name) {
     BackendPath.checkDevice(name);
-    Device device = devices.get(name);
-    if (device == null) {
-      throw new Refused(
-          507, "Drive " + name + (refused.containsKey(name) ? " is refused" : " is not") + " here");
-    }
-    device.checkAnswersQuickly();
-    return device;
+    return devices.get(name);
   }
 
   private CompletableFuture<Response> dispatch(ObjectCall call) {
@@ -299,14 +257,6 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     outbox.close();
     timer.shutdown();
     inspections.close(INSPECTION_STOP);
-    for (Device device : devices.values()) {
-      if (!device.lane().close(STOP)) {
-        LOG.error(
-            "device {} hangs: it is not closed, and recovers at the next start as after a crash",
-            device.name());
-        continue;
-      }
-      device.store().close();
-    }
+    devices.close();
   }
 }

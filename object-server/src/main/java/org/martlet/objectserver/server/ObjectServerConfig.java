@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.http.MessageLimits;
@@ -13,6 +14,7 @@ import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.tls.ServerTlsConfig;
+import org.martlet.objectserver.outbox.AnswerWait;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -169,7 +171,7 @@ public record ObjectServerConfig(
   private static HttpServerConfig http(ConfigTable table) {
     ServerTimeouts timeouts = ServerTimeouts.DEFAULT;
     return new HttpServerConfig(
-        table.text("host", "127.0.0.1"),
+        HostKeys.listening(table, "host", "port"),
         table.integer("port", 6200, 0, 65_535),
         MessageLimits.DEFAULT,
         new ServerTimeouts(
@@ -195,7 +197,9 @@ public record ObjectServerConfig(
   private static OutboxConfig outbox(ConfigTable table) {
     OutboxConfig defaults = OutboxConfig.DEFAULT;
     return new OutboxConfig(
-        table.duration("answer_wait", defaults.answerWait()),
+        new AnswerWait(
+            table.duration("answer_wait_min", defaults.answerWait().least()),
+            table.duration("answer_wait", defaults.answerWait().most())),
         table.duration("bypass", defaults.bypass()),
         table.duration("retry_max", defaults.retryMax()),
         table.duration("interval", defaults.interval()),

@@ -298,6 +298,7 @@ final class ReconHandler {
     described.put("repairs", repairs(device));
     described.put("last_pass", lastPass(device));
     described.put("policies", counts(device));
+    described.put("votes_in", device.store().wholePolicies());
     described.put("latency", latency);
     described.put("volumes", device.store().volumes());
     described.put("written", device.store().written());

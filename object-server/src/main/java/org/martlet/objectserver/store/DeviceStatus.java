@@ -16,7 +16,7 @@ public sealed interface DeviceStatus {
   /// A write or sync has not returned within the limit. Refuses new requests until it does.
   record Hung(Duration since) implements DeviceStatus {}
 
-  /// Refuses everything until a restart, because a read of the index, a write or a sync failed.
+  /// Refuses everything until it is opened again: its disk failed, or it was released.
   record Offline(String reason) implements DeviceStatus {}
 
   /// Was closed.

@@ -70,6 +70,13 @@ public interface DeviceStore extends AutoCloseable {
   /// The index entry, also for tombstones; empty if the device has nothing.
   Optional<IndexedObject> lookup(ObjectKey key) throws StoreFault;
 
+  /// The clocks of a name without versions that was used lately. Never blocks, so any thread may
+  /// ask. Empty says nothing: [#lookup] knows.
+  Optional<ObjectClocks> peek(ObjectKey own);
+
+  /// Whether the record was found damaged, and nothing has replaced it.
+  boolean isQuarantined(ObjectKey key) throws StoreFault;
+
   /// The record that a name stands for: its own, or the version that is current.
   ///
   /// @param own the key of the name's own record
@@ -226,10 +233,21 @@ public interface DeviceStore extends AutoCloseable {
 
   /// Whether the device has had everything that all others of a storage policy have, since it was
   /// made or since it last lost data. Only then is it certain to have all that it ever promised.
-  boolean knowsAll(int policy) throws StoreFault;
+  /// Never blocks.
+  boolean knowsAll(int policy);
+
+  /// The policies of which it [#knowsAll]; never blocks.
+  List<Integer> wholePolicies();
 
   /// Stores that the device has everything that all others have, durably.
   void caughtUp(int policy, Instant moment) throws StoreFault;
+
+  /// Takes the device offline at once, unless it is offline already, and closes it. The next
+  /// opening replays the end of the log, as after a crash. Blocks; can be repeated.
+  ///
+  /// @param why for operators
+  /// @return whether all its files are closed; false while its disk hangs
+  boolean release(String why);
 
   /// Accepts no more mutations, commits those that are queued, makes the index durable and releases
   /// the device.

@@ -19,6 +19,16 @@ public record DueTargets(long mask) {
     return new DueTargets(mask);
   }
 
+  /// One replica's share, if so many replicas divide the targets among them. It has at least the
+  /// replica's own number.
+  public static DueTargets shareOf(int replica, int replicas, int targets) {
+    long mask = of(replica).mask;
+    for (int target = replica; target < Math.min(targets, LIMIT); target += replicas) {
+      mask |= 1L << target;
+    }
+    return new DueTargets(mask);
+  }
+
   public boolean isEmpty() {
     return mask == 0;
   }

@@ -13,14 +13,20 @@ import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectState;
 
 /// Conditions on a name that must hold when a mutation is committed, in addition to those on the
-/// mutation's own record. The two steps of an exclusive write use them.
+/// mutation's own record. The two steps of an exclusive write use them, and plain writes that must
+/// not come between these.
 ///
 /// @param claim the timestamp of the name's newest claim; empty if any will do
 /// @param current the allowed data timestamps of the name's current state, zero for nothing; empty
 ///     if any will do
 /// @param deleteAt the expiry that the current object must have, 0 for none; empty if any will do.
 ///     A POST changes it, but not the data timestamp
-public record Guard(Optional<Timestamp> claim, Set<Timestamp> current, OptionalLong deleteAt) {
+/// @param claimAtMost the latest timestamp that the name's claim may have; empty if any will do
+public record Guard(
+    Optional<Timestamp> claim,
+    Set<Timestamp> current,
+    OptionalLong deleteAt,
+    Optional<Timestamp> claimAtMost) {
   public static final Guard NONE = new Guard(Optional.empty(), Set.of());
 
   public Guard {
@@ -28,7 +34,7 @@ public record Guard(Optional<Timestamp> claim, Set<Timestamp> current, OptionalL
   }
 
   public Guard(Optional<Timestamp> claim, Set<Timestamp> current) {
-    this(claim, current, OptionalLong.empty());
+    this(claim, current, OptionalLong.empty(), Optional.empty());
   }
 
   /// The name's current state must not change.
@@ -39,10 +45,15 @@ public record Guard(Optional<Timestamp> claim, Set<Timestamp> current, OptionalL
     return new Guard(Optional.empty(), Set.of(data));
   }
 
+  /// The same, and the name must have no claim after this timestamp.
+  public Guard withoutClaimAfter(Timestamp at) {
+    return new Guard(claim, current, deleteAt, Optional.of(at));
+  }
+
   public boolean holds(ObjectKey key, IndexChange change) throws KeyValueFault {
     ObjectKey own = key.own();
-    if (claim.isPresent()
-        && !claim.get().equals(data(change.get(own.with(Facet.CLAIM, Timestamp.ZERO))))) {
+    if ((claim.isPresent() || claimAtMost.isPresent())
+        && !allows(data(change.get(own.with(Facet.CLAIM, Timestamp.ZERO))))) {
       return false;
     }
     if (current.isEmpty()) {
@@ -50,6 +61,10 @@ public record Guard(Optional<Timestamp> claim, Set<Timestamp> current, OptionalL
     }
     @Nullable IndexEntry entry = change.get(change.current(own));
     return current.contains(data(entry)) && !expiresOtherwise(entry);
+  }
+
+  private boolean allows(Timestamp claimed) {
+    return claim.orElse(claimed).equals(claimed) && !claimed.isAfter(claimAtMost.orElse(claimed));
   }
 
   /// A deletion that is sent again may find its own tombstone, which has no expiry.

@@ -22,10 +22,21 @@ public final class RecordReader {
   /// @throws MalformedRecord if there is no valid record of this key
   public Envelope readEnvelope(ObjectKey key, RecordLocation at) throws DiskFault, MalformedRecord {
     ByteBuffer head = ByteBuffer.allocate(at.headLength());
+    return envelope(readHead(key, at, head), at, head);
+  }
+
+  /// Reads only what kind a record is.
+  ///
+  /// @throws MalformedRecord if there is no valid record of this key
+  public RecordKind readKind(ObjectKey key, RecordLocation at) throws DiskFault, MalformedRecord {
+    return readHead(key, at, ByteBuffer.allocate(at.headLength())).kind();
+  }
+
+  private RecordHeader readHead(ObjectKey key, RecordLocation at, ByteBuffer head)
+      throws DiskFault, MalformedRecord {
     try (Volumes.Pin pin = volumes.pin(at.volume())) {
       pin.file().read(head, at.offset());
-      RecordHeader header = header(key, at, pin, head.flip());
-      return envelope(header, at, head);
+      return header(key, at, pin, head.flip());
     } catch (NoSuchFileException e) {
       throw new MalformedRecord("volume " + at.volume() + " is missing", e);
     }

@@ -33,7 +33,7 @@ class ContainerSenderTest {
   private static final Duration BYPASS = Duration.ofSeconds(10);
   private static final OutboxConfig CONFIG =
       new OutboxConfig(
-          Duration.ofSeconds(1),
+          new AnswerWait(Duration.ofMillis(25), Duration.ofSeconds(1)),
           BYPASS,
           Duration.ofSeconds(60),
           Duration.ofSeconds(5),
@@ -193,6 +193,43 @@ class ContainerSenderTest {
     assertThat(sender.isBypassed()).isFalse();
     assertThat(returns).isEqualTo(1);
     assertThat(sender.retry(delivery(0))).isTrue();
+  }
+
+  private void storeAfter(long millis) {
+    offer(0, 1);
+    clock.advance(Duration.ofMillis(millis));
+    sent.remove().store();
+  }
+
+  @Test
+  void waitsOnlyAMomentForAPausedDeviceUnlessItIsNeeded() {
+    storeAfter(2);
+    clock.advance(Duration.ofMinutes(1));
+    offer(0, 1);
+    assertThat(sender.patience(false)).isEqualTo(25);
+    clock.advance(Duration.ofMillis(26));
+    assertThat(sender.patience(false)).isZero();
+    assertThat(sender.patience(true)).isEqualTo(1000);
+
+    clock.advance(Duration.ofSeconds(2));
+    sent.remove().store();
+    assertThat(sender.patience(false)).as("one pause teaches little").isEqualTo(50);
+  }
+
+  @Test
+  void learnsToWaitForABusyDeviceAndForgetsItAgain() {
+    for (int i = 0; i < 4; i++) {
+      storeAfter(150);
+    }
+    assertThat(sender.patience(false)).isEqualTo(300);
+    for (int i = 0; i < 4; i++) {
+      storeAfter(2500);
+    }
+    assertThat(sender.patience(false)).isEqualTo(1000);
+    for (int i = 0; i < 250; i++) {
+      storeAfter(2);
+    }
+    assertThat(sender.patience(false)).isEqualTo(25);
   }
 
   @Test

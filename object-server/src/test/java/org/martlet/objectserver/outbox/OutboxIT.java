@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
@@ -28,10 +30,13 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.RowReport;
+import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ContainerDouble;
 import org.martlet.objectserver.server.ContainerDouble.Batch;
 import org.martlet.objectserver.server.ObjectNode;
+import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
@@ -42,7 +47,7 @@ class OutboxIT {
 
   private static OutboxConfig config(Duration answerWait, Duration interval) {
     return new OutboxConfig(
-        answerWait,
+        new AnswerWait(answerWait, answerWait),
         Duration.ofSeconds(10),
         Duration.ofMinutes(5),
         interval,
@@ -196,6 +201,49 @@ class OutboxIT {
     assertThat(row.etag()).isEqualTo("other; swift_bytes=9");
     assertThat(row.size()).isEqualTo(9);
     assertThat(row.contentType()).isEqualTo("image/png");
+  }
+
+  private Answer change(String method, double second, String... more) throws Exception {
+    Headers headers = Headers.of("X-Timestamp", timestamp(second)).addAll(Headers.of(more));
+    return node.send(method, "/a/c/o", Body.empty(), headers.set("Content-Type", "a/b"));
+  }
+
+  private static Optional<ListingRow> row(Answer answer) {
+    return RowReport.row(answer.headers(), "o", 0);
+  }
+
+  @Test
+  void tellsTheRowAndWhichDeviceHasTakenIt() throws Exception {
+    for (String method : List.of("DELETE", "PUT", "POST", "DELETE")) {
+      Answer answer = change(method, containers().batchesWaiting() + 1);
+      assertThat(row(answer)).as(method).contains(containers().row("c1/a/c/o"));
+      assertThat(RowReport.takenBy(answer.headers()))
+          .containsExactly(containers().endpoint() + "/c1");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {UpdateBatch.STORED_BY_NEWCOMER, 404, 507})
+  void namesNoDeviceThatFailedOrMayNotCount(int status) throws Exception {
+    containers().answerEachWith(status);
+    Answer answer = change("PUT", 1);
+    assertThat(row(answer)).isPresent();
+    assertThat(RowReport.takenBy(answer.headers())).isEmpty();
+  }
+
+  @Test
+  void aRefusalTellsTheRowOfTheLaterChange() throws Exception {
+    Optional<ListingRow> later = row(change("PUT", 2));
+    for (String method : List.of("PUT", "POST", "DELETE")) {
+      Answer refused = change(method, 1);
+      assertThat(refused.status()).isEqualTo(409);
+      assertThat(row(refused)).as(method).isEqualTo(later);
+      assertThat(RowReport.takenBy(refused.headers())).isEmpty();
+    }
+    node.store().raiseFormat();
+    Optional<ListingRow> version = row(change("PUT", 3, "X-Backend-Versioned", "true"));
+    assertThat(row(change("PUT", 3, "X-Backend-Versioned", "true"))).isPresent().isEqualTo(version);
+    assertThat(row(change("PUT", 1, "X-Backend-No-Listing-Update", "yes"))).isEmpty();
   }
 
   @Test

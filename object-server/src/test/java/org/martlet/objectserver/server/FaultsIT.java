@@ -32,6 +32,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ObjectNode.Answer;
 
@@ -113,6 +114,23 @@ class FaultsIT {
     assertThat(node.send("GET", "/a/c/whole").body()).isEqualTo(bytes(4097));
     assertThat(put("/a/c/damaged", bytes(4096)).status()).as("repaired").isEqualTo(201);
     assertThat(node.send("GET", "/a/c/damaged").body()).isEqualTo(bytes(4096));
+  }
+
+  @Test
+  void hasNoVoteOnANameWhileItsDamagedCopyIsNotReplaced() throws Exception {
+    node.store().caughtUp(0, node.clock.instant());
+    put("/a/c/damaged", bytes(4096));
+    damage(bytes(4096), 4000);
+
+    assertThat(standing(node.send("GET", "/a/c/damaged"))).isEqualTo(Standing.FILLING);
+    assertThat(standing(node.send("HEAD", "/a/c/damaged"))).isEqualTo(Standing.FILLING);
+    assertThat(standing(node.send("HEAD", "/a/c/other"))).isEqualTo(Standing.VOTER);
+    assertThat(standing(put("/a/c/damaged", bytes(4096)))).isEqualTo(Standing.FILLING);
+    assertThat(standing(node.send("GET", "/a/c/damaged"))).isEqualTo(Standing.VOTER);
+  }
+
+  private static Standing standing(Answer answer) {
+    return Standing.of(answer.headers());
   }
 
   @Test

@@ -40,6 +40,7 @@ import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.objectserver.outbox.AnswerWait;
 import org.martlet.objectserver.outbox.ContainerNode;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.device.BodyBudget;
@@ -55,6 +56,18 @@ public final class ObjectNode implements AutoCloseable {
   static final int INLINE = 64 * 1024;
 
   private static final byte[] SECRET = "a secret of a cluster".getBytes(StandardCharsets.UTF_8);
+
+  /// Answers wait for their rows also on a busy machine.
+  static final OutboxConfig PATIENT =
+      new OutboxConfig(
+          new AnswerWait(
+              OutboxConfig.DEFAULT.answerWait().most(), OutboxConfig.DEFAULT.answerWait().most()),
+          OutboxConfig.DEFAULT.bypass(),
+          OutboxConfig.DEFAULT.retryMax(),
+          OutboxConfig.DEFAULT.interval(),
+          OutboxConfig.DEFAULT.reclaimAge(),
+          OutboxConfig.DEFAULT.timeouts(),
+          OutboxConfig.DEFAULT.queue());
 
   /// What the server answered.
   public record Answer(int status, Headers headers, byte[] body) {
@@ -95,7 +108,7 @@ public final class ObjectNode implements AutoCloseable {
   }
 
   public ObjectNode(Path root) throws IOException {
-    this(root, 3, OutboxConfig.DEFAULT);
+    this(root, 3, PATIENT);
   }
 
   /// Starts on the data that is there.
@@ -131,7 +144,7 @@ public final class ObjectNode implements AutoCloseable {
         new ObjectServer(
             RequestLimits.DEFAULT,
             outbox,
-            new FoundDevices(Map.of("sda", store), refused, RejoinRule.DEFAULT),
+            RejoinRule.DEFAULT,
             new ObjectClusterView(
                 new PathHasher("", "test"),
                 new StoragePolicies(
@@ -161,6 +174,8 @@ public final class ObjectNode implements AutoCloseable {
                 }),
             new ObjectServerEnvironment(
                 client, budget, buffers, clock, new SecureRandom(), metrics));
+    server.devices().serve("sda", store);
+    refused.forEach(server.devices()::refuse);
     http = HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, server);
   }
 

@@ -25,9 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.replication.DigestTable;
@@ -36,9 +38,9 @@ import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.HashList;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
+import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordList;
-import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.server.peer.FrameReader;
 import tools.jackson.databind.JsonNode;
@@ -60,7 +62,7 @@ class ReplicationIT {
   }
 
   private ObjectNode node(String name) throws IOException {
-    return new ObjectNode(Files.createDirectory(root.resolve(name)), 3, OutboxConfig.DEFAULT);
+    return new ObjectNode(Files.createDirectory(root.resolve(name)), 3, ObjectNode.PATIENT);
   }
 
   @AfterEach
@@ -426,6 +428,28 @@ class ReplicationIT {
         "yes");
     assertThat(merge(to, fetch(from, "ended"))).containsExactly(Outcome.MERGED);
     assertThat(namesOfNextBatch()).containsExactly("ended");
+  }
+
+  /// It is stored as a tombstone, and its row would hide the object.
+  @Test
+  void aClaimIsToldToNoListing() throws Exception {
+    from.store().raiseFormat();
+    to.store().raiseFormat();
+    Instant now = to.clock.instant();
+    putAt(from, "claimed", now.minus(Duration.ofDays(2)));
+    ask(from, "POST", "in-touch?policy=0&whole=0", new byte[0]);
+    String at = Timestamp.of(now).internal();
+    assertThat(
+            from.send("POST", "/a/c/claimed", "X-Timestamp", at, "X-Backend-Claim", "true")
+                .status())
+        .isEqualTo(202);
+    byte[] claim =
+        NameList.encode(List.of(new RecordName(hash("claimed"), Facet.CLAIM, Timestamp.ZERO)));
+    assertThat(merge(to, ask(from, "POST", "fetch?policy=0", claim).body()))
+        .containsExactly(Outcome.MERGED);
+    putAt(from, "young", now);
+    assertThat(merge(to, fetch(from, "young"))).containsExactly(Outcome.MERGED);
+    assertThat(namesOfNextBatch()).containsExactly("young");
   }
 
   @Test

@@ -22,6 +22,9 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.RowReport;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -289,6 +292,12 @@ class VersionsIT {
     assertThat(lockable("DELETE", "1950000001.00000", "X-Backend-Removal", "true").status())
         .isEqualTo(204);
     assertThat(get(VERSION, LOCKABLE).status()).isEqualTo(404);
+
+    Answer again = node.send("DELETE", "/a/c/o", "X-Timestamp", "1950000002", VERSION, LOCKABLE);
+    assertThat(again.status()).isEqualTo(404);
+    assertThat(RowReport.row(again.headers(), "o", 0).map(ListingRow::deleted))
+        .as("a proxy that finishes the removal gets the row")
+        .contains(true);
   }
 
   @Test
@@ -394,6 +403,25 @@ class VersionsIT {
     assertThat(send("POST", 2, "X-Backend-Claim", "true").status()).isEqualTo(202);
     place(false, false);
     assertThat(send("POST", 3, "X-Backend-Claim", "true").status()).isEqualTo(410);
+  }
+
+  @Test
+  void readsAndChangesTellTheStandingOfTheDevice() throws Exception {
+    assertStanding(1, Standing.FILLING);
+    node.store().caughtUp(0, node.clock.instant());
+    assertStanding(3, Standing.VOTER);
+    place(true, false);
+    assertStanding(5, Standing.NEWCOMER);
+    place(false, true);
+    assertStanding(7, Standing.VOTER);
+    place(false, false);
+    assertStanding(9, Standing.LEFT);
+  }
+
+  private void assertStanding(int second, Standing expected) throws Exception {
+    assertThat(List.of(get(), put(second, "a"), put(0, "late"), get(), send("DELETE", second + 1)))
+        .extracting(answer -> Standing.of(answer.headers()))
+        .containsOnly(expected);
   }
 
   private Answer ask(ObjectNode of, String method, String what, byte[] body) throws Exception {

@@ -11,12 +11,16 @@ import org.martlet.objectserver.store.DeviceStore;
 /// @param lane the threads that may call the store
 /// @param repairs objects that are known to need a repair
 /// @param quarantined counts the objects that were found damaged since it was opened
+/// @param gaps what it has lost to damage, and not got back yet
+/// @param merged what other replicas have lately brought it
 public record Device(
     String name,
     DeviceStore store,
     DeviceLane lane,
     RepairQueue repairs,
-    QuarantineCounts quarantined) {
+    QuarantineCounts quarantined,
+    Gaps gaps,
+    MergedChanges merged) {
   /// Refuses a request if the device answers nothing. Called on the lane, because measuring the
   /// free space may block. Changes need not call this: the store refuses them itself.
   ///

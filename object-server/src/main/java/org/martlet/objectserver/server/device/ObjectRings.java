@@ -2,6 +2,7 @@ package org.martlet.objectserver.server.device;
 
 import java.util.OptionalInt;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.objectserver.store.DueTargets;
 
 /// Knows which replica of an object a device should have.
 @FunctionalInterface
@@ -9,6 +10,11 @@ public interface ObjectRings {
   /// The number of the replica that a device of this server should have; empty if it is not a
   /// primary of the object, or if the policy has no ring. Quick; any thread.
   OptionalInt replica(int policy, ObjectHash hash, String device);
+
+  /// The targets of a replica's listing updates. Quick; any thread.
+  default DueTargets targets(int policy, int replica) {
+    return DueTargets.of(replica);
+  }
 
   /// Whether a device of this server may still lack data that the other primaries of an object
   /// have: it became a primary by a ring whose data is still moving. Quick; any thread.

@@ -12,8 +12,7 @@ import org.martlet.common.runtime.DirectMemory;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.objectserver.state.ObjectClocks;
-import org.martlet.objectserver.state.ObjectRecord;
-import org.martlet.objectserver.state.ObjectState;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 import org.slf4j.Logger;
@@ -31,34 +30,35 @@ public final class Answers {
 
   /// 404, with the clocks of the tombstone or the expired object, if there is one.
   public static Refused notFound(Optional<ObjectClocks> current) {
-    return new Refused(
-        404,
-        "The resource could not be found.",
-        current
-            .map(
-                clocks ->
-                    stored(clocks.newest())
-                        .set(BackendHeaders.DATA_TIMESTAMP, clocks.data().internal()))
-            .orElseGet(Headers::new));
+    return notFound(current.map(Answers::clocks).orElseGet(Headers::new));
   }
 
-  /// The same, if the whole record is known.
-  public static Refused notFound(ObjectRecord record) {
-    ObjectState state = record.state();
-    Headers headers =
-        stored(state.clocks().newest())
-            .set(BackendHeaders.DATA_TIMESTAMP, state.data().timestamp().internal());
-    if (!record.key().isOwn() || state.data().isMarker()) {
-      headers.set(BackendHeaders.OBJECT_VERSION, VersionKeys.version(record.key()).toString());
-    }
-    if (state.data().isMarker()) {
-      headers.set(BackendHeaders.DELETE_MARKER, "true");
-    }
+  static Refused notFound(Headers headers) {
     return new Refused(404, "The resource could not be found.", headers);
   }
 
+  private static Headers clocks(ObjectClocks clocks) {
+    return stored(clocks.newest()).set(BackendHeaders.DATA_TIMESTAMP, clocks.data().internal());
+  }
+
+  /// The clocks of a record, and which version it is.
+  static Headers clocks(ObjectKey key, ObjectClocks clocks) {
+    Headers headers = clocks(clocks);
+    if (!key.isOwn() || clocks.isMarker()) {
+      headers.set(BackendHeaders.OBJECT_VERSION, VersionKeys.version(key).toString());
+    }
+    if (clocks.isMarker()) {
+      headers.set(BackendHeaders.DELETE_MARKER, "true");
+    }
+    return headers;
+  }
+
   public static Refused conflict(Timestamp stored) {
-    return new Refused(409, "Something newer is stored", stored(stored));
+    return conflict(stored(stored));
+  }
+
+  static Refused conflict(Headers clocks) {
+    return new Refused(409, "Something newer is stored", clocks);
   }
 
   /// 412; 409 for an exclusive write whose promise no longer holds.

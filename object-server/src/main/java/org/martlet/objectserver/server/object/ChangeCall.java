@@ -2,9 +2,19 @@ package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.DeviceCommand.Claim;
+import org.martlet.common.protocol.DeviceCommand.Decide;
+import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
+import org.martlet.common.protocol.DeviceCommand.Post;
+import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.DeviceCommand.PutMarker;
+import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.state.ObjectKey;
@@ -48,6 +58,28 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
     return of(version.orElse(VersionId.NULL));
   }
 
+  /// The record whose row the command changes; empty if listings do not show what it does.
+  Optional<ObjectKey> listed() {
+    if (!change.updatesListing()) {
+      return Optional.empty();
+    }
+    ObjectKey own = key().own();
+    if (change.command().addsVersion()) {
+      return Optional.of(own.with(Facet.VERSION, timestamp()));
+    }
+    return switch (change.command()) {
+      case Put put -> Optional.of(of(put.version()).key());
+      case Post post -> Optional.of(of(post.version()).key());
+      case MakeCurrent choice -> Optional.of(own.with(Facet.CHOICE, Timestamp.ZERO));
+      case Delete delete -> Optional.of(own);
+      case PutMarker marker -> Optional.of(of(marker.version()).key());
+      case DeleteVersion delete -> Optional.of(of(delete.version()).key());
+      case SetRegisters set -> Optional.empty();
+      case Claim claim -> Optional.empty();
+      case Decide decide -> Optional.empty();
+    };
+  }
+
   /// See [ObjectCall#stored]. Blocks.
   Optional<ObjectState> stored() throws StoreFault {
     return object.stored();
@@ -57,6 +89,11 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
   ///
   /// @param condition must hold, unless the change is claimed
   CompletableFuture<MutationOutcome> submit(Guard condition, Mutation mutation) throws StoreFault {
-    return device().store().submit(Events.attend(this, condition, mutation));
+    Mutation attended = Events.attend(this, condition, mutation);
+    boolean isStreamed = change.command() instanceof Put put && put.transfer().hasTrailers();
+    boolean isTentative = change.isTentative() && !isStreamed;
+    return change.heedsPromises() || isTentative
+        ? TentativeChanges.submit(this, isTentative, mutation, attended)
+        : device().store().submit(attended);
   }
 }

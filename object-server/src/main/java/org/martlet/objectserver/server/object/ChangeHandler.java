@@ -20,6 +20,7 @@ import org.martlet.objectserver.server.device.ReadBuffers;
 
 /// PUT, POST and DELETE of an object: decodes the command, and gives it to its handler.
 public final class ChangeHandler {
+  private final ListingUpdates listings;
   private final PutHandler puts;
   private final PostHandler posts;
   private final DeleteHandler deletes;
@@ -32,7 +33,8 @@ public final class ChangeHandler {
       ListingUpdates listings,
       Primaries primaries,
       InstantSource clock) {
-    this.puts = new PutHandler(budget, buffers, listings);
+    this.listings = listings;
+    this.puts = new PutHandler(budget, buffers, listings, new Standings(primaries));
     this.posts = new PostHandler(listings);
     this.deletes = new DeleteHandler(listings);
     this.locks = new LockHandler(primaries, listings, clock);
@@ -42,7 +44,13 @@ public final class ChangeHandler {
   public CompletableFuture<Response> change(ObjectCall object) {
     DeviceChange change = CommandCodec.decode(object.server().request().method(), object.headers());
     ChangeCall call = new ChangeCall(object, change);
-    return switch (change.command()) {
+    return run(call)
+        .exceptionally(Answers::of)
+        .thenCompose(answer -> listings.withRow(call, answer));
+  }
+
+  private CompletableFuture<Response> run(ChangeCall call) {
+    return switch (call.change().command()) {
       case Put put -> puts.put(call, put);
       case MakeCurrent choice -> puts.makeCurrent(call, choice.version());
       case Post post -> posts.post(call.of(post.version()), post);

@@ -12,14 +12,12 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Claim;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Primaries;
-import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectRecord;
-import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
-import org.martlet.objectserver.store.ObjectFacts;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
@@ -35,9 +33,6 @@ import org.martlet.objectserver.store.StoredObject;
 final class ClaimHandler {
   private static final int ATTEMPTS = 5;
 
-  /// The kind of a record of a quarantined object.
-  private static final String QUARANTINED = "quarantine";
-
   private final Primaries primaries;
   private final LockHandler locks;
 
@@ -47,22 +42,13 @@ final class ClaimHandler {
   }
 
   CompletableFuture<Response> claim(ChangeCall call, Claim claim) {
-    mustBePrimary(primaries, call);
+    Standings.mustBePrimary(primaries, call);
     return call.device().lane().callAsync(() -> claim(call, claim, ATTEMPTS));
-  }
-
-  /// @throws Refused 410 if others decide about the object
-  static void mustBePrimary(Primaries primaries, ChangeCall call) {
-    ObjectKey key = call.key();
-    if (!primaries.isPrimary(key.policy(), key.hash(), call.device())
-        && !primaries.wasPrimary(key.policy(), key.hash(), call.device())) {
-      throw new Refused(410, "The drive is no primary of the object any more");
-    }
   }
 
   private CompletableFuture<Response> claim(ChangeCall call, Claim claim, int attempts)
       throws StoreFault {
-    mustKnowAll(call);
+    Standings.mustKnowAll(call);
     Timestamp timestamp = call.timestamp();
     Optional<ObjectRecord> there =
         call.device()
@@ -73,9 +59,9 @@ final class ClaimHandler {
     if (!claim.promises()) {
       return CompletableFuture.completedFuture(Response.empty(202, told(call, there, data)));
     }
-    Optional<Timestamp> newest = there.map(record -> record.state().clocks().newest());
-    if (newest.isPresent() && !timestamp.isAfter(newest.get())) {
-      throw Answers.conflict(newest.get());
+    Timestamp latest = TentativeChanges.latest(call.object());
+    if (!timestamp.isAfter(latest)) {
+      throw Answers.conflict(latest);
     }
     Optional<ChangeCall> lockable = claim.version().filter(VersionId::isLockable).map(call::of);
     Timestamp decided = lockable.isPresent() ? LockHandler.newest(lockable.get()) : Timestamp.ZERO;
@@ -102,34 +88,6 @@ final class ClaimHandler {
         : CompletableFuture.completedFuture(answer);
   }
 
-  /// Neither step may use a device that could have forgotten a promise: a replica might have
-  /// brought back an older one, and the device would then accept an outdated change.
-  ///
-  /// @throws Refused 503 if it could have forgotten one
-  static void mustKnowAll(ChangeCall call) throws StoreFault {
-    if (!knowsAll(call)) {
-      throw new Refused(503, "The drive may still lack data that others have");
-    }
-  }
-
-  /// Damaged data leaves a gap until a replica has filled it.
-  private static boolean knowsAll(ChangeCall call) throws StoreFault {
-    DeviceStore store = call.device().store();
-    return store.knowsAll(call.key().policy())
-        && !isGap(store, store.current(call.key().own()))
-        && !isGap(store, call.key().with(Facet.CLAIM, Timestamp.ZERO));
-  }
-
-  private static boolean isGap(DeviceStore store, ObjectKey key) throws StoreFault {
-    if (store.read(key).isPresent()) {
-      return false;
-    }
-    ObjectFacts facts = store.inspect(key);
-    return facts.state() == ObjectFacts.State.GONE
-        && facts.record() != null
-        && facts.record().kind().equals(QUARANTINED);
-  }
-
   private static Mutation promise(ChangeCall call, Timestamp timestamp) {
     return Mutation.Delete.of(
         call.key().with(Facet.CLAIM, Timestamp.ZERO),
@@ -142,7 +100,11 @@ final class ClaimHandler {
   private Response answer(
       ChangeCall call, Optional<ObjectRecord> there, Timestamp data, MutationOutcome outcome) {
     return switch (outcome) {
-      case MutationOutcome.Stored stored -> Response.empty(202, told(call, there, data));
+      case MutationOutcome.Stored stored -> {
+        Timestamp before = stored.before().map(ObjectClocks::data).orElse(Timestamp.ZERO);
+        yield Response.empty(
+            202, told(call, there, data).set(BackendHeaders.PROMISED, before.internal()));
+      }
       case MutationOutcome.Superseded superseded ->
           throw Answers.conflict(superseded.current().data());
       case MutationOutcome.PreconditionFailed changed ->

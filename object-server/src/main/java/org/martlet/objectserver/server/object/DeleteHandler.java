@@ -190,7 +190,7 @@ final class DeleteHandler {
       ChangeCall call, DueTargets due, Deletion deletion, MutationOutcome outcome) {
     return switch (outcome) {
       case MutationOutcome.Stored stored ->
-          listings.sent(call, stored, due).thenApply(told -> deleted(deletion, stored));
+          listings.sent(call, stored, due, deleted(deletion, stored));
       case MutationOutcome.Superseded superseded ->
           throw Answers.conflict(superseded.current().data());
       case MutationOutcome.PreconditionFailed failed -> {

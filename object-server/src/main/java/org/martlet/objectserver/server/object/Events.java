@@ -38,17 +38,27 @@ final class Events {
   /// @param condition must hold, unless the request has a promise to be the only one
   /// @throws org.martlet.common.http.Refused 503 if the device may have forgotten promises
   static Mutation attend(ChangeCall call, Guard condition, Mutation change) throws StoreFault {
-    Guard guard = call.change().isClaimed() ? promised(call) : condition;
+    Guard guard = call.change().isClaimed() ? promised(call) : plain(call, condition);
     Optional<ObjectRecord> event = call.change().event().map(text -> event(call, text, change));
     return guard.equals(Guard.NONE) && event.isEmpty()
         ? change
         : new Mutation.Attended(change, guard, event);
   }
 
+  private static Guard plain(ChangeCall call, Guard condition) {
+    return call.change().heedsPromises()
+        ? condition.withoutClaimAfter(call.timestamp())
+        : condition;
+  }
+
   private static Guard promised(ChangeCall call) throws StoreFault {
-    ClaimHandler.mustKnowAll(call);
+    Standings.mustKnowAll(call);
     DeviceChange change = call.change();
-    return new Guard(Optional.of(change.at()), Set.copyOf(change.claimed()), change.ifDeleteAt());
+    return new Guard(
+        Optional.of(change.at()),
+        Set.copyOf(change.claimed()),
+        change.ifDeleteAt(),
+        Optional.empty());
   }
 
   private static ObjectRecord event(ChangeCall call, String text, Mutation change) {

@@ -1,15 +1,22 @@
 package org.martlet.objectserver.server.object;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.RowReport;
+import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ObjectRings;
 import org.martlet.objectserver.server.device.RepairQueue;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.MutationOutcome;
 
@@ -35,36 +42,65 @@ public final class ListingUpdates {
     if (given == null) {
       int replica =
           rings.replica(call.key().policy(), call.key().hash(), call.device().name()).orElse(0);
-      return DueTargets.of(replica % DueTargets.LIMIT);
+      return rings.targets(call.key().policy(), replica % DueTargets.LIMIT);
     }
     long replica = BackendFields.number(BackendHeaders.REPLICA_INDEX, given, 2);
     if (replica >= DueTargets.LIMIT) {
       throw BackendFields.invalid(BackendHeaders.REPLICA_INDEX);
     }
-    return DueTargets.of((int) replica);
+    return rings.targets(call.key().policy(), (int) replica);
   }
 
   /// Sends the updates of a change. If the object does not belong on the device, notes that its
   /// primaries must get it.
   ///
-  /// Completes when the answer need not wait for the update any longer.
-  CompletableFuture<@Nullable Void> sent(
-      ChangeCall call, MutationOutcome.Stored stored, DueTargets due) {
+  /// @return the answer with its [RowReport], when it need not wait for the update any longer
+  CompletableFuture<Response> sent(
+      ChangeCall call, MutationOutcome.Stored stored, DueTargets due, Response answer) {
     String origin = call.object().headers().getOr(BackendHeaders.TRANSACTION, "");
-    return sent(call.device(), stored, due, origin);
+    return sent(call.device(), stored, due, origin)
+        .thenApply(takenBy -> due.isEmpty() ? answer : reporting(answer, stored.now(), takenBy));
   }
 
-  /// The same for a change that another request has made.
+  /// Adds the present row to an answer that stored nothing. The proxy may count the change as done
+  /// all the same: the device has it already, or something later. The listing must then show that.
+  CompletableFuture<Response> withRow(ChangeCall call, Response answer) {
+    boolean mayCount =
+        answer.isSuccess()
+            || answer.status() == 409
+            || (answer.status() == 404 && call.change().command() instanceof DeleteVersion);
+    Optional<ObjectKey> key =
+        mayCount && !RowReport.isIn(answer.headers()) ? call.listed() : Optional.empty();
+    if (key.isEmpty()) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    return call.device()
+        .lane()
+        .call(call.with(key.get())::stored)
+        .thenApply(
+            found ->
+                found
+                    .map(state -> new ObjectRecord(key.get(), call.path(), state))
+                    .map(record -> reporting(answer, record, List.of()))
+                    .orElse(answer));
+  }
+
+  private static Response reporting(Response answer, ObjectRecord record, List<String> takenBy) {
+    new RowReport(ListingRows.row(record), takenBy).write(answer.headers());
+    return answer;
+  }
+
+  /// Sends the updates of a change that another request has made.
   ///
   /// @param origin the transaction id of that request; empty if it is not known
-  public CompletableFuture<@Nullable Void> sent(
+  public CompletableFuture<List<String>> sent(
       Device device, MutationOutcome.Stored stored, DueTargets due, String origin) {
     ObjectKey key = stored.now().key();
     if (rings.replica(key.policy(), key.hash(), device.name()).isEmpty()) {
       device.repairs().add(key, RepairQueue.Reason.HANDOFF);
     }
     if (due.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+      return CompletableFuture.completedFuture(List.of());
     }
     OutboxDevice from = new OutboxDevice(device.name(), device.store(), device.lane());
     return outbox.send(from, stored.now(), stored.sequence(), due, origin);

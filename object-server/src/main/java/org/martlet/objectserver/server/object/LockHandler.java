@@ -175,7 +175,7 @@ final class LockHandler {
 
   /// Removes a version for good, if this device has accepted the decision.
   CompletableFuture<Response> end(ChangeCall call, DeleteVersion delete) {
-    ClaimHandler.mustBePrimary(primaries, call);
+    Standings.mustBePrimary(primaries, call);
     DueTargets due = listings.due(call);
     return call.device().lane().callAsync(() -> end(call, delete, due));
   }
@@ -198,11 +198,11 @@ final class LockHandler {
       ChangeCall call, DueTargets due, MutationOutcome outcome) {
     return switch (outcome) {
       case MutationOutcome.Stored stored ->
-          listings
-              .sent(call, stored, due)
-              .thenApply(
-                  told ->
-                      Response.empty(204, Answers.stored(stored.now().state().clocks().newest())));
+          listings.sent(
+              call,
+              stored,
+              due,
+              Response.empty(204, Answers.stored(stored.now().state().clocks().newest())));
       case MutationOutcome.Superseded superseded ->
           throw Answers.conflict(superseded.current().newest());
       case MutationOutcome.PreconditionFailed changed ->

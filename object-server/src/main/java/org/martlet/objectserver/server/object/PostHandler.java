@@ -10,6 +10,7 @@ import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.objectserver.state.ContentType;
 import org.martlet.objectserver.state.Metadata;
+import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
@@ -38,14 +39,19 @@ final class PostHandler {
     return call.device()
         .lane()
         .callAsync(() -> call.submit(Guard.NONE, set))
-        .thenCompose(outcome -> registersAnswer(call, outcome));
+        .thenCompose(outcome -> registersAnswer(call, wanted.data(), outcome));
   }
 
-  private CompletableFuture<Response> registersAnswer(ChangeCall call, MutationOutcome outcome) {
+  private CompletableFuture<Response> registersAnswer(
+      ChangeCall call, Timestamp body, MutationOutcome outcome) {
     if (outcome instanceof MutationOutcome.PreconditionFailed other) {
-      throw other.current().isPresent()
-          ? Answers.conflict(other.current().get().data())
-          : Answers.notFound(Optional.empty());
+      // Only a later body makes the change needless. With an earlier one, the device has missed it.
+      throw other
+          .current()
+          .map(ObjectClocks::data)
+          .filter(data -> data.isAfter(body))
+          .map(Answers::conflict)
+          .orElseGet(() -> Answers.notFound(Optional.empty()));
     }
     return answer(call, DueTargets.NONE, outcome);
   }
@@ -76,7 +82,7 @@ final class PostHandler {
       ChangeCall call, DueTargets due, MutationOutcome outcome) {
     return switch (outcome) {
       case MutationOutcome.Stored stored ->
-          listings.sent(call, stored, due).thenApply(told -> accepted(stored.now().state()));
+          listings.sent(call, stored, due, accepted(stored.now().state()));
       case MutationOutcome.Superseded superseded ->
           throw Answers.conflict(superseded.current().newest());
       case MutationOutcome.PreconditionFailed expired -> throw Answers.notFound(expired.current());

@@ -28,8 +28,10 @@ final class PutHandler {
   private final BodyBudget budget;
   private final ReadBuffers buffers;
   private final ListingUpdates listings;
+  private final Standings standings;
 
-  PutHandler(BodyBudget budget, ReadBuffers buffers, ListingUpdates listings) {
+  PutHandler(BodyBudget budget, ReadBuffers buffers, ListingUpdates listings, Standings standings) {
+    this.standings = standings;
     this.budget = budget;
     this.buffers = buffers;
     this.listings = listings;
@@ -43,7 +45,7 @@ final class PutHandler {
     PutRequest request = PutRequest.of(call, put);
     DueTargets due = listings.due(call);
     return new PutReception(request, due, budget, buffers)
-        .receive()
+        .receive(standings.of(call.object()))
         .thenCompose(outcome -> answer(call, due, outcome));
   }
 
@@ -65,8 +67,7 @@ final class PutHandler {
   private CompletableFuture<Response> answer(
       ChangeCall call, DueTargets due, MutationOutcome outcome) {
     return switch (outcome) {
-      case MutationOutcome.Stored stored ->
-          listings.sent(call, stored, due).thenApply(told -> created(call, stored));
+      case MutationOutcome.Stored stored -> listings.sent(call, stored, due, created(call, stored));
       case MutationOutcome.Superseded superseded ->
           throw Answers.conflict(superseded.current().data());
       case MutationOutcome.PreconditionFailed failed -> throw Answers.preconditionFailed(call);

@@ -8,8 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
+import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.Md5;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Invariant;
 import org.martlet.objectserver.server.device.BlobSink;
 import org.martlet.objectserver.server.device.BodyBudget;
@@ -67,15 +71,28 @@ final class PutReception {
   }
 
   /// Completes with the committer's outcome, or fails with the reason for the answer.
-  CompletableFuture<MutationOutcome> receive() {
+  ///
+  /// @param standing of the device before it looks at the object
+  CompletableFuture<MutationOutcome> receive(Standing standing) {
     small = request.expectedBytes() >= 0 && request.expectedBytes() <= inlineLimit;
     checkedBefore = !small || request.call().object().server().expectsContinue();
     CompletableFuture<?> admitted = checkedBefore ? device.lane().call(this::checkBefore) : DONE;
     return admitted
         .thenCompose(checked -> reserve())
+        .thenRun(() -> consent(standing))
         .thenCompose(ready -> BodyPump.run(body, this::accept))
         .thenCompose(received -> store())
         .whenComplete((outcome, failure) -> memory.end(body, blob, failure));
+  }
+
+  /// A voter has nothing to add to the consent that the first read of the body sends.
+  private void consent(Standing standing) {
+    ServerRequest server = request.call().object().server();
+    if (standing != Standing.VOTER && server.expectsContinue()) {
+      Headers headers = new Headers();
+      standing.write(headers);
+      server.sendContinue(headers);
+    }
   }
 
   /// Refuses the request before a byte of the body is read.
@@ -86,13 +103,21 @@ final class PutReception {
       throw Answers.of(refusal.get());
     }
     Refused objection;
+    DeviceChange change = request.call().change();
     if (request.isConditional()) {
       objection = request.objection(request.call().stored());
+    } else if (change.isTentative()
+        || (change.heedsPromises() && !request.transfer().hasTrailers())) {
+      // Without trailers, the commit checks it: the refusal depends on the body.
+      objection = null;
     } else {
       Optional<IndexedObject> indexed = device.store().lookup(request.call().key());
       boolean outdated =
           indexed.isPresent() && !request.timestamp().isAfter(indexed.get().clocks().data());
       objection = outdated ? Answers.conflict(indexed.get().clocks().data()) : null;
+    }
+    if (request.transfer().hasTrailers()) {
+      TentativeChanges.checkBeforeBody(request.call());
     }
     if (objection != null) {
       throw objection;
@@ -186,6 +211,7 @@ final class PutReception {
     Optional<ObjectState> there = request.call().with(current).stored();
     Refused objection = request.objection(there);
     if (objection != null) {
+      TentativeChanges.checkPromise(request.call());
       throw objection;
     }
     return Guard.unchanged(there);

@@ -16,8 +16,12 @@ import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ShownState;
+import org.martlet.common.protocol.Standing;
 import org.martlet.objectserver.server.device.BodyLayout;
+import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.device.StoredBody;
 import org.martlet.objectserver.state.HeaderMap;
@@ -29,19 +33,24 @@ import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.store.StoredObject;
 
 /// GET and HEAD of an object.
 ///
 /// A missing object is 404 whatever the conditions say: another replica may have it.
 public final class ReadHandler {
+  private final Primaries primaries;
   private final ReadBuffers buffers;
   private final int chunkBytes;
   private final InstantSource clock;
   private final RandomGenerator random;
 
   public ReadHandler(
-      ReadBuffers buffers, int chunkBytes, InstantSource clock, RandomGenerator random) {
+      Primaries primaries,
+      ReadBuffers buffers,
+      int chunkBytes,
+      InstantSource clock,
+      RandomGenerator random) {
+    this.primaries = primaries;
     this.buffers = buffers;
     this.chunkBytes = chunkBytes;
     this.clock = clock;
@@ -54,20 +63,51 @@ public final class ReadHandler {
   }
 
   public CompletableFuture<Response> head(ObjectCall call) {
+    if (BackendFields.isTrue(call.headers(), BackendHeaders.STATE_ONLY)) {
+      return state(call);
+    }
+    if (call.headers().contains(BackendHeaders.LATEST_CLOCK)) {
+      return TentativeChanges.tell(call);
+    }
     Timestamp now = call.readTime(clock);
     return call.device().lane().call(() -> look(call, now));
   }
 
+  /// Answers from the index alone. Every read asks this, so a name that is in memory does not wait
+  /// for a thread of the device.
+  private CompletableFuture<Response> state(ObjectCall call) {
+    ObjectKey own = call.key().own();
+    Optional<ObjectClocks> known =
+        call.headers().contains(BackendHeaders.VERSIONED)
+                || call.headers().contains(BackendHeaders.OBJECT_VERSION)
+            ? Optional.empty()
+            : call.device().store().peek(own);
+    if (known.isEmpty()) {
+      return call.device().lane().call(() -> lookUpState(call));
+    }
+    call.device().checkAnswersQuickly();
+    return CompletableFuture.completedFuture(
+        state(own, known.get(), StateDigests.of(own, known, List.of())));
+  }
+
+  private Response lookUpState(ObjectCall call) throws StoreFault {
+    call.device().checkAnswers();
+    ObjectKey shown = call.shown();
+    ObjectClocks clocks = found(call, shown, call.device().store().lookup(shown)).clocks();
+    return state(shown, clocks, StateDigests.of(call, shown, Optional.of(clocks)));
+  }
+
+  private static Response state(ObjectKey shown, ObjectClocks clocks, String digest) {
+    Headers headers = Answers.clocks(shown, clocks).add(BackendHeaders.STATE, digest);
+    return Response.empty(clocks.isLive() ? 204 : 404, headers);
+  }
+
   private Response look(ObjectCall call, Timestamp now) throws StoreFault {
     call.device().checkAnswers();
-    StoredObject object =
-        call.device()
-            .store()
-            .read(call.shown())
-            .orElseThrow(() -> Answers.notFound(Optional.empty()));
-    ObjectState state = object.record().state();
-    checkShown(call, object.record(), now);
-    Headers headers = headers(object.record());
+    ObjectKey shown = call.shown();
+    ObjectRecord record = found(call, shown, call.device().store().read(shown)).record();
+    ObjectState state = record.state();
+    Headers headers = headersIfShown(call, record, now);
     madeCurrent(call).ifPresent(at -> headers.set(BackendHeaders.MADE_CURRENT, at.internal()));
     int status =
         Conditions.in(call.headers()).status(conditionalEtag(call, state), modified(state));
@@ -92,17 +132,13 @@ public final class ReadHandler {
 
   private Response open(ObjectCall call, Timestamp now) throws StoreFault {
     call.device().checkAnswers();
-    OpenObject object =
-        call.device()
-            .store()
-            .open(call.shown())
-            .orElseThrow(() -> Answers.notFound(Optional.empty()));
+    ObjectKey shown = call.shown();
+    OpenObject object = found(call, shown, call.device().store().open(shown));
     boolean handedOver = false;
     try {
       ObjectRecord record = object.object().record();
       ObjectState state = record.state();
-      checkShown(call, record, now);
-      Headers headers = headers(record);
+      Headers headers = headersIfShown(call, record, now);
       headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(object.crc32c()));
       int status =
           Conditions.in(call.headers()).status(conditionalEtag(call, state), modified(state));
@@ -119,12 +155,34 @@ public final class ReadHandler {
     }
   }
 
-  private static void checkShown(ObjectCall call, ObjectRecord record, Timestamp now) {
+  /// @throws Refused 404 if there is no record
+  private <T> T found(ObjectCall call, ObjectKey key, Optional<T> record) throws StoreFault {
+    if (record.isPresent()) {
+      return record.get();
+    }
+    Standings.noteIfLost(call.device(), key);
+    String state = StateDigests.of(call, key, Optional.empty());
+    Headers headers = Headers.of(BackendHeaders.STATE, state);
+    if (state.equals(ShownState.NO_RECORD)
+        && !primaries.isPrimary(key.policy(), key.hash(), call.device())) {
+      // A former primary hands its objects over one by one.
+      Standing.LEFT.write(headers);
+    }
+    throw Answers.notFound(headers);
+  }
+
+  /// @throws Refused 404 if clients see no object
+  private static Headers headersIfShown(ObjectCall call, ObjectRecord record, Timestamp now)
+      throws StoreFault {
     ObjectState state = record.state();
+    ObjectClocks clocks = state.clocks();
+    String digest = StateDigests.of(call, record.key(), Optional.of(clocks));
     boolean ended = state.registers().isRemoved() || Expiry.hasPassed(state, now);
     if (!state.isLive() || (!call.opensExpired() && ended)) {
-      throw Answers.notFound(record);
+      throw Answers.notFound(
+          Answers.clocks(record.key(), clocks).add(BackendHeaders.STATE, digest));
     }
+    return headers(record).add(BackendHeaders.STATE, digest);
   }
 
   private static RangeSelection selection(ObjectCall call, ObjectState state) {

@@ -114,7 +114,7 @@ final class BatchMerge {
   }
 
   private CompletableFuture<MergeResult> merge(Device device, int policy, FrameReader.Frame frame) {
-    return switch (merger.judge(device, policy, frame.head(), frame.record())) {
+    return switch (merger.judge(device, policy, frame.head(), frame.record(), false)) {
       case Decided decided -> CompletableFuture.completedFuture(decided.result());
       case Welcome welcome -> {
         try {

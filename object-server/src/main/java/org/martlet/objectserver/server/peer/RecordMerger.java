@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.FrameHead;
@@ -69,7 +70,9 @@ public final class RecordMerger {
   /// Does not block.
   ///
   /// @param record the bytes of the frame's record
-  Verdict judge(Device device, int policy, FrameHead head, ByteBuffer record) {
+  /// @param asFormer whether it also belongs on a primary of an earlier ring whose data is moving:
+  ///     a read may need that device for its majority
+  Verdict judge(Device device, int policy, FrameHead head, ByteBuffer record, boolean asFormer) {
     CRC32C crc = new CRC32C();
     crc.update(record.duplicate());
     if ((int) crc.getValue() != head.recordCrc()) {
@@ -84,11 +87,15 @@ public final class RecordMerger {
     if (!hasher.hash(decoded.record().path()).equals(head.hash()) || !isFitting(decoded, head)) {
       return refused();
     }
-    if (!primaries.isPrimary(policy, head.hash(), device)) {
+    if (!primaries.isPrimary(policy, head.hash(), device)
+        && !(asFormer && primaries.wasPrimary(policy, head.hash(), device))) {
       return new Decided(new MergeResult(Outcome.NOT_PRIMARY, null));
     }
     ObjectClocks clocks = decoded.record().state().clocks();
-    boolean tell = head.listingDue() || clocks.deleted() || isYoung(clocks);
+    // A claim is stored as a tombstone: its row would hide the object.
+    boolean tell =
+        head.name().facet() != Facet.CLAIM
+            && (head.listingDue() || clocks.deleted() || isYoung(clocks));
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
     boolean bodyComes = decoded.record().state().isLive();
     return new Welcome(decoded, due, bodyComes ? head.bodyBytes() : FrameHead.OMITTED);
@@ -140,6 +147,7 @@ public final class RecordMerger {
   private MergeResult result(Device device, DueTargets due, MutationOutcome outcome) {
     return switch (outcome) {
       case MutationOutcome.Stored stored -> {
+        device.merged().add(stored.now().key(), stored.now().state().clocks());
         listings.sent(device, stored, due, "");
         yield with(Outcome.MERGED, Optional.of(stored.now().state().clocks()));
       }

@@ -120,7 +120,14 @@ public final class ReplicationHandler {
       case "POST fetch" -> reads.fetch(device, policy, body);
       case "GET record" -> reads.record(device, policy, query);
       case "PUT record" ->
-          SingleMerge.receive(merger, incoming.budget(), incoming.buffers(), device, policy, body);
+          SingleMerge.receive(
+              merger,
+              incoming.budget(),
+              incoming.buffers(),
+              device,
+              policy,
+              "true".equals(query.text("former")),
+              body);
       case "POST merge" -> merges.merge(device, policy, body);
       case "POST forget" -> forgets.forget(device, policy, query, body);
       case "POST repairs" -> repairs.add(device, policy, body);

@@ -1,28 +1,38 @@
 package org.martlet.objectserver.store.engine;
 
 import com.google.common.base.Ticker;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskEntry;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskLock;
+import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.objectserver.store.DeviceTimes;
 import org.martlet.objectserver.store.FaultCounts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A disk that counts all faults and measures the time of all calls, whoever makes them and however
-/// they end.
+/// they end. It also knows the open files, so that a device can let go of all of them ([#revoke]).
 final class CountedDisk implements Disk {
+  private static final Logger LOG = LoggerFactory.getLogger(CountedDisk.class);
+
   private final Disk disk;
   private final FaultCounts faults;
   private final DeviceTimes times;
   private final Ticker ticker;
+  private final Set<CountedFile> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean revoked;
 
   CountedDisk(Disk disk, FaultCounts faults, DeviceTimes times, Ticker ticker) {
     this.disk = disk;
@@ -31,12 +41,44 @@ final class CountedDisk implements Disk {
     this.ticker = ticker;
   }
 
+  /// Closes the files that slow uploads and downloads still have open, and refuses all later calls.
+  /// So the disk can be unmounted, and nothing reaches another disk that takes its path.
+  void revoke() {
+    revoked = true;
+    for (CountedFile file : open) {
+      try {
+        file.close();
+      } catch (DiskFault e) {
+        LOG.debug("closing {} failed", file.path(), e);
+      }
+    }
+  }
+
+  /// The disk, for a call with this path.
+  private Disk disk(DiskOperation operation, Path path) throws DiskFault {
+    if (revoked) {
+      throw new DiskFault(operation, path, new IOException("the device is closed"));
+    }
+    return disk;
+  }
+
+  private DiskFile known(DiskFile file) throws DiskFault {
+    CountedFile counted = new CountedFile(file);
+    open.add(counted);
+    if (revoked) {
+      counted.close();
+    }
+    return counted;
+  }
+
   private void took(FaultCounts.Operation operation, long began) {
     times.called(operation, ticker.read() - began);
   }
 
   private DiskFault counted(DiskFault fault) {
-    faults.disk(fault);
+    if (!revoked) {
+      faults.disk(fault);
+    }
     return fault;
   }
 
@@ -44,7 +86,7 @@ final class CountedDisk implements Disk {
   public DiskFile openForRead(Path file) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      return new CountedFile(disk.openForRead(file));
+      return known(disk(DiskOperation.OPEN, file).openForRead(file));
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -56,7 +98,7 @@ final class CountedDisk implements Disk {
   public DiskFile openForWrite(Path file) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      return new CountedFile(disk.openForWrite(file));
+      return known(disk(DiskOperation.OPEN, file).openForWrite(file));
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -69,7 +111,7 @@ final class CountedDisk implements Disk {
       throws DiskFault, FileAlreadyExistsException, NoSuchFileException {
     long began = ticker.read();
     try {
-      return new CountedFile(disk.create(file));
+      return known(disk(DiskOperation.CREATE, file).create(file));
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -81,7 +123,7 @@ final class CountedDisk implements Disk {
   public boolean delete(Path path) throws DiskFault {
     long began = ticker.read();
     try {
-      return disk.delete(path);
+      return disk(DiskOperation.DELETE, path).delete(path);
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -93,7 +135,7 @@ final class CountedDisk implements Disk {
   public void rename(Path from, Path to) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      disk.rename(from, to);
+      disk(DiskOperation.RENAME, from).rename(from, to);
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -105,7 +147,7 @@ final class CountedDisk implements Disk {
   public List<String> list(Path directory) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      return disk.list(directory);
+      return disk(DiskOperation.LIST, directory).list(directory);
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -117,7 +159,7 @@ final class CountedDisk implements Disk {
   public void createDirectory(Path directory) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      disk.createDirectory(directory);
+      disk(DiskOperation.CREATE_DIRECTORY, directory).createDirectory(directory);
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -129,7 +171,7 @@ final class CountedDisk implements Disk {
   public void syncDirectory(Path directory) throws DiskFault, NoSuchFileException {
     long began = ticker.read();
     try {
-      disk.syncDirectory(directory);
+      disk(DiskOperation.SYNC_DIRECTORY, directory).syncDirectory(directory);
     } catch (DiskFault e) {
       throw counted(e);
     } finally {
@@ -140,7 +182,7 @@ final class CountedDisk implements Disk {
   @Override
   public boolean exists(Path path) throws DiskFault {
     try {
-      return disk.exists(path);
+      return disk(DiskOperation.EXISTS, path).exists(path);
     } catch (DiskFault e) {
       throw counted(e);
     }
@@ -149,7 +191,7 @@ final class CountedDisk implements Disk {
   @Override
   public DiskEntry entry(Path path) throws DiskFault, NoSuchFileException {
     try {
-      return disk.entry(path);
+      return disk(DiskOperation.EXISTS, path).entry(path);
     } catch (DiskFault e) {
       throw counted(e);
     }
@@ -158,7 +200,7 @@ final class CountedDisk implements Disk {
   @Override
   public DiskSpace space(Path directory) throws DiskFault, NoSuchFileException {
     try {
-      return disk.space(directory);
+      return disk(DiskOperation.SPACE, directory).space(directory);
     } catch (DiskFault e) {
       throw counted(e);
     }
@@ -167,7 +209,7 @@ final class CountedDisk implements Disk {
   @Override
   public Optional<DiskLock> tryLock(Path file) throws DiskFault, NoSuchFileException {
     try {
-      return disk.tryLock(file);
+      return disk(DiskOperation.LOCK, file).tryLock(file);
     } catch (DiskFault e) {
       throw counted(e);
     }
@@ -251,6 +293,7 @@ final class CountedDisk implements Disk {
 
     @Override
     public void close() throws DiskFault {
+      open.remove(this);
       try {
         file.close();
       } catch (DiskFault e) {

@@ -168,8 +168,8 @@ final class DeviceHealth {
     if (end.compareAndSet(null, new DeviceStatus.Offline(what + ": " + cause.getMessage()))) {
       LOG.error(
           "{} goes offline: {}: {}. It serves nothing until it is opened again; other devices"
-              + " go on. Look for errors of its disk (dmesg, smartctl): if the disk is sound start"
-              + " the server again, else replace it (docs/run/replace-disk.md)",
+              + " go on. Look for errors of its disk (dmesg, smartctl): if the disk is sound, mount"
+              + " it again, else replace it (docs/run/replace-disk.md)",
           name,
           what,
           cause.getMessage(),
@@ -226,11 +226,16 @@ final class DeviceHealth {
           LOG.error(
               "{} is hung: {}. Its requests are refused (507) until the call returns; other devices"
                   + " go on. Look for errors of its disk or controller (dmesg); if it does not come"
-                  + " back, restart the server without it",
+                  + " back, pull the disk and replace it (docs/run/replace-disk.md)",
               name,
               status);
       case OVER -> LOG.debug("{}: {}", name, status);
     }
+  }
+
+  /// Takes the device offline for a reason that the caller reports.
+  void released(String why) {
+    end.compareAndSet(null, new DeviceStatus.Offline(why));
   }
 
   void closed() {

@@ -84,6 +84,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final DiskLock lock;
   private final DeviceFormat format;
   private final DeviceTimes times;
+  private final CountedDisk disk;
   private final DeviceParts parts;
   private final PassNotes passes;
   private final RecoveryReport recovery;
@@ -99,9 +100,9 @@ public final class LogDeviceStore implements DeviceStore {
   private final Committer committer;
   private final Thread committerThread;
   private volatile Consumer<ObjectKey> quarantineListener = key -> {};
-  private boolean closed;
+  private volatile boolean closed;
 
-  private record Named(DeviceFormat format, DeviceTimes times) {}
+  private record Named(DeviceFormat format, DeviceTimes times, CountedDisk disk) {}
 
   private LogDeviceStore(
       DeviceStoreConfig config,
@@ -114,6 +115,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.lock = lock;
     this.format = named.format();
     this.times = named.times();
+    this.disk = named.disk();
     this.parts = opened.parts();
     this.passes = new PassNotes(environment.disk(), config.root(), SERVICE, parts.health());
     this.recovery = opened.report();
@@ -162,8 +164,8 @@ public final class LogDeviceStore implements DeviceStore {
       throws IOException {
     FaultCounts faults = new FaultCounts();
     DeviceTimes times = new DeviceTimes();
-    StoreEnvironment environment =
-        given.on(new CountedDisk(given.disk(), faults, times, given.ticker()));
+    CountedDisk disk = new CountedDisk(given.disk(), faults, times, given.ticker());
+    StoreEnvironment environment = given.on(disk);
     DeviceFormat format =
         new DeviceFormat(
             environment.disk(),
@@ -186,11 +188,12 @@ public final class LogDeviceStore implements DeviceStore {
       DeviceOpening.Opened opened =
           new DeviceOpening(config, environment, format, damagedIndex).open(health);
       LogDeviceStore store =
-          new LogDeviceStore(config, environment, lock, new Named(format, times), opened);
+          new LogDeviceStore(config, environment, lock, new Named(format, times, disk), opened);
       if (opened.report().damagedBytes() > 0 || opened.report().indexRebuilt()) {
         // An index is rebuilt if the log lacks a volume or its end, whose records nobody can count.
         store.passes.forgetCaughtUp();
       }
+      store.passes.load();
       store.start(environment.threads());
       return store;
     } catch (IOException | RuntimeException e) {
@@ -320,6 +323,20 @@ public final class LogDeviceStore implements DeviceStore {
     return entry == null || clocks == null
         ? Optional.empty()
         : Optional.of(new IndexedObject(key, clocks, entry.sequence(), entry.due() != 0));
+  }
+
+  @Override
+  public Optional<ObjectClocks> peek(ObjectKey own) {
+    try {
+      return parts.index().peek(own).map(IndexEntry::clocks);
+    } catch (KeyValueFault reportedByLookup) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public boolean isQuarantined(ObjectKey key) throws StoreFault {
+    return reads.isQuarantined(key);
   }
 
   @Override
@@ -666,8 +683,13 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public boolean knowsAll(int policy) throws StoreFault {
+  public boolean knowsAll(int policy) {
     return passes.knowsAll(policy);
+  }
+
+  @Override
+  public List<Integer> wholePolicies() {
+    return passes.wholePolicies();
   }
 
   @Override
@@ -676,11 +698,17 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public boolean release(String why) {
+    parts.health().released(why);
+    close();
+    return closed;
+  }
+
+  @Override
   public synchronized void close() {
     if (closed) {
       return;
     }
-    closed = true;
     loops().forEach(BackgroundLoop::stop);
     // The committer still answers requests of the compactor and the auditor.
     queue.close();
@@ -694,10 +722,11 @@ public final class LogDeviceStore implements DeviceStore {
       LOG.error("{} does not stop: its files stay open", config.root());
       return;
     }
+    closed = true;
     parts.index().close();
     parts.volumes().close();
+    disk.revoke();
     try {
-      parts.writer().close();
       lock.close();
     } catch (DiskFault e) {
       LOG.warn("closing {} failed", config.root(), e);

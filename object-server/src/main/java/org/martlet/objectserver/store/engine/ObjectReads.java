@@ -18,6 +18,7 @@ import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
+import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordReader.WholeRecord;
 
 /// Finds and verifies objects.
@@ -65,6 +66,21 @@ final class ObjectReads {
       throw indexFault(parts.health(), e);
     } catch (IllegalStateException e) {
       throw new StoreFault("the device is closed", e);
+    }
+  }
+
+  boolean isQuarantined(ObjectKey key) throws StoreFault {
+    IndexEntry entry = anyEntry(key);
+    if (entry == null || entry.isPresent()) {
+      return false;
+    }
+    try {
+      return parts.records().readKind(key, entry.record()) == RecordKind.QUARANTINE;
+    } catch (MalformedRecord e) {
+      // The record has just moved, or is damaged itself.
+      return !entry.equals(anyEntry(key)) && isQuarantined(key);
+    } catch (DiskFault e) {
+      throw readFault(e);
     }
   }
 

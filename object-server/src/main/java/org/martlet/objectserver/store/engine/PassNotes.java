@@ -3,7 +3,12 @@ package org.martlet.objectserver.store.engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFull;
@@ -22,6 +27,7 @@ final class PassNotes {
   private final String service;
   private final DeviceHealth health;
   private final LastPass last;
+  private final Set<Integer> wholeIn = ConcurrentHashMap.newKeySet();
 
   PassNotes(Disk disk, Path root, String service, DeviceHealth health) {
     this.disk = disk;
@@ -39,15 +45,35 @@ final class PassNotes {
     write(last, moment);
   }
 
-  boolean knowsAll(int policy) throws StoreFault {
-    return read(whole(policy)).isPresent();
+  /// Reads in which policies the device has had everything.
+  void load() throws IOException {
+    Pattern note =
+        Pattern.compile(service + "-([0-9]{1,5})\\.whole" + Pattern.quote(LastPass.SUFFIX));
+    for (String name : disk.list(root)) {
+      Matcher found = note.matcher(name);
+      if (found.matches()) {
+        wholeIn.add(Integer.parseInt(found.group(1)));
+      }
+    }
+  }
+
+  /// Never blocks.
+  boolean knowsAll(int policy) {
+    return wholeIn.contains(policy);
+  }
+
+  /// Never blocks.
+  List<Integer> wholePolicies() {
+    return wholeIn.stream().sorted().toList();
   }
 
   void caughtUp(int policy, Instant moment) throws StoreFault {
     write(whole(policy), moment);
+    wholeIn.add(policy);
   }
 
-  /// Data was lost: the device must find out again whether it has everything.
+  /// Data was lost: the device must find out again whether it has everything. Call this before
+  /// [#load].
   void forgetCaughtUp() throws IOException {
     for (String name : disk.list(root)) {
       if (name.startsWith(service + "-") && name.endsWith(LastPass.SUFFIX)) {

@@ -146,7 +146,7 @@ final class StoreInspection {
         yield "hung";
       }
       case DeviceStatus.Offline offline -> {
-        problems.add("The device is offline until its server is restarted: " + offline.reason());
+        problems.add("The device is offline until it is opened again: " + offline.reason());
         yield "offline";
       }
       case DeviceStatus.Closed closed -> "closed";

@@ -2,6 +2,7 @@ package org.martlet.objectserver.server.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -70,7 +71,15 @@ class BlobSinkIT {
             "sda", new DeviceLane.Limits(1, 1, Duration.ofHours(1)), () -> 0, IOException::new);
     // Then it does the work on the caller's thread.
     lane.close(Duration.ofMinutes(1));
-    device = new Device("sda", node.store(), lane, new RepairQueue(0), new QuarantineCounts());
+    device =
+        new Device(
+            "sda",
+            node.store(),
+            lane,
+            new RepairQueue(0),
+            new QuarantineCounts(),
+            new Gaps(),
+            new MergedChanges(Ticker.systemTicker()));
   }
 
   @AfterEach

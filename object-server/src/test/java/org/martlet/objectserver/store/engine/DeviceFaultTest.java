@@ -31,6 +31,7 @@ import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
+import org.martlet.objectserver.store.FaultCounts;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
@@ -78,6 +79,25 @@ class DeviceFaultTest {
       assertThat(again.lookup(Samples.key(3))).isEmpty();
       Checks.isConsistent(again);
       assertThat(put(again, 4)).isInstanceOf(MutationOutcome.Stored.class);
+    }
+  }
+
+  /// Another disk may be in its place, with a blob of the same name.
+  @Test
+  void anUploadThatOutlivesItsDeviceTouchesTheDirectoryNoMore() throws IOException {
+    LogDeviceStore store = machine.open();
+    assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Stored.class);
+    BlobWriter slow = store.newBlob();
+
+    assertThat(store.release("asked")).isTrue();
+    assertThat(store.release("again")).isTrue();
+
+    assertThat(store.status()).isEqualTo(new DeviceStatus.Offline("asked"));
+    try (LogDeviceStore next = machine.open()) {
+      assertThat(stored(next, 1)).isEqualTo(BODY);
+      machine.faults.inject(DiskOperation.DELETE, BLOB, Fault.IO_ERROR);
+      slow.close();
+      assertThat(store.faults().of(FaultCounts.Operation.REMOVE, FaultCounts.Kind.FAILED)).isZero();
     }
   }
 

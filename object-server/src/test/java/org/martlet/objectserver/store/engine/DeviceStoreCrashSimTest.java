@@ -33,7 +33,7 @@ import org.martlet.objectserver.store.StoreFault;
 @Tag("seeded")
 class DeviceStoreCrashSimTest {
   private static final int ROUNDS = 4;
-  private static final int RUNS = Integer.getInteger("crash.runs", Seeds.count(10, 40));
+  private static final int RUNS = Integer.getInteger("crash.runs", Seeds.count(30, 40));
   private static final long ONLY = Long.getLong("crash.seed", -1);
 
   @ParameterizedTest

@@ -1,0 +1,172 @@
+package org.martlet.objectserver.server;
+
+import com.google.common.base.Ticker;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.martlet.common.http.Refused;
+import org.martlet.common.runtime.DeviceLane;
+import org.martlet.objectserver.outbox.Outbox;
+import org.martlet.objectserver.outbox.OutboxDevice;
+import org.martlet.objectserver.server.device.Device;
+import org.martlet.objectserver.server.device.Gaps;
+import org.martlet.objectserver.server.device.MergedChanges;
+import org.martlet.objectserver.server.device.QuarantineCounts;
+import org.martlet.objectserver.server.device.RepairQueue;
+import org.martlet.objectserver.store.DeviceStatus;
+import org.martlet.objectserver.store.DeviceStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The devices of an object server, by their names in the rings. They come and go while it runs,
+/// each with its threads, its meters and its part of the outbox.
+///
+/// - Threads: any, but one at a time changes a name. Requests never wait for a change.
+public final class DeviceTable {
+  private static final Logger LOG = LoggerFactory.getLogger(DeviceTable.class);
+  private static final Duration STOP = Duration.ofSeconds(15);
+
+  private final RequestLimits limits;
+  private final ObjectServerEnvironment surroundings;
+  private final Outbox outbox;
+  private final InspectionHandler inspections;
+  private final DeviceMeters meters;
+  private final Map<String, Device> devices = new ConcurrentSkipListMap<>();
+  private final Map<String, String> refused = new ConcurrentHashMap<>();
+
+  DeviceTable(
+      RequestLimits limits,
+      ObjectServerEnvironment surroundings,
+      Outbox outbox,
+      InspectionHandler inspections,
+      DeviceMeters meters) {
+    this.limits = limits;
+    this.surroundings = surroundings;
+    this.outbox = outbox;
+    this.inspections = inspections;
+    this.meters = meters;
+  }
+
+  /// Serves an open store, which the table owns from now on. An earlier device of this name must
+  /// have been released.
+  public void serve(String name, DeviceStore store) {
+    forget(name);
+    Device device = device(name, store);
+    meters.register(device);
+    inspections.add(name);
+    outbox.attach(new OutboxDevice(name, store, device.lane()));
+    devices.put(name, device);
+  }
+
+  /// Notes a device that is not open: its requests get 507, and operators see the reason.
+  public void refuse(String name, String reason) {
+    forget(name);
+    refused.put(name, reason);
+    meters.registerRefused(name);
+  }
+
+  /// Lets go of a device's disk. It stays in the table as offline, with its counts of faults.
+  /// Blocks.
+  ///
+  /// @return false if its disk hangs, so that files are still open
+  public boolean release(String name, String why) {
+    Device device = devices.get(name);
+    outbox.detach(name);
+    return device == null || device.store().release(why);
+  }
+
+  /// Removes a device that was released or refused.
+  public void forget(String name) {
+    Device device = devices.remove(name);
+    if (device != null) {
+      device.lane().close(Duration.ZERO);
+    }
+    refused.remove(name);
+    inspections.remove(name);
+    meters.remove(name);
+  }
+
+  /// Why a device that was open has gone offline; never blocks.
+  public Optional<String> failure(String name) {
+    Device device = devices.get(name);
+    return device != null && device.store().lastStatus() instanceof DeviceStatus.Offline offline
+        ? Optional.of(offline.reason())
+        : Optional.empty();
+  }
+
+  /// Whether any device answers requests; never blocks.
+  public boolean anyAnswers() {
+    return devices.values().stream().anyMatch(device -> device.store().lastStatus().answers());
+  }
+
+  private Device device(String name, DeviceStore store) {
+    RepairQueue repairs = new RepairQueue(surroundings.clock().millis());
+    QuarantineCounts quarantined = new QuarantineCounts();
+    Gaps gaps = new Gaps();
+    store.whenQuarantined(
+        key -> {
+          gaps.add(key);
+          quarantined.add(key.policy());
+          repairs.add(key, RepairQueue.Reason.DAMAGED);
+        });
+    DeviceLane lane =
+        new DeviceLane(
+            "object-" + name,
+            new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
+            surroundings.ticker()::read,
+            () -> new Refused(503, "The device is busy"));
+    return new Device(
+        name, store, lane, repairs, quarantined, gaps, new MergedChanges(Ticker.systemTicker()));
+  }
+
+  /// @throws Refused 507 if there is no such device, or it answers nothing now
+  Device get(String name) {
+    Device device = devices.get(name);
+    if (device == null) {
+      throw new Refused(
+          507, "Drive " + name + (refused.containsKey(name) ? " is refused" : " is not") + " here");
+    }
+    device.checkAnswersQuickly();
+    return device;
+  }
+
+  /// A view of the devices that were opened.
+  Collection<Device> opened() {
+    return devices.values();
+  }
+
+  /// A view of the others, each with the reason.
+  Map<String, String> refused() {
+    return refused;
+  }
+
+  /// If a timer's task throws, the timer does not run again, and requests would pile up at a device
+  /// that hangs.
+  void refuseOverdue() {
+    inspections.refuseOverdue();
+    for (Device device : devices.values()) {
+      try {
+        device.lane().refuseOverdue();
+        device.store().refuseOverdue();
+      } catch (RuntimeException e) {
+        LOG.error("device {}: cannot refuse requests that wait too long", device.name(), e);
+      }
+    }
+  }
+
+  /// Finishes the running work, and closes all devices; blocks.
+  void close() {
+    for (Device device : devices.values()) {
+      if (!device.lane().close(STOP)) {
+        LOG.error(
+            "device {} hangs: it is not closed, and recovers at the next start as after a crash",
+            device.name());
+        continue;
+      }
+      device.store().close();
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package org.martlet.objectserver.server.device;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Ticker;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.Timestamp;
+import org.martlet.objectserver.state.ObjectClocks;
+import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectState;
+
+class MergedChangesTest {
+  private static final ObjectKey KEY = ObjectKey.whole(0, new ObjectHash(1, 2));
+
+  private long now;
+  private final MergedChanges merged =
+      new MergedChanges(
+          new Ticker() {
+            @Override
+            public long read() {
+              return now;
+            }
+          });
+
+  @Test
+  void reachesBackOnlyToWhatItHasNotForgotten() {
+    for (now = 1; now <= MergedChanges.MOST + 10; now++) {
+      merged.add(KEY, deletion(now));
+    }
+
+    assertThat(merged.contains(KEY, deletion(10))).isFalse();
+    assertThat(merged.contains(KEY, deletion(11))).isTrue();
+    assertThat(merged.reach()).isEqualTo(Duration.ofNanos(now - 10));
+  }
+
+  private static ObjectClocks deletion(long ticks) {
+    return ObjectState.tombstone(Timestamp.ofTicks(ticks)).clocks();
+  }
+}
