@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
@@ -119,7 +120,7 @@ public final class Containers {
                   .withMetadata(metadata.entries())
                   .tidied(limits, transaction.now());
           @Nullable String violation = limits.violation(info.metadata());
-          if (violation != null) {
+          if (violation != null && MetadataLimits.concern(metadata)) {
             return new ListingOutcome.TooMuchMetadata(violation);
           }
           transaction.setInfo(id, info);
@@ -127,7 +128,8 @@ public final class Containers {
         });
   }
 
-  /// Deletes a container that has no rows in any policy.
+  /// Deletes a container that has no rows in any policy. A [FinalDeletion] is never refused: if the
+  /// container was created again since, it removes only what is left of the life before.
   public CompletableFuture<ListingOutcome> delete(ListingId id, Timestamp at) {
     return store.submit(
         transaction -> {
@@ -136,25 +138,41 @@ public final class Containers {
             return new ListingOutcome.Missing(false);
           }
           Totals totals = transaction.totals(id);
-          if (totals.all().rows() != 0) {
+          boolean isFinal = FinalDeletion.is(at);
+          if (!isFinal && totals.all().rows() != 0) {
             return new ListingOutcome.NotEmpty();
           }
           ListingInfo info =
               old.withDeleted(at)
                   .withMetadata(MetadataUpdate.removal(old, at))
                   .tidied(limits, transaction.now());
-          if (!info.isDeleted(totals)) {
+          if (!isFinal && !info.isDeleted(totals)) {
             return new ListingOutcome.Superseded();
           }
           transaction.setInfo(id, info);
-          return new ListingOutcome.Deleted(!old.isDeleted(totals));
+          return new ListingOutcome.Deleted(isFinal || !old.isDeleted(totals));
+        });
+  }
+
+  /// Lets live rows undo this [FinalDeletion].
+  ///
+  /// @return whether there is such a container
+  public static CompletableFuture<Boolean> revoke(
+      ListingStore store, ListingId id, Timestamp deletion) {
+    return store.submit(
+        transaction -> {
+          @Nullable ListingInfo old = transaction.info(id);
+          if (old != null) {
+            transaction.setInfo(id, old.withDeleted(FinalDeletion.revoked(deletion)));
+          }
+          return old != null;
         });
   }
 
   /// Merges rows into containers, all in one batch.
   ///
   /// A deleted container accepts rows, too, and exists again if one of them is live: the object was
-  /// stored, so it must be listed.
+  /// stored, so it must be listed. After a [FinalDeletion], that needs [#revoke].
   ///
   /// @return for each whether there is such a container
   public CompletableFuture<List<Boolean>> merge(List<Rows> updates) {

@@ -16,4 +16,9 @@ public record ListingEnvironment(
     DigestKey digestKey,
     InstantSource clock,
     Ticker ticker,
-    MeterRegistry meters) {}
+    MeterRegistry meters) {
+  /// A hasher for one thread.
+  public StateHasher stateHasher() {
+    return new StateHasher(digestKey, hasher);
+  }
+}

@@ -4,11 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.RowType;
@@ -64,6 +66,15 @@ final class ListingScan<R> implements RowScan<R> {
     this.delimiter = utf8(query.effectiveDelimiter());
     this.lowerMarker = utf8(query.lowerMarker());
     this.position = Position.START;
+  }
+
+  @Override
+  public RowSpan span(Optional<Listed<R>> last) {
+    return PageSpan.of(
+        query,
+        query.effectivePrefix(),
+        position.found == query.limit() ? last : Optional.empty(),
+        row -> VersionKey.name(type.name(row)));
   }
 
   @Override

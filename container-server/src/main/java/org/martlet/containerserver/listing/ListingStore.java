@@ -26,13 +26,16 @@ import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.WriteMode;
+import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.common.runtime.Buckets;
 import org.martlet.containerserver.listing.row.DueReport;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKeys;
+import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.VersionRow;
 import org.slf4j.Logger;
@@ -65,6 +68,7 @@ public final class ListingStore implements AutoCloseable {
   private final String device;
   private final KeyValueStore store;
   private final boolean ofKey;
+  private final Filling filling;
   private final ListingStoreConfig config;
   private final ListingEnvironment environment;
   private final CorruptionMark corruption;
@@ -84,6 +88,7 @@ public final class ListingStore implements AutoCloseable {
       String device,
       KeyValueStore store,
       boolean ofKey,
+      Filling filling,
       CorruptionMark corruption,
       ListingStoreConfig config,
       ListingEnvironment environment) {
@@ -91,11 +96,12 @@ public final class ListingStore implements AutoCloseable {
     this.store =
         new CachedStore(store, List.of(ListingKeys.LISTINGS, ListingKeys.DIGESTS), CACHED_VALUES);
     this.ofKey = ofKey;
+    this.filling = filling;
     this.corruption = corruption;
     this.config = config;
     this.environment = environment;
     this.queue = new CommitQueue(config.queueRows());
-    this.hasher = new StateHasher(environment.digestKey(), environment.hasher());
+    this.hasher = environment.stateHasher();
     this.committer =
         Thread.ofPlatform().daemon().name("listing-committer-" + device).unstarted(this::run);
     MeterRegistry meters = environment.meters();
@@ -139,18 +145,32 @@ public final class ListingStore implements AutoCloseable {
       ListingStoreConfig config,
       ListingEnvironment environment)
       throws IOException {
+    return open(device.getFileName().toString(), device, disk, opener, config, environment);
+  }
+
+  /// The same for a device whose name is not that of its directory.
+  public static ListingStore open(
+      String name,
+      Path device,
+      Disk disk,
+      KeyValueOpener opener,
+      ListingStoreConfig config,
+      ListingEnvironment environment)
+      throws IOException {
     KeyValueStore store = new ListingDatabase(disk, opener, environment.clock()).open(device);
     boolean ofKey;
+    Filling filling;
     try {
       checkFormat(store);
       ofKey = isOfKey(store, environment.digestKey());
+      filling = Filling.read(store);
     } catch (IOException e) {
       store.close();
       throw e;
     }
     CorruptionMark corruption = new CorruptionMark(disk, device);
-    String name = device.getFileName().toString();
-    ListingStore listings = new ListingStore(name, store, ofKey, corruption, config, environment);
+    ListingStore listings =
+        new ListingStore(name, store, ofKey, filling, corruption, config, environment);
     listings.committer.start();
     return listings;
   }
@@ -179,6 +199,7 @@ public final class ListingStore implements AutoCloseable {
     if (format == null) {
       KeyValueBatch batch = store.newBatch();
       batch.put(ListingKeys.LISTINGS, ListingKeys.format(), new byte[] {FORMAT});
+      Filling.begin(batch);
       store.write(batch, WriteMode.SYNCED);
     } else if (format.length != 1 || format[0] != FORMAT) {
       throw new IOException(
@@ -189,6 +210,16 @@ public final class ListingStore implements AutoCloseable {
               + "; nothing was changed: start the version that wrote it, or move listings/ away,"
               + " and the other replicas fill it again");
     }
+  }
+
+  /// Whether the device may lack listings or rows that it has once acknowledged; never blocks.
+  public boolean isFilling(ListingKind kind) {
+    return filling.includes(kind);
+  }
+
+  /// Notes, durably, that the device has had everything that all other replicas have.
+  public CompletableFuture<Void> filled(ListingKind kind) {
+    return filling.end(kind, this);
   }
 
   public RowTrees trees() {
@@ -270,7 +301,7 @@ public final class ListingStore implements AutoCloseable {
             ListingState state = ListingState.read(snapshot, id);
             @Nullable ListingInfo info = state.info();
             return new ListingReader<>(
-                this, snapshot, state, info == null ? null : scan.apply(info));
+                this, snapshot, id, state, info == null ? null : scan.apply(info));
           } catch (KeyValueFault | RuntimeException e) {
             snapshot.close();
             throw e;
@@ -282,6 +313,18 @@ public final class ListingStore implements AutoCloseable {
       ListingId id, RowType<R> type, ListingQuery query, ListingInfo info) {
     return new ListingScan<>(
         id, type, type.listsOwnPolicyOnly() ? query.orPolicy(info.policy()) : query);
+  }
+
+  /// The digest of the rows on which another replica's page depends; empty if they are too many.
+  ///
+  /// @param entries the most that a page can have
+  public Optional<Digest> digest(ListingId id, RowSpan span, int entries) throws ListingFault {
+    return read(
+        stored -> {
+          try (KeyValueSnapshot snapshot = stored.snapshot()) {
+            return SpanDigest.of(snapshot, id, span, entries, environment.stateHasher());
+          }
+        });
   }
 
   public ListingDigests digests() {
@@ -468,16 +511,24 @@ public final class ListingStore implements AutoCloseable {
   /// open, because closing it would hang as well.
   @Override
   public void close() {
+    release();
+  }
+
+  /// Closes it; can be repeated.
+  ///
+  /// @return false if a commit hangs, so that the database stays open
+  public boolean release() {
     queue.close();
     environment.meters().remove(waiting);
     if (!joinCommitter()) {
       LOG.error("device {}: a commit hangs, so its listing database is not closed", device);
-      return;
+      return false;
     }
     if (offline == null) {
       offline = closed();
     }
     store.close();
+    return true;
   }
 
   private boolean joinCommitter() {

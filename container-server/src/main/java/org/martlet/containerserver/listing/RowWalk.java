@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
@@ -83,18 +82,9 @@ public final class RowWalk implements AutoCloseable {
 
     Side(KeyValueReader stored, ListingId id, RowPlace place, RowSpan span) throws KeyValueFault {
       this.place = place;
-      byte[] head = ListingKeys.rows(id, place);
-      this.prefix = head.length;
-      byte[] lower = span.after().isEmpty() ? head : past(id, place, span.after());
-      byte @Nullable [] upper =
-          span.isOpen() ? KeyRange.successor(head) : past(id, place, span.to());
-      this.cursor = stored.cursor(ListingKeys.ROWS, KeyRange.of(lower, upper));
+      this.prefix = ListingKeys.rows(id, place).length;
+      this.cursor = stored.cursor(ListingKeys.ROWS, ListingKeys.rows(id, place, span));
       name = cursor.first() ? nameAt() : null;
-    }
-
-    /// The smallest key after that of a name.
-    private static byte[] past(ListingId id, RowPlace place, String name) {
-      return ListingKeys.row(id, place, (name + '\0').getBytes(StandardCharsets.UTF_8));
     }
 
     private byte[] nameAt() {

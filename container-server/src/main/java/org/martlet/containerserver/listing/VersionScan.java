@@ -11,6 +11,7 @@ import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.VersionKey;
 import org.martlet.containerserver.listing.row.VersionRow;
@@ -85,6 +86,15 @@ final class VersionScan implements RowScan<VersionRow> {
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public RowSpan span(Optional<Listed<VersionRow>> last) {
+    return PageSpan.of(
+        query,
+        query.prefix(),
+        position.found() == query.limit() ? last : Optional.empty(),
+        version -> version.row().name());
   }
 
   @Override

@@ -138,6 +138,7 @@ final class AccountVerbs implements Verbs {
     ListingState state = accounts(call).state(id);
     Headers headers =
         Answers.withClocks(call.fields().get(BackendHeaders.CLOCKS_OF), state, shown(call, state));
+    ListingAnswer.addSpanDigest(call, id, listingLimit, headers);
     return Response.empty(204, headers.set("Content-Type", format.contentType()));
   }
 
@@ -151,7 +152,7 @@ final class AccountVerbs implements Verbs {
         accounts(call).list(id, query),
         ListingWriter.containers(format, id.path().account()),
         state -> shown(call, state),
-        call.device().lane());
+        call);
   }
 
   /// The headers of an account that exists, or of a deleted one if the request may see it.
@@ -184,7 +185,7 @@ final class AccountVerbs implements Verbs {
                                 counts,
                                 headers)));
     Answers.addMetadata(info, headers);
-    Answers.addWeight(info, state.totals(), headers);
+    Answers.addRows(info, state.totals(), headers);
     return headers;
   }
 
@@ -223,6 +224,7 @@ final class AccountVerbs implements Verbs {
   private ContainerStat stat(String name, RequestFields fields) {
     int policy = fields.policy(BackendHeaders.POLICY_INDEX, policies).orElse(0);
     Timestamp put = fields.timestamp("X-Put-Timestamp");
+    Timestamp deleted = fields.timestamp("X-Delete-Timestamp");
     Timestamp counted = fields.timestampOr(BackendHeaders.TIMESTAMP, Timestamp.of(clock.instant()));
     SortedMap<Integer, ContainerStat.Usage> usage = new TreeMap<>();
     usage.put(
@@ -231,8 +233,8 @@ final class AccountVerbs implements Verbs {
     return new ContainerStat(
         name,
         put,
-        fields.timestamp("X-Delete-Timestamp"),
-        new Incarnation(Timestamp.ZERO, put, policy),
+        deleted,
+        new Incarnation(put.isAfter(deleted) ? deleted : Timestamp.ZERO, put, policy),
         new RowsClock(counted, BigInteger.ZERO),
         usage);
   }

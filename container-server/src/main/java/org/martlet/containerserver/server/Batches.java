@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
@@ -47,6 +48,11 @@ final class Batches<U, C> {
 
     C change(U update);
 
+    /// The status if the device stores the change.
+    default int stored(ListingDevice device, C change) {
+      return 201;
+    }
+
     /// @return for each whether there is such a listing
     CompletableFuture<List<Boolean>> merge(DeviceState.Online device, List<C> changes);
   }
@@ -82,7 +88,7 @@ final class Batches<U, C> {
     }
     return service
         .merge(device.online(), changes)
-        .thenApply(known -> answer(statuses(parts, known)));
+        .thenApply(known -> answer(statuses(parts, merged(device, changes, known))));
   }
 
   private List<U> decode(byte[] batch) {
@@ -107,17 +113,26 @@ final class Batches<U, C> {
     return deletions == 0 ? Part.NONE : Part.SOME;
   }
 
-  /// @param known whether there is a listing, for each update with accepted entries
-  private static List<Integer> statuses(List<Part> parts, List<Boolean> known) {
+  /// The status of each change.
+  ///
+  /// @param known whether there is a listing, for each
+  private List<Integer> merged(ListingDevice device, List<C> changes, List<Boolean> known) {
+    return IntStream.range(0, changes.size())
+        .mapToObj(i -> known.get(i) ? service.stored(device, changes.get(i)) : 404)
+        .toList();
+  }
+
+  /// @param merged the status of each update with accepted entries
+  private static List<Integer> statuses(List<Part> parts, List<Integer> merged) {
     List<Integer> statuses = new ArrayList<>(parts.size());
-    Iterator<Boolean> found = known.iterator();
+    Iterator<Integer> found = merged.iterator();
     for (Part part : parts) {
       statuses.add(
           switch (part) {
             case BAD -> 400;
             case NONE -> 507;
-            case SOME -> found.next() ? 507 : 404;
-            case ALL -> found.next() ? 201 : 404;
+            case SOME -> found.next() == 404 ? 404 : 507;
+            case ALL -> found.next();
           });
     }
     return statuses;

@@ -5,15 +5,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.SpaceGauge;
@@ -33,22 +35,23 @@ import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingMemory;
 import org.martlet.containerserver.server.device.ListingRings;
+import org.martlet.containerserver.server.device.Standings;
 import org.martlet.containerserver.server.peer.ReconAnswers;
 import org.martlet.containerserver.server.peer.ReplicationHandler;
 import org.martlet.containerserver.server.report.AccountReporter;
 import org.martlet.containerserver.server.report.AccountTargets;
 import org.martlet.containerserver.server.report.HttpStatSender;
+import org.martlet.containerserver.server.report.LateRows;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The account and container services of one node: two handlers over the same devices.
 ///
-/// The caller must give each handler its own port, and stop listening before [#close]. Devices are
-/// opened in the background after [#start]. Until then, and if they cannot be opened, they answer
-/// 507.
+/// The caller must give each handler its own port, and stop listening before [#close]. Devices come
+/// and go while it runs. Until they are open, and if they cannot be opened, they answer 507.
 ///
-/// Threads: any; [#close] blocks.
-public final class ContainerServer implements AutoCloseable {
+/// Threads: any, but one at a time changes the device of a name; [#release] and [#close] block.
+public final class ContainerServer implements DeviceHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerServer.class);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(7);
   private static final Duration PASS_LIMIT = Duration.ofSeconds(2);
@@ -61,22 +64,30 @@ public final class ContainerServer implements AutoCloseable {
   private final ContainerServerConfig config;
   private final ListingClusterView cluster;
   private final ListingServerEnvironment machine;
-  private final SortedMap<String, ListingDevice> devices;
+  private final Map<String, ListingDevice> devices = new ConcurrentSkipListMap<>();
+  private final ListingDeviceMeters meters;
   private final AccountReporter reporter;
   private final HttpHandler containers;
   private final HttpHandler accounts;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("listing-timer").factory());
-  private final ScheduledExecutorService reports;
 
-  /// @param directories the directory of each local device, by its name in the rings
+  /// One thread and one repeating task for each device: no device has two passes at a time, and one
+  /// that hangs does not hold up the others.
+  private final ScheduledThreadPoolExecutor reports =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().daemon().name("account-reporter-", 0).factory());
+
+  private final Map<String, Future<?>> reporting = new ConcurrentHashMap<>();
+
+  /// Begins without devices.
+  ///
   /// @param targets the accounts for the statistics of containers
   /// @param rings the listings that belong to each local device
   /// @param client sends statistics to accounts
   public ContainerServer(
       ContainerServerConfig config,
-      Map<String, Path> directories,
       ListingClusterView cluster,
       ListingServerEnvironment machine,
       AccountTargets targets,
@@ -85,38 +96,38 @@ public final class ContainerServer implements AutoCloseable {
     this.config = config;
     this.cluster = cluster;
     this.machine = machine;
-    this.devices = devices(directories);
+    this.meters = new ListingDeviceMeters(machine.meters());
+    LateRows late = new LateRows(cluster.policies(), machine.clock());
     this.reporter =
         new AccountReporter(
             targets,
             new HttpStatSender(client, cluster.signature(), config.reports().timeout()),
             config.reports(),
+            late,
             machine.clock(),
             machine.ticker(),
             machine.meters());
-    // There is never more than one pass for the same device at a time, because each device has its
-    // own repeating task.
-    this.reports =
-        Executors.newScheduledThreadPool(
-            Math.max(1, devices.size()),
-            Thread.ofPlatform().daemon().name("account-reporter-", 0).factory());
     ListingMemory memory = new ListingMemory((int) config.requests().listings().bytes());
     BodyCollector batches =
         new BodyCollector((int) config.requests().batches().bytes(), UpdateBatch.MAX_BYTES);
     this.containers =
         handler(
             ListingKind.CONTAINER,
+            rings,
             batches,
             replication(ListingKind.CONTAINER, rings, batches, memory),
             new ContainerVerbs(
                 cluster.hasher(),
+                rings,
                 cluster.policies(),
                 reporter,
+                late,
                 config.requests().listing(),
                 new ListingAnswer(memory)));
     this.accounts =
         handler(
             ListingKind.ACCOUNT,
+            rings,
             batches,
             replication(ListingKind.ACCOUNT, rings, batches, memory),
             new AccountVerbs(
@@ -127,33 +138,30 @@ public final class ContainerServer implements AutoCloseable {
                 new ListingAnswer(memory)));
   }
 
-  private SortedMap<String, ListingDevice> devices(Map<String, Path> directories) {
-    SortedMap<String, ListingDevice> made = new TreeMap<>();
-    directories.forEach(
-        (name, directory) ->
-            made.put(
-                name,
-                new ListingDevice(
-                    name,
-                    directory,
-                    new DeviceLane(
-                        "listing-" + name,
-                        config.requests().lane(),
-                        machine.ticker()::read,
-                        () -> new Refused(503, "The device is busy")),
-                    new DeviceLane(
-                        "listing-background-" + name,
-                        BACKGROUND,
-                        machine.ticker()::read,
-                        () -> new Refused(503, "The device is busy with other replicas")),
-                    machine.disk(),
-                    new SpaceGauge(
-                        machine.disk(),
-                        directory,
-                        config.requests().space(),
-                        machine.ticker()::read),
-                    config.requests().batchesOfOneDevice())));
-    return Collections.unmodifiableSortedMap(made);
+  /// Puts a new device in the place of an earlier one of its name.
+  private ListingDevice add(String name, Path directory) {
+    forget(name);
+    ListingDevice device =
+        new ListingDevice(
+            name,
+            directory,
+            new DeviceLane(
+                "listing-" + name,
+                config.requests().lane(),
+                machine.ticker()::read,
+                () -> new Refused(503, "The device is busy")),
+            new DeviceLane(
+                "listing-background-" + name,
+                BACKGROUND,
+                machine.ticker()::read,
+                () -> new Refused(503, "The device is busy with other replicas")),
+            machine.disk(),
+            new SpaceGauge(
+                machine.disk(), directory, config.requests().space(), machine.ticker()::read),
+            config.requests().batchesOfOneDevice());
+    meters.register(device);
+    devices.put(name, device);
+    return device;
   }
 
   private ReplicationHandler replication(
@@ -163,9 +171,14 @@ public final class ContainerServer implements AutoCloseable {
   }
 
   private HttpHandler handler(
-      ListingKind kind, BodyCollector batches, ReplicationHandler replication, Verbs verbs) {
+      ListingKind kind,
+      ListingRings rings,
+      BodyCollector batches,
+      ReplicationHandler replication,
+      Verbs verbs) {
+    Verbs leasing = new LeasingVerbs(kind, verbs, cluster.hasher(), machine.ticker());
     return new ListingHandler(
-        new LeasingVerbs(kind, verbs, cluster.hasher(), machine.ticker()),
+        new StandingVerbs(kind, leasing, new Standings(rings), cluster.hasher()),
         replication,
         devices,
         cluster.signature(),
@@ -178,32 +191,67 @@ public final class ContainerServer implements AutoCloseable {
     return version == null ? "development" : version;
   }
 
-  /// Starts to open the devices and to report to accounts; returns at once.
-  @SuppressWarnings("FutureReturnValueIgnored") // the tasks log their failures by themselves
+  /// Starts to refuse requests that wait too long; returns at once.
+  @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
   public void start() {
-    devices.values().forEach(new ListingDeviceMeters(machine.meters())::register);
-    for (ListingDevice device : devices.values()) {
-      device.lane().resume(opening(device));
-    }
     Duration wait = config.requests().queueWait();
     Duration commit = config.store().busyAfter();
     long tick = Math.max(1, (wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4);
     timer.scheduleWithFixedDelay(this::refuseOverdue, tick, tick, TimeUnit.MILLISECONDS);
+  }
+
+  /// Returns at once: the device opens on its own threads.
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // the tasks log their failures by themselves
+  public void open(String name, Path directory) {
+    ListingDevice device = add(name, directory);
+    device.lane().resume(opening(device));
     long interval = config.reports().interval().toMillis();
-    for (ListingDevice device : devices.values()) {
-      reports.scheduleWithFixedDelay(
-          () -> report(device), interval, interval, TimeUnit.MILLISECONDS);
+    synchronized (reports) {
+      reports.setCorePoolSize(Math.max(reports.getCorePoolSize(), devices.size()));
     }
+    reporting.put(
+        name,
+        reports.scheduleWithFixedDelay(
+            () -> report(device), interval, interval, TimeUnit.MILLISECONDS));
+  }
+
+  @Override
+  public void refuse(String name, Path directory, String reason) {
+    add(name, directory).refuse(reason);
+    release(name, reason);
+  }
+
+  @Override
+  public Optional<String> failure(String name) {
+    return Optional.ofNullable(devices.get(name)).flatMap(ListingDevice::failure);
+  }
+
+  @Override
+  public boolean release(String name, String why) {
+    Future<?> passes = reporting.remove(name);
+    if (passes != null) {
+      passes.cancel(false);
+    }
+    ListingDevice device = devices.get(name);
+    return device == null || device.release(why, STOP_LIMIT);
+  }
+
+  @Override
+  public void forget(String name) {
+    devices.remove(name);
+    reporter.forget(name);
+    meters.remove(name);
   }
 
   private DeviceLane.Call<Boolean> opening(ListingDevice device) {
     return () -> {
-      device.open(this::open);
+      device.open(directory -> online(device.name(), directory));
       return true;
     };
   }
 
-  private DeviceState.Online open(Path directory) throws IOException {
+  private DeviceState.Online online(String name, Path directory) throws IOException {
     DeviceIdentity.read(machine.disk(), directory, cluster.id());
     ListingEnvironment environment =
         new ListingEnvironment(
@@ -214,7 +262,7 @@ public final class ContainerServer implements AutoCloseable {
             machine.meters());
     ListingStore store =
         ListingStore.open(
-            directory, machine.disk(), machine.databases(), config.store(), environment);
+            name, directory, machine.disk(), machine.databases(), config.store(), environment);
     DeviceState.Online online = DeviceState.Online.of(store, config.metadata());
     try {
       for (ListingKind kind : ListingKind.values()) {

@@ -2,6 +2,7 @@ package org.martlet.containerserver.server;
 
 import java.nio.file.Path;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.server.HttpServerConfig;
@@ -35,7 +36,7 @@ public record ContainerServerConfig(
   private record Listeners(HttpServerConfig containers, HttpServerConfig accounts) {
     static Listeners read(ConfigTable table) {
       ServerTimeouts defaults = ServerTimeouts.DEFAULT;
-      String host = table.text("host", "127.0.0.1");
+      String host = HostKeys.listening(table, "host", "container_port");
       int containerPort = table.integer("container_port", 6201, 0, 65_535);
       int accountPort = table.integer("account_port", 6202, 0, 65_535);
       int connections =

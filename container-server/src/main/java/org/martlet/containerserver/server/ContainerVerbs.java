@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Refused;
@@ -15,6 +16,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.UpdateBatch;
@@ -30,7 +32,9 @@ import org.martlet.containerserver.listing.row.Totals;
 import org.martlet.containerserver.server.device.Answers;
 import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingFormat;
+import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.containerserver.server.report.AccountReporter;
+import org.martlet.containerserver.server.report.LateRows;
 
 /// The verbs of the container service.
 ///
@@ -44,22 +48,26 @@ final class ContainerVerbs implements Verbs {
   private final PathHasher hasher;
   private final StoragePolicies policies;
   private final AccountReporter reporter;
+  private final LateRows late;
   private final int listingLimit;
   private final ListingAnswer listings;
   private final Batches<UpdateBatch.RowUpdate, Containers.Rows> batches;
 
   ContainerVerbs(
       PathHasher hasher,
+      ListingRings rings,
       StoragePolicies policies,
       AccountReporter reporter,
+      LateRows late,
       int listingLimit,
       ListingAnswer listings) {
     this.hasher = hasher;
     this.policies = policies;
     this.reporter = reporter;
+    this.late = late;
     this.listingLimit = listingLimit;
     this.listings = listings;
-    this.batches = new Batches<>(new RowBatches(hasher));
+    this.batches = new Batches<>(new RowBatches(hasher, rings));
   }
 
   @Override
@@ -107,7 +115,8 @@ final class ContainerVerbs implements Verbs {
 
   private static Response putAnswer(ListingOutcome outcome) {
     return switch (outcome) {
-      case ListingOutcome.Created created -> Response.empty(201, policyHeader(created.policy()));
+      case ListingOutcome.Created created ->
+          Response.empty(201, policyHeader(created.policy()).set(BackendHeaders.CREATED, "true"));
       case ListingOutcome.Updated updated -> Response.empty(202, policyHeader(updated.policy()));
       default -> throw refusal(outcome);
     };
@@ -117,28 +126,34 @@ final class ContainerVerbs implements Verbs {
     return Headers.of(BackendHeaders.POLICY_INDEX, Integer.toString(policy));
   }
 
-  /// Reports to the account first, within the time limit. The answer is 404 if there is no such
-  /// account.
+  /// Reports to the account at once. Unless the sender tells the account, too, the answer waits for
+  /// that within the time limit, and is 404 if there is no such account.
   private CompletableFuture<Response> reported(
       Call call, ListingId id, ListingOutcome outcome, Response answer) {
     if (outcome instanceof ListingOutcome.Updated) {
       return CompletableFuture.completedFuture(answer);
     }
-    return reporter
-        .reportNow(call.device(), id)
-        .thenApply(
-            result -> {
-              if (result == AccountReporter.Result.NO_ACCOUNT) {
-                throw Answers.notFound(new Headers());
-              }
-              return answer;
-            });
+    CompletableFuture<AccountReporter.Result> report = reporter.reportNow(call.device(), id);
+    if (call.fields().isTrue(BackendHeaders.TELLS_ACCOUNT)) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    return report.thenApply(
+        result -> {
+          if (result == AccountReporter.Result.NO_ACCOUNT) {
+            throw Answers.notFound(new Headers());
+          }
+          return answer;
+        });
   }
 
   private CompletableFuture<Response> post(Call call, ListingId id) {
-    call.device().checkSpace();
     RequestFields fields = call.fields();
     MetadataUpdate metadata = fields.metadata("container", KEPT);
+    if (isStepOfDeletion(metadata)) {
+      call.device().checkSpaceToDelete();
+    } else {
+      call.device().checkSpace();
+    }
     return containers(call)
         .post(id, metadata, !fields.isTrue(BackendHeaders.NO_TIMESTAMP_UPDATE))
         .thenApply(
@@ -148,6 +163,12 @@ final class ContainerVerbs implements Verbs {
               }
               throw refusal(outcome);
             });
+  }
+
+  private static boolean isStepOfDeletion(MetadataUpdate metadata) {
+    Set<String> names = metadata.values().keySet();
+    return !names.isEmpty()
+        && names.stream().allMatch(name -> FieldName.startsWith(name, ListingAttributes.CLOSING));
   }
 
   private CompletableFuture<Response> delete(Call call, ListingId id) {
@@ -191,6 +212,7 @@ final class ContainerVerbs implements Verbs {
     ListingState state = containers(call).state(id);
     Headers headers =
         Answers.withClocks(call.fields().get(BackendHeaders.CLOCKS_OF), state, existing(state));
+    ListingAnswer.addSpanDigest(call, id, listingLimit, headers);
     return Response.empty(204, headers.set("Content-Type", format.contentType()));
   }
 
@@ -209,14 +231,14 @@ final class ContainerVerbs implements Verbs {
           containers(call).versions(id, query, call.query().versionMarker()),
           ListingWriter.versions(id.path()),
           state -> listed(state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
-          call.device().lane());
+          call);
     }
     return listings.of(
         format,
         containers(call).list(id, query),
         ListingWriter.objects(format, id.path(), !fields.isTrue(BackendHeaders.NO_VERSION_LINKS)),
         state -> listed(state, policy),
-        call.device().lane());
+        call);
   }
 
   private static Headers listed(ListingState state, OptionalInt policy) {
@@ -254,7 +276,7 @@ final class ContainerVerbs implements Verbs {
     headers.set(BackendHeaders.SHARDING_STATE, "unsharded");
     headers.set("Last-Modified", HttpDate.format(info.put().secondsRoundedUp()));
     Answers.addMetadata(info, headers);
-    Answers.addWeight(info, state.totals(), headers);
+    Answers.addRows(info, state.totals(), headers);
     return headers;
   }
 
@@ -339,6 +361,9 @@ final class ContainerVerbs implements Verbs {
 
   @Override
   public CompletableFuture<Response> update(ListingDevice device, byte[] batch) {
+    if (UpdateBatch.isUnchecked(batch)) {
+      late.unchecked();
+    }
     return batches.take(device, batch);
   }
 }

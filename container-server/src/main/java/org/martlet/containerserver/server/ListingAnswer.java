@@ -1,16 +1,23 @@
 package org.martlet.containerserver.server;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.exchange.RowsProof;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.ProducedBody;
+import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.Digest;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingReader;
 import org.martlet.containerserver.listing.ListingState;
+import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.server.device.KeptPieces;
 import org.martlet.containerserver.server.device.ListingFormat;
 import org.martlet.containerserver.server.device.ListingMemory;
@@ -29,20 +36,23 @@ final class ListingAnswer {
 
   /// @param reader closed when it is no longer needed
   /// @param headers makes the headers of the answer, except those of its body, or refuses it
-  /// @param device runs the calls that block on the device
   /// @return 204 if the listing is an empty text
   <R> Response of(
       ListingFormat format,
       ListingReader<R> reader,
       ListingWriter<R> writer,
       Function<ListingState, Headers> headers,
-      Executor device)
+      Call call)
       throws ListingFault {
     ListingPieces<R> pieces = new ListingPieces<>(reader, writer);
     KeptPieces kept = memory.pieces();
     try {
       Headers all = headers.apply(reader.state()).set("Content-Type", format.contentType());
-      Body body = body(pieces, kept, device);
+      Written written = write(pieces, kept);
+      if (call.fields().isTrue(BackendHeaders.TELL_SPAN)) {
+        reader.proof().write(all);
+      }
+      Body body = body(written, pieces, kept, call.device().lane());
       return body.length() == 0 ? Response.empty(204, all) : new Response(200, all, body);
     } catch (ListingFault | RuntimeException e) {
       kept.close();
@@ -51,8 +61,28 @@ final class ListingAnswer {
     }
   }
 
-  private static Body body(ListingPieces<?> pieces, KeptPieces kept, Executor device)
+  /// Adds the digest of the rows that a HEAD asks about.
+  ///
+  /// @param limit the most entries of a page
+  /// @throws Refused 400 if the span is malformed
+  static void addSpanDigest(Call call, ListingId id, int limit, Headers headers)
       throws ListingFault {
+    Optional<RowSpan> span;
+    try {
+      span = RowsProof.of(call.request().headers()).span();
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, String.valueOf(e.getMessage()));
+    }
+    if (span.isPresent()) {
+      Optional<Digest> digest = call.device().online().store().digest(id, span.get(), limit);
+      new RowsProof(Optional.empty(), span, digest).write(headers);
+    }
+  }
+
+  /// @param rest where the pieces begin that are not kept; null if all are
+  private record Written(long length, ListingPieces.@Nullable Mark rest) {}
+
+  private static Written write(ListingPieces<?> pieces, KeptPieces kept) throws ListingFault {
     long length = 0;
     ListingPieces.@Nullable Mark rest = null;
     ListingPieces.Mark at = pieces.mark();
@@ -63,12 +93,17 @@ final class ListingAnswer {
       }
       at = pieces.mark();
     }
-    if (rest == null) {
+    return new Written(length, rest);
+  }
+
+  private static Body body(
+      Written written, ListingPieces<?> pieces, KeptPieces kept, Executor device) {
+    if (written.rest == null) {
       pieces.close();
       return kept.body();
     }
-    pieces.goTo(rest);
-    return ProducedBody.ofLength(length, new Source(kept, pieces, device), device);
+    pieces.goTo(written.rest);
+    return ProducedBody.ofLength(written.length, new Source(kept, pieces, device), device);
   }
 
   /// First the pieces in memory, then the rest.

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.common.runtime.DeviceTags;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
 
@@ -56,6 +57,11 @@ final class ListingDeviceMeters {
         "bytes that the server can still write to the file system, as last measured",
         DiskSpace::usable);
     space(device, "device.size", "bytes of the file system", DiskSpace::total);
+  }
+
+  /// Removes all meters of a device, also those of its store.
+  void remove(String device) {
+    DeviceTags.remove(registry, "martlet.listing.", device);
   }
 
   private void waiting(ListingDevice device, String who, DeviceLane lane) {

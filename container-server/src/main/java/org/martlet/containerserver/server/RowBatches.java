@@ -12,13 +12,17 @@ import org.martlet.containerserver.listing.Containers;
 import org.martlet.containerserver.listing.row.EntryChecks;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.server.device.DeviceState;
+import org.martlet.containerserver.server.device.ListingDevice;
+import org.martlet.containerserver.server.device.ListingRings;
 
 /// Batches of rows for containers.
 final class RowBatches implements Batches.Service<RowUpdate, Containers.Rows> {
   private final PathHasher hasher;
+  private final ListingRings rings;
 
-  RowBatches(PathHasher hasher) {
+  RowBatches(PathHasher hasher, ListingRings rings) {
     this.hasher = hasher;
+    this.rings = rings;
   }
 
   @Override
@@ -55,6 +59,14 @@ final class RowBatches implements Batches.Service<RowUpdate, Containers.Rows> {
             ? OptionalInt.of(update.rows().getFirst().policy())
             : OptionalInt.empty();
     return new Containers.Rows(ListingId.of(container, hasher), update.rows(), create);
+  }
+
+  @Override
+  public int stored(ListingDevice device, Containers.Rows change) {
+    ListingId id = change.container();
+    return rings.isNewcomer(id.kind(), id.hash(), device.name())
+        ? UpdateBatch.STORED_BY_NEWCOMER
+        : 201;
   }
 
   @Override

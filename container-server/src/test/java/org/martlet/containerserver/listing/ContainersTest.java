@@ -20,6 +20,7 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.containerserver.listing.row.DueReport;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
+import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.MetadataUpdate;
 import org.martlet.containerserver.listing.row.Totals;
 
@@ -121,6 +122,16 @@ class ContainersTest {
         .isInstanceOf(ListingOutcome.TooMuchMetadata.class);
     assertThat(containers.state(ID).info().metadata()).isEmpty();
     assertThat(containers.state(ID).info().put()).isEqualTo(at(1));
+  }
+
+  @Test
+  void aContainerAboveALoweredLimitTakesTheMarkOfItsDeletion() throws Exception {
+    put(1);
+    set(2, "x-container-meta-a", "v");
+    Containers strict = new Containers(listings.store(), new MetadataLimits(0, 0, Duration.ZERO));
+    TreeMap<String, String> mark = new TreeMap<>(Map.of("x-container-sysmeta-closing", "v"));
+    assertThat(await(strict.post(ID, new MetadataUpdate(at(3), mark), false)))
+        .isInstanceOf(ListingOutcome.Updated.class);
   }
 
   private ListingInfo set(long ticks, String name, String value) throws Exception {

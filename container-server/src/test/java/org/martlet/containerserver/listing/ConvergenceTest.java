@@ -30,6 +30,7 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowsClock;
 import org.martlet.common.replication.ListingEntry;
 import org.martlet.common.replication.ListingPart;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
 import org.martlet.containerserver.listing.replica.Reclaim;
 import org.martlet.containerserver.listing.row.ListingId;
@@ -172,7 +173,8 @@ class ConvergenceTest {
     assertThat(b.digests(kind, 20, 0, (1 << 20) - 1, 1024))
         .isEqualTo(a.digests(kind, 20, 0, (1 << 20) - 1, 1024));
     for (ListingEntry listing : listings) {
-      assertThat(b.head(kind, listing.hash())).isEqualTo(a.head(kind, listing.hash()));
+      assertThat(b.head(kind, listing.hash(), RowSpan.ALL))
+          .isEqualTo(a.head(kind, listing.hash(), RowSpan.ALL));
     }
   }
 

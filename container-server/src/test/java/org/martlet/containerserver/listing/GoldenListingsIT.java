@@ -21,6 +21,7 @@ import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingKind;
@@ -79,7 +80,7 @@ class GoldenListingsIT {
   }
 
   private static Optional<ListingReplicas.Head> head(ListingStore store) throws ListingFault {
-    return replicas(store).head(KIND, ID.hash());
+    return replicas(store).head(KIND, ID.hash(), RowSpan.ALL);
   }
 
   /// Half of it is in tables, the other in the write-ahead log.
@@ -88,6 +89,7 @@ class GoldenListingsIT {
     try (ListingStore old = open("listings-2");
         Listings today = Listings.empty()) {
       fill(today.store());
+      assertThat(old.isFilling(KIND)).as("it votes right after the upgrade").isFalse();
       assertThat(head(old)).isPresent().isEqualTo(head(today.store()));
       assertThat(old.state(ID).totals()).isEqualTo(today.store().state(ID).totals());
       assertThat(Exchange.names(KIND, replicas(old), ID.hash()))

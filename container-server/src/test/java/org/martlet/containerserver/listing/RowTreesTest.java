@@ -214,7 +214,7 @@ class RowTreesTest {
         merge(ours, rows);
         merge(theirs, rows);
       }
-      assertThat(replicas(ours).head(KIND, ID.hash()).orElseThrow().large()).isTrue();
+      assertThat(replicas(ours).head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().large()).isTrue();
       assertThat(differing(ours, theirs)).isEmpty();
 
       merge(ours, List.of(Listings.row("n123456", 2, 7)));

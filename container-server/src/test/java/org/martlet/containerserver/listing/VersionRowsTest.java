@@ -29,7 +29,7 @@ class VersionRowsTest {
   private static final ListingId CONTAINER = Listings.container("a");
   private static final List<String> NAMES = List.of("a", "a\u0001", "a/", "a/b", "a/c", "b", "é");
 
-  private static ListingRow version(String name, long at, long size) {
+  static ListingRow version(String name, long at, long size) {
     Timestamp clock = Listings.at(at);
     return new ListingRow(
         name, clock, clock, clock, false, size, "e" + at, "t", 0, moment(clock, false));

@@ -51,6 +51,7 @@ import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.MetadataUpdate;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
+import org.martlet.containerserver.server.device.ListingRings;
 
 /// What becomes of each update of a batch, also on a device that is full.
 class BatchesTest {
@@ -63,7 +64,8 @@ class BatchesTest {
   private final PowerSwitch power = new PowerSwitch();
   private final CrashDisk disk = new CrashDisk(power, DEVICE);
   private final ManualClock clock = new ManualClock();
-  private final Batches<RowUpdate, Containers.Rows> rows = new Batches<>(new RowBatches(HASHER));
+  private final Batches<RowUpdate, Containers.Rows> rows =
+      new Batches<>(new RowBatches(HASHER, ListingRings.EVERYWHERE));
   private final Batches<StatUpdate, Accounts.Stats> stats = new Batches<>(new StatBatches(HASHER));
   private ListingDevice device;
 

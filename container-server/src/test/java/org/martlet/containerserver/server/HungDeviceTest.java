@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -93,7 +92,6 @@ class HungDeviceTest {
     initialise("d2");
     return new ContainerServer(
         config,
-        Map.of("d1", ROOT.resolve("d1"), "d2", ROOT.resolve("d2")),
         new ListingClusterView(
             "c1",
             HASHER,
@@ -104,6 +102,11 @@ class HungDeviceTest {
         this::target,
         ListingRings.EVERYWHERE,
         new Nobody());
+  }
+
+  private void openBoth() {
+    server.start();
+    List.of("d1", "d2").forEach(name -> server.open(name, ROOT.resolve(name)));
   }
 
   private void initialise(String device) {
@@ -172,7 +175,7 @@ class HungDeviceTest {
 
   @Test
   void theOthersAreReportedToTheirAccounts() throws Exception {
-    server.start();
+    openBoth();
     opened("d1");
     ListingDevice second = opened("d2");
     databases.hang(ROOT.resolve("d1"));
@@ -184,7 +187,7 @@ class HungDeviceTest {
 
   @Test
   void whatWaitsForItIsRefusedInTime() throws Exception {
-    server.start();
+    openBoth();
     ListingDevice first = opened("d1");
     CompletableFuture<?> hanging =
         first
@@ -223,7 +226,7 @@ class HungDeviceTest {
 
   @Test
   void itIsNotWaitedForWhenTheServerStops() throws Exception {
-    server.start();
+    openBoth();
     ListingDevice first = opened("d1");
     databases.hang(ROOT.resolve("d1"));
     put(first);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.protocol.Standing;
 
 /// Listings over RocksDB, through a restart and a damaged database.
 class RestartIT {
@@ -22,6 +23,8 @@ class RestartIT {
     try (TestCluster cluster = TestCluster.on(directory)) {
       cluster.account("PUT", ACCOUNT, "X-Timestamp", "1");
       cluster.container("PUT", CONTAINER, "X-Timestamp", "2", "X-Container-Meta-A", "b");
+      cluster.container("POST", "/d1/replication/in-touch?whole=true");
+      cluster.account("POST", "/d1/replication/in-touch");
       for (int i = 0; i < 20; i++) {
         cluster.container(
             "PUT",
@@ -43,6 +46,10 @@ class RestartIT {
     fill();
     try (TestCluster cluster = TestCluster.on(directory)) {
       TestCluster.Answer head = cluster.container("HEAD", CONTAINER);
+      assertThat(Standing.of(head.headers())).isEqualTo(Standing.VOTER);
+      assertThat(Standing.of(cluster.account("HEAD", ACCOUNT).headers()))
+          .as("no pass over the accounts has reached all replicas")
+          .isEqualTo(Standing.FILLING);
       assertThat(head.header("X-Container-Object-Count")).isEqualTo("20");
       assertThat(head.header("X-Container-Bytes-Used")).isEqualTo("100");
       assertThat(head.header("X-Container-Meta-A")).isEqualTo("b");
@@ -56,10 +63,12 @@ class RestartIT {
     fill();
     damage(directory.resolve("d1/listings"), "MANIFEST-");
     try (TestCluster cluster = TestCluster.on(directory)) {
-      assertThat(cluster.container("HEAD", CONTAINER).status()).isEqualTo(404);
+      TestCluster.Answer head = cluster.container("HEAD", CONTAINER);
+      assertThat(head.status()).isEqualTo(404);
+      assertThat(Standing.of(head.headers())).isEqualTo(Standing.FILLING);
       assertThat(cluster.account("PUT", ACCOUNT, "X-Timestamp", "9").status()).isEqualTo(201);
       assertThat(names(directory.resolve("d1")))
-          .hasSize(3)
+          .hasSize(5)
           .anyMatch(name -> name.startsWith("listings.corrupt-"));
     }
   }

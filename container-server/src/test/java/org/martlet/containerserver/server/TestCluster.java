@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -82,10 +81,6 @@ final class TestCluster implements AutoCloseable {
     server =
         new ContainerServer(
             patient(config),
-            Map.of(
-                "d1", device,
-                "missing", root.resolve("missing"),
-                "unmounted", root.resolve("unmounted")),
             new ListingClusterView(
                 ID, new PathHasher("a", "b"), policies, signature, new DigestKey(SECRET)),
             new ListingServerEnvironment(
@@ -98,6 +93,9 @@ final class TestCluster implements AutoCloseable {
             ListingRings.EVERYWHERE,
             client);
     server.start();
+    for (String name : List.of("d1", "missing", "unmounted")) {
+      server.open(name, root.resolve(name));
+    }
     containers = listen(server.containerHandler());
     accounts = listen(server.accountHandler());
     awaitOpen();

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.kv.KeyValueSnapshot;
+import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
@@ -40,6 +40,7 @@ import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.MetadataLimits;
+import org.martlet.containerserver.listing.row.RowPlace;
 import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.Totals;
 
@@ -50,7 +51,7 @@ import org.martlet.containerserver.listing.row.Totals;
 ///
 /// - Errors, durability and threads: see [ListingStore].
 public final class ListingReplicas {
-  /// A listing with more bytes than this is compared by blocks first; reading a smaller one whole
+  /// A span with more bytes than this is compared by blocks first; reading a smaller one whole
   /// is as fast.
   private static final long LARGE_BYTES = 1 << 20;
 
@@ -92,6 +93,11 @@ public final class ListingReplicas {
     return digests(kind, 0, 0, 0, 1).isEmpty();
   }
 
+  /// Whether a listing is here, even if it is deleted.
+  public boolean has(ListingKind kind, ObjectHash hash) throws ListingFault {
+    return store.read(stored -> find(stored, kind, hash)).isPresent();
+  }
+
   public Page listings(ListingKind kind, HashRange range, int limit) throws ListingFault {
     return store.read(
         stored -> {
@@ -121,23 +127,27 @@ public final class ListingReplicas {
   public record Head(ListingSummary summary, Timestamp deleted, boolean large) {}
 
   /// A listing's digests; empty if it is not here.
-  public Optional<Head> head(ListingKind kind, ObjectHash hash) throws ListingFault {
+  ///
+  /// @param span the rows that will be compared
+  public Optional<Head> head(ListingKind kind, ObjectHash hash, RowSpan span) throws ListingFault {
     return store.read(
         stored -> {
           try (KeyValueSnapshot snapshot = stored.snapshot()) {
             Optional<ListingId> id = find(snapshot, kind, hash);
-            KeyRange rows =
-                KeyRange.of(
-                    ListingKeys.listing(kind, hash),
-                    KeyRange.successor(ListingKeys.listing(kind, hash)));
             return id.isEmpty()
                 ? Optional.empty()
-                : head(
-                    snapshot,
-                    id.get(),
-                    stored.approximateBytes(ListingKeys.ROWS, rows) >= LARGE_BYTES);
+                : head(snapshot, id.get(), isLarge(stored, id.get(), span));
           }
         });
+  }
+
+  private static boolean isLarge(KeyValueStore stored, ListingId id, RowSpan span)
+      throws KeyValueFault {
+    long bytes = 0;
+    for (RowPlace place : RowPlace.values()) {
+      bytes += stored.approximateBytes(ListingKeys.ROWS, ListingKeys.rows(id, place, span));
+    }
+    return bytes >= LARGE_BYTES;
   }
 
   private Optional<Head> head(KeyValueReader snapshot, ListingId id, boolean large)
@@ -198,7 +208,7 @@ public final class ListingReplicas {
   }
 
   private StateHasher hasher() {
-    return new StateHasher(store.environment().digestKey(), store.environment().hasher());
+    return store.environment().stateHasher();
   }
 
   /// Whole rows with the state of their listing, as many as fit into one answer, in the order of

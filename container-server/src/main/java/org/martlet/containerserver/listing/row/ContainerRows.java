@@ -10,6 +10,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.ContainerStat.Usage;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.Incarnation;
 import org.martlet.common.protocol.RowsClock;
 
@@ -19,7 +20,7 @@ import org.martlet.common.protocol.RowsClock;
 ///   The counts are those of the most recent rows (at equal clocks, the larger counts), so that a
 ///   server whose clock is ahead does not win against one that has more rows.
 /// - Live: by Swift's rule, a container is deleted if the delete is later than the put, and it has
-///   no objects left.
+///   no objects left or the deletion is final.
 /// - Shape: version 2; put, deleted; incarnation: after, at, policy index; counted: newest, weight;
 ///   number of policies; each with its index, objects, bytes.
 final class ContainerRows implements RowType<ContainerStat> {
@@ -80,7 +81,8 @@ final class ContainerRows implements RowType<ContainerStat> {
   @Override
   public boolean isLive(ContainerStat row) {
     return !row.deleted().isAfter(row.put())
-        || row.usage().values().stream().anyMatch(usage -> usage.objects() > 0);
+        || (!FinalDeletion.is(row.deleted())
+            && row.usage().values().stream().anyMatch(usage -> usage.objects() > 0));
   }
 
   @Override

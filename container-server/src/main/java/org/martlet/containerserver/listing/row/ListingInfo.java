@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.Incarnation;
 import org.martlet.common.protocol.RowsClock;
 
@@ -113,9 +114,11 @@ public record ListingInfo(
   }
 
   /// Whether it counts as deleted. For a container, this is Swift's rule: the delete is later than
-  /// the put, and there are no objects in any policy. For an account, only the delete counts.
+  /// the put, and there are no objects in any policy. For an account, and after a [FinalDeletion],
+  /// only the delete counts.
   public boolean isDeleted(Totals totals) {
-    return deleted.isAfter(put) && (path.container() == null || totals.all().rows() == 0);
+    return deleted.isAfter(put)
+        && (path.container() == null || FinalDeletion.is(deleted) || totals.all().rows() == 0);
   }
 
   /// When it was last created or deleted.

@@ -9,6 +9,7 @@ import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.replication.HashRange;
+import org.martlet.common.replication.RowSpan;
 
 /// The families of a device's listing database and the shape of their keys.
 ///
@@ -19,6 +20,7 @@ import org.martlet.common.replication.HashRange;
 /// | `listings` | 0 | format version, one byte |
 /// | `listings` | 0, 1 | [DigestKey#check] of the key of all digests |
 /// | `listings` | 0, 2 | how far the correction of [MultipartRows] is |
+/// | `listings` | 0, 3, kind | empty; there until replicas have filled a new database |
 /// | `rows` | kind, hash, [RowPlace], [VersionKey] in UTF-8 | a row, see [RowType] |
 /// | `rows` | kind, hash, 2, 8 bytes of the name's hash | [DeletionMark] |
 /// | `rows` | kind, hash, 5 | [AgeMark] |
@@ -64,6 +66,10 @@ public final class ListingKeys {
 
   public static byte[] partsRecount() {
     return new byte[] {0, 2};
+  }
+
+  public static byte[] filling(ListingKind kind) {
+    return new byte[] {0, 3, kind.code()};
   }
 
   /// The beginning of the keys of all listings of a kind.
@@ -118,6 +124,19 @@ public final class ListingKeys {
 
   public static byte[] rows(ListingId id, RowPlace place) {
     return prefix(id, ROW_PREFIX).put(place.code()).array();
+  }
+
+  /// The keys of a span's rows in one place.
+  public static KeyRange rows(ListingId id, RowPlace place, RowSpan span) {
+    byte[] head = rows(id, place);
+    return KeyRange.of(
+        span.after().isEmpty() ? head : past(id, place, span.after()),
+        span.isOpen() ? KeyRange.successor(head) : past(id, place, span.to()));
+  }
+
+  /// The smallest key after that of a name.
+  private static byte[] past(ListingId id, RowPlace place, String name) {
+    return row(id, place, (name + '\0').getBytes(StandardCharsets.UTF_8));
   }
 
   /// The beginning of the keys of a listing's [DeletionMark]s.

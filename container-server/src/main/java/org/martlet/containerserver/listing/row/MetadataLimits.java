@@ -53,6 +53,12 @@ public record MetadataLimits(int maxCount, int maxBytes, Duration reclaimAge) {
     return bytes > maxBytes ? "Total metadata too large; max " + maxBytes : null;
   }
 
+  /// Whether an update has user metadata. Others are not refused for what is stored: that exceeds
+  /// the limits if they were lowered, or if replicas have merged concurrent changes.
+  public static boolean concern(MetadataUpdate update) {
+    return update.values().keySet().stream().anyMatch(name -> userPrefix(name) > 0);
+  }
+
   /// The metadata without removed entries that are no longer needed.
   SortedMap<String, MetadataValue> kept(SortedMap<String, MetadataValue> metadata, Timestamp now) {
     List<Map.Entry<String, MetadataValue>> removed =

@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing.row;
 
+import com.google.common.base.CharMatcher;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -28,6 +29,7 @@ final class ObjectRows implements RowType<ListingRow> {
   private static final int OWN_METADATA_CLOCK = 8;
   private static final int CHOSEN = 16;
   private static final int MARKER = 32;
+  private static final CharMatcher HEX = CharMatcher.anyOf("0123456789abcdef").precomputed();
   private static final int MD5_DIGITS = 32;
 
   private static final Comparator<ListingRow> DATA_ORDER =
@@ -155,8 +157,7 @@ final class ObjectRows implements RowType<ListingRow> {
   }
 
   private static boolean isMd5(String etag) {
-    return etag.length() == MD5_DIGITS
-        && etag.chars().allMatch(c -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'));
+    return etag.length() == MD5_DIGITS && HEX.matchesAllOf(etag);
   }
 
   @Override

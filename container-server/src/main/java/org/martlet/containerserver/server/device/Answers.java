@@ -43,8 +43,9 @@ public final class Answers {
             });
   }
 
-  /// Adds the weight of the rows, by which proxies notice a replica that is not filled yet.
-  public static void addWeight(ListingInfo info, Totals totals, Headers headers) {
+  /// Adds the digest and the weight of the rows, by which proxies compare replicas.
+  public static void addRows(ListingInfo info, Totals totals, Headers headers) {
+    headers.set(BackendHeaders.LISTING_DIGEST, totals.digest().toString());
     headers.set(
         BackendHeaders.ROWS_WEIGHT, totals.rows().with(info.forgotten()).weight().toString());
   }

@@ -36,7 +36,7 @@ public sealed interface DeviceState {
   /// @param reason for operators, with the remedy
   record Refused(String reason) implements DeviceState {}
 
-  /// The device cannot be used until the server is restarted.
+  /// The device cannot be used until it is opened again.
   ///
   /// @param reason for operators
   record Offline(String reason) implements DeviceState {}

@@ -41,6 +41,9 @@ public final class ListingDevice {
   private volatile DeviceState state = new DeviceState.Opening();
   private volatile int movedAside;
 
+  /// From its opening until it is closed, whatever the state.
+  private volatile @Nullable ListingStore store;
+
   /// Opens the database of a device.
   public interface Opener {
     DeviceState.Online open(Path directory) throws IOException;
@@ -112,6 +115,7 @@ public final class ListingDevice {
         throw new IOException("the directory " + directory + " is missing");
       }
       DeviceState.Online online = opener.open(directory);
+      store = online.store();
       movedAside = ListingStore.movedAside(disk, directory);
       if (!become(online)) {
         online.store().close();
@@ -126,6 +130,46 @@ public final class ListingDevice {
       LOG.error("device {}: listings cannot be opened", name, e);
       become(new DeviceState.Offline(String.valueOf(e.getMessage())));
     }
+  }
+
+  /// Notes that the device may not be opened.
+  public void refuse(String reason) {
+    become(new DeviceState.Refused(reason));
+  }
+
+  /// Why the device will not serve before it is opened again; never blocks. A device that hangs may
+  /// continue by itself.
+  public Optional<String> failure() {
+    return switch (state) {
+      case DeviceState.Opening opening -> Optional.empty();
+      case DeviceState.Online online ->
+          Optional.ofNullable(online.store().unavailable())
+              .filter(fault -> fault.kind() != ListingFault.Kind.HUNG)
+              .map(fault -> String.valueOf(fault.getMessage()));
+      case DeviceState.Refused refused -> Optional.of(refused.reason());
+      case DeviceState.Offline offline -> Optional.of(offline.reason());
+    };
+  }
+
+  /// Takes the device offline, and lets go of its disk. Blocks; can be repeated.
+  ///
+  /// @param limit for each step
+  /// @return false if its disk hangs, so that files are still open
+  public boolean release(String why, Duration limit) {
+    synchronized (this) {
+      if (state instanceof DeviceState.Opening || state instanceof DeviceState.Online) {
+        state = new DeviceState.Offline(why);
+      }
+    }
+    boolean backgroundEnded = background.close(limit);
+    if (!(lane.close(limit) && backgroundEnded)) {
+      return false;
+    }
+    ListingStore open = store;
+    if (open != null && open.release()) {
+      store = null;
+    }
+    return store == null;
   }
 
   /// @return false if the device was closed in the meantime

@@ -15,4 +15,14 @@ public interface ListingRings {
   ///
   /// @param device the local device's name
   boolean isPrimary(ListingKind kind, ObjectHash hash, String device);
+
+  /// Whether it is a primary by one of the earlier rings whose data is still moving.
+  default boolean wasPrimary(ListingKind kind, ObjectHash hash, String device) {
+    return false;
+  }
+
+  /// Whether one of these rings does not have it as a primary.
+  default boolean isNewcomer(ListingKind kind, ObjectHash hash, String device) {
+    return false;
+  }
 }

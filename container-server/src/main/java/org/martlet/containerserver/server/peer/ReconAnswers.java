@@ -135,6 +135,7 @@ public final class ReconAnswers {
           out.writeStringProperty(
               "state", online.store().unavailable() == null ? "online" : "unavailable");
           online.store().complaint().ifPresent(why -> out.writeStringProperty("reason", why));
+          out.writeBooleanProperty("filling", online.store().isFilling(kind));
         }
       }
       out.writeNumberProperty("waiting", device.lane().depth());

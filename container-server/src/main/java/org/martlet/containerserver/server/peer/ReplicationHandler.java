@@ -28,7 +28,9 @@ import org.martlet.common.replication.ListingPart;
 import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowNames;
+import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.ListingFault;
+import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
 import org.martlet.containerserver.listing.replica.Reclaim;
 import org.martlet.containerserver.listing.row.ListingKind;
@@ -39,8 +41,9 @@ import org.martlet.containerserver.server.device.ListingRings;
 
 /// `/<device>/replication/…`: the requests between replicas of listings.
 ///
-/// All of them run on separate threads ([ListingDevice#background]), so that clients do not wait
-/// for scans.
+/// They run on separate threads ([ListingDevice#background]), so that clients do not wait for
+/// scans. Those that a proxy sends for a client's listing run on the clients' threads, except for
+/// blocks: their first request may read a whole listing.
 ///
 /// - Source: `docs/internals/protocol/replication.md`.
 public final class ReplicationHandler {
@@ -95,21 +98,22 @@ public final class ReplicationHandler {
 
   public CompletableFuture<Response> handle(Request request, ListingDevice device, String what) {
     ReplicationQuery query = new ReplicationQuery(request.rawQuery());
+    DeviceLane lane = query.isForClient() ? device.lane() : device.background();
     return switch (request.method() + " " + what) {
       case "GET roots" -> device.background().call(() -> roots(device, query));
-      case "POST roots" -> body(request, device, body -> differing(device, query, body));
+      case "POST roots" -> body(request, device, lane, body -> differing(device, query, body));
       case "GET leaves" -> device.background().call(() -> leaves(device, query));
       case "GET listings" -> device.background().call(() -> listings(device, query));
-      case "GET listing" -> device.background().call(() -> listing(device, query));
+      case "GET listing" -> lane.call(() -> listing(device, query));
       case "GET blocks" -> device.background().call(() -> blocks(device, query));
-      case "GET rows" -> device.background().call(() -> rows(device, query));
-      case "POST rows" -> body(request, device, body -> fetch(device, query, body));
-      case "POST merge" -> body(request, device, body -> merge(device, query, body));
+      case "GET rows" -> lane.call(() -> rows(device, query));
+      case "POST rows" -> body(request, device, lane, body -> fetch(device, query, body));
+      case "POST merge" -> body(request, device, lane, body -> merge(device, query, body));
       case "POST drop" -> device.background().callAsync(() -> drop(device, query));
       case "POST reclaim" -> device.background().callAsync(() -> reclaim(device, query, false));
       case "POST reclaim-alone" ->
           device.background().callAsync(() -> reclaim(device, query, true));
-      case "POST in-touch" -> device.background().call(() -> inTouch(device));
+      case "POST in-touch" -> device.background().callAsync(() -> inTouch(device, query));
       default -> work.handle(request, device, what, query);
     };
   }
@@ -118,11 +122,10 @@ public final class ReplicationHandler {
     CompletableFuture<Response> with(byte[] body) throws ListingFault;
   }
 
-  private CompletableFuture<Response> body(Request request, ListingDevice device, BodyUse use) {
+  private CompletableFuture<Response> body(
+      Request request, ListingDevice device, DeviceLane lane, BodyUse use) {
     return bodies.collect(
-        request.body(),
-        device.batches(),
-        body -> device.background().callAsync(() -> checked(use, body)));
+        request.body(), device.batches(), body -> lane.callAsync(() -> checked(use, body)));
   }
 
   private static CompletableFuture<Response> checked(BodyUse use, byte[] body) throws ListingFault {
@@ -208,7 +211,7 @@ public final class ReplicationHandler {
   private Response listing(ListingDevice device, ReplicationQuery query) throws ListingFault {
     ObjectHash hash = query.hash("hash");
     Headers headers = about(hash, device);
-    Optional<ListingReplicas.Head> head = replicas(device).head(kind, hash);
+    Optional<ListingReplicas.Head> head = replicas(device).head(kind, hash, query.span());
     if (head.isEmpty()) {
       // 204 and not 404: it is a normal answer that a replica does not have a listing.
       return Response.empty(204, headers);
@@ -257,9 +260,12 @@ public final class ReplicationHandler {
   }
 
   private CompletableFuture<Response> merge(
-      ListingDevice device, ReplicationQuery query, byte[] body) {
+      ListingDevice device, ReplicationQuery query, byte[] body) throws ListingFault {
     ObjectHash hash = query.hash("hash");
-    boolean primary = rings.isPrimary(kind, hash, device.name());
+    // While a former primary has the listing, it votes for the earlier ring.
+    boolean primary =
+        rings.isPrimary(kind, hash, device.name())
+            || (query.isForClient() && replicas(device).has(kind, hash));
     Headers headers = Headers.of(BackendHeaders.PRIMARY, "" + primary);
     if (!primary) {
       return CompletableFuture.completedFuture(Response.empty(204, headers));
@@ -315,16 +321,21 @@ public final class ReplicationHandler {
   /// A pass over the device has ended, with a ring that contains it. A device that was away for too
   /// long stays so until an operator decides what happens to its data: the server continues to
   /// serve it, and refuses it at the next start.
-  private Response inTouch(ListingDevice device) {
-    device.online();
+  private CompletableFuture<Response> inTouch(ListingDevice device, ReplicationQuery query) {
+    ListingStore store = device.online().store();
     try {
-      return inTouch(device, device.lastPass(kind));
+      note(device, device.lastPass(kind));
     } catch (IOException e) {
       throw device.unavailable(String.valueOf(e.getMessage()));
     }
+    CompletableFuture<Void> noted =
+        query.isTrue("whole") ? store.filled(kind) : CompletableFuture.completedFuture(null);
+    return noted.thenApply(
+        done ->
+            Response.empty(204, Headers.of(BackendHeaders.KNOWS_ALL, "" + !store.isFilling(kind))));
   }
 
-  private Response inTouch(ListingDevice device, LastPass pass) throws IOException {
+  private void note(ListingDevice device, LastPass pass) throws IOException {
     Instant now = clock.instant();
     Optional<Instant> last = pass.read();
     if (last.isPresent() && rejoin.isStale(last.get(), now)) {
@@ -337,6 +348,5 @@ public final class ReplicationHandler {
               + ", longer ago than the reclaim age: stop its server and run martlet rejoin-device");
     }
     pass.write(now);
-    return Response.empty(204);
   }
 }

@@ -47,6 +47,11 @@ final class ReplicationQuery {
     return "true".equals(query.get(name));
   }
 
+  /// Whether a proxy asks, while a client waits for a listing.
+  boolean isForClient() {
+    return isTrue("client");
+  }
+
   long number(String name, long max) {
     return parse(name, required(name), max);
   }

@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
 /// Each due report is a durable mark. The batch that changes a container also writes the mark. A
 /// pass sends the present state of all marked containers, many in one request. It clears the mark
 /// if the account accepted the report, and the container has not changed meanwhile. So a container
-/// is reported at most once per pass, and a restart or a lost answer loses no report.
+/// is reported at most once per pass, and a restart or a lost answer loses no report. A
+/// container with [LateRows] stays marked until they are gone or have brought it back.
 ///
 /// Threads: [#reportNow] any, without blocking; [#pass] one at a time for each device, blocks.
 public final class AccountReporter {
@@ -54,6 +55,7 @@ public final class AccountReporter {
   private final AccountTargets targets;
   private final StatSender sender;
   private final AccountReporterConfig config;
+  private final LateRows late;
   private final InstantSource clock;
   private final Ticker ticker;
   private final SilentTargets silent;
@@ -75,12 +77,14 @@ public final class AccountReporter {
       AccountTargets targets,
       StatSender sender,
       AccountReporterConfig config,
+      LateRows late,
       InstantSource clock,
       Ticker ticker,
       MeterRegistry meters) {
     this.targets = targets;
     this.sender = sender;
     this.config = config;
+    this.late = late;
     this.clock = clock;
     this.ticker = ticker;
     this.silent = new SilentTargets(sender, config.answerWait());
@@ -117,7 +121,7 @@ public final class AccountReporter {
   private CompletableFuture<Result> report(
       ListingDevice device, ListingId id, AccountTarget target, ListingState state) {
     ListingInfo info = state.info();
-    if (info == null) {
+    if (info == null || late.areHiddenIn(state)) {
       return CompletableFuture.completedFuture(Result.NOT_TOLD);
     }
     ContainerStat stat = Containers.stat(info, state.totals());
@@ -160,6 +164,11 @@ public final class AccountReporter {
   /// How long the last pass over a device took, for the slowest device. Empty before the first one.
   public Optional<Duration> lastSweep() {
     return sweeps.values().stream().max(Comparator.naturalOrder());
+  }
+
+  /// The device is gone.
+  public void forget(String device) {
+    sweeps.remove(device);
   }
 
   /// Sends all due reports of a device.
@@ -248,10 +257,16 @@ public final class AccountReporter {
       throws ListingFault {
     Map<String, List<Reported>> byAccount = new LinkedHashMap<>();
     for (DueReport mark : marks) {
-      ListingState state = store.state(ListingId.ofContainer(mark));
+      ListingId id = ListingId.ofContainer(mark);
+      ListingState state = store.state(id);
       ListingInfo info = state.info();
       if (info == null) {
         clear(store, mark.hash(), mark.changed());
+      } else if (late.areHiddenIn(state)) {
+        if (late.haveStayed(mark)) {
+          LOG.info("{} exists again: it got objects after its deletion", mark.container());
+          note(Containers.revoke(store, id, info.deleted()));
+        }
       } else {
         byAccount
             .computeIfAbsent(mark.container().account(), key -> new ArrayList<>())

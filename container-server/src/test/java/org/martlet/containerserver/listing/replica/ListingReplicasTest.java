@@ -70,7 +70,7 @@ class ListingReplicasTest {
   }
 
   private Digest digest() throws ListingFault {
-    return replicas.head(KIND, ID.hash()).orElseThrow().summary().all();
+    return replicas.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().summary().all();
   }
 
   @Test
@@ -100,7 +100,8 @@ class ListingReplicasTest {
     for (int i = 0; i < 40; i++) {
       merge(Listings.row("o" + i, 2, i));
     }
-    List<Digest> leaves = replicas.head(KIND, ID.hash()).orElseThrow().summary().leaves();
+    List<Digest> leaves =
+        replicas.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().summary().leaves();
     BitSet one = new BitSet();
     one.set(leaves.indexOf(leaves.stream().filter(d -> !d.equals(Digest.ZERO)).findFirst().get()));
     RowDigest.Page some = replicas.rows(KIND, ID.hash(), one, RowSpan.ALL, 100, TIME).orElseThrow();
@@ -134,7 +135,7 @@ class ListingReplicasTest {
       await(fresh.containers().put(ID, OptionalInt.empty(), 0, MetadataUpdate.none(at(2))));
       Exchange.push(KIND, replicas, other, 10);
       assertThat(fresh.store().state(ID).exists()).isFalse();
-      assertThat(other.head(KIND, ID.hash()).orElseThrow().deleted()).isEqualTo(at(5));
+      assertThat(other.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().deleted()).isEqualTo(at(5));
     }
   }
 
@@ -195,8 +196,8 @@ class ListingReplicasTest {
     try (Listings fresh = Listings.empty()) {
       ListingReplicas other = new ListingReplicas(fresh.store(), MetadataLimits.DEFAULT);
       Exchange.push(KIND, replicas, other, 10);
-      assertThat(other.head(KIND, ID.hash()).orElseThrow().summary())
-          .isEqualTo(replicas.head(KIND, ID.hash()).orElseThrow().summary());
+      assertThat(other.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().summary())
+          .isEqualTo(replicas.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().summary());
       assertThat(told(fresh)).as("though it never had what was reclaimed").isEqualTo(told);
     }
   }

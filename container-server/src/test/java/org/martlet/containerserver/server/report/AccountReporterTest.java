@@ -30,8 +30,12 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ContainerStat;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UpdateBatch.StatUpdate;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.Containers;
@@ -61,6 +65,13 @@ class AccountReporterTest {
   private Function<StatUpdate, CompletableFuture<Integer>> account =
       update -> CompletableFuture.completedFuture(201);
   private Instant now = Instant.ofEpochSecond(1_700_000_000);
+  private final LateRows late =
+      new LateRows(
+          new StoragePolicies(
+              List.of(
+                  new StoragePolicy(0, "gold", true, false, Consistency.STRONG),
+                  new StoragePolicy(1, "silver", false, false, Consistency.AVAILABLE))),
+          () -> now);
   private ListingDevice device;
   private AccountReporter reporter;
 
@@ -86,6 +97,7 @@ class AccountReporterTest {
         (name, container) -> Optional.of(TARGET),
         this::send,
         config,
+        late,
         () -> now,
         ticker(),
         new SimpleMeterRegistry());
@@ -128,11 +140,15 @@ class AccountReporterTest {
   }
 
   private ListingId create(String name) throws Exception {
+    return create(name, 0);
+  }
+
+  private ListingId create(String name, int policy) throws Exception {
     ListingId id = ListingId.of(ObjectPath.container("AUTH_test", name), HASHER);
     device
         .online()
         .containers()
-        .put(id, OptionalInt.empty(), 0, MetadataUpdate.none(Timestamp.of(now)))
+        .put(id, OptionalInt.empty(), policy, MetadataUpdate.none(Timestamp.of(now)))
         .get(20, TimeUnit.SECONDS);
     return id;
   }
@@ -265,5 +281,40 @@ class AccountReporterTest {
     AccountReporter impatient = waiting(Duration.ofMillis(50));
     assertThat(impatient.reportNow(device, id).get(20, TimeUnit.SECONDS))
         .isEqualTo(AccountReporter.Result.NOT_TOLD);
+  }
+
+  /// The row arrives between the check and the deletion.
+  private ListingId deletedWithARow(String name, int policy) throws Exception {
+    ListingId id = create(name, policy);
+    putRow(id, "late");
+    now = now.plusSeconds(1);
+    device.online().containers().delete(id, FinalDeletion.at(Timestamp.of(now), 7)).get();
+    reporter.reportNow(device, id).get();
+    return id;
+  }
+
+  private boolean existsAfterAPass(ListingId id, Duration later) throws Exception {
+    now = now.plus(later);
+    reporter.pass(device);
+    create("follows what the pass has changed");
+    return device.online().containers().state(id).exists();
+  }
+
+  @Test
+  void underStrongNoRowUndoesAFinalDeletion() throws Exception {
+    assertThat(existsAfterAPass(deletedWithARow("c", 0), Duration.ofDays(1))).isFalse();
+  }
+
+  @Test
+  void underAvailableARowThatNobodyTakesBackBringsTheContainerBack() throws Exception {
+    ListingId id = deletedWithARow("c", 1);
+    assertThat(existsAfterAPass(id, LateRows.GRACE.minusSeconds(1))).isFalse();
+    assertThat(existsAfterAPass(id, Duration.ofSeconds(1))).isTrue();
+  }
+
+  @Test
+  void soDoesARowWhileServersOfAnEarlierReleaseWrite() throws Exception {
+    late.unchecked();
+    assertThat(existsAfterAPass(deletedWithARow("c", 0), LateRows.GRACE)).isTrue();
   }
 }

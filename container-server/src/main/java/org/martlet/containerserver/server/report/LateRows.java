@@ -1,0 +1,56 @@
+package org.martlet.containerserver.server.report;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.containerserver.listing.ListingState;
+import org.martlet.containerserver.listing.row.DueReport;
+import org.martlet.containerserver.listing.row.ListingInfo;
+
+/// Decides about live rows in a container whose deletion is final.
+///
+/// Such a row belongs to a write that lost against the deletion, and its proxy takes it back. But a
+/// write may also have been acknowledged without its row: under `available`, and by servers of an
+/// earlier release. Where that is possible, a row that stays brings the container back.
+///
+/// - Threads: any.
+public final class LateRows {
+  /// How long a proxy has to take a write back.
+  static final Duration GRACE = Duration.ofSeconds(10);
+
+  /// How long after their last batch servers of an earlier release count as present.
+  private static final Duration MIXED = Duration.ofHours(1);
+
+  private final StoragePolicies policies;
+  private final InstantSource clock;
+  private volatile Instant mixedUntil = Instant.MIN;
+
+  public LateRows(StoragePolicies policies, InstantSource clock) {
+    this.policies = policies;
+    this.clock = clock;
+  }
+
+  /// Notes rows from a server of an earlier release.
+  public void unchecked() {
+    mixedUntil = clock.instant().plus(MIXED);
+  }
+
+  /// Whether the container is deleted although it has rows that may have been acknowledged.
+  boolean areHiddenIn(ListingState state) {
+    @Nullable ListingInfo info = state.info();
+    if (info == null || state.exists() || state.totals().all().rows() == 0) {
+      return false;
+    }
+    StoragePolicy policy = policies.find(info.policy()).orElseGet(policies::byDefault);
+    return policy.consistency() == Consistency.AVAILABLE || clock.instant().isBefore(mixedUntil);
+  }
+
+  /// Whether the rows have stayed, given the mark of the container's last change.
+  boolean haveStayed(DueReport mark) {
+    return !clock.instant().isBefore(mark.since().toInstant().plus(GRACE));
+  }
+}
