@@ -6,18 +6,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.martlet.common.exchange.ListingRows;
+import org.martlet.common.exchange.RowExchange;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingEntry;
 import org.martlet.common.replication.ListingPart;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.PassStep;
-import org.martlet.replicator.run.LocalFault;
 import org.martlet.replicator.run.Pass;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
@@ -34,6 +37,9 @@ import org.martlet.replicator.run.SpaceExchange;
 public final class ListingExchange implements SpaceExchange {
   /// How many listings to compare at a time.
   static final int PAGE = 1_000;
+
+  /// A listing that has got rows during its handover is handed over again, which takes less time.
+  private static final int HANDOVER_ATTEMPTS = 5;
 
   private final ListingReplica local;
   private final Function<RingDevice, ListingReplica> peers;
@@ -73,7 +79,7 @@ public final class ListingExchange implements SpaceExchange {
       }
       ListingDifferences found = ListingDifferences.of(ours, theirs, from);
       for (ObjectHash listing : found.differing()) {
-        RowExchange exchange = new RowExchange(pass, local, there, listing);
+        RowExchange exchange = new RowExchange(terms(pass), local, there, listing);
         switch (exchange.inBothDirections()) {
           case SAME -> {}
           case NOT_YET -> same = false;
@@ -85,6 +91,10 @@ public final class ListingExchange implements SpaceExchange {
       rest = found.rest();
     }
     return same ? Comparison.SAME : Comparison.DIFFERED;
+  }
+
+  private static RowExchange.Terms terms(Pass pass) {
+    return new RowExchange.Terms(pass.lapsedBefore(), pass.isCurrent(), pass.progress()::moved);
   }
 
   @Override
@@ -108,30 +118,35 @@ public final class ListingExchange implements SpaceExchange {
 
   private Handover giveAway(Pass pass, List<RingDevice> primaries, ObjectHash listing)
       throws LocalFault {
-    Optional<ListingReplica.Summary> ours = LocalFault.in(() -> local.summary(listing));
-    if (ours.isEmpty()) {
-      return new Handover(1, 0, 0);
+    for (int attempt = 0; attempt < HANDOVER_ATTEMPTS; attempt++) {
+      Optional<ListingRows.Summary> ours = LocalFault.in(() -> local.summary(listing, RowSpan.ALL));
+      if (ours.isEmpty()) {
+        return new Handover(1, 0, 0);
+      }
+      boolean all = true;
+      boolean allThatAnswer = true;
+      for (RingDevice primary : primaries) {
+        boolean has = pass.mayAsk(primary) && bring(pass, primary, listing);
+        all &= has;
+        allThatAnswer &= has || !pass.mayAsk(primary);
+      }
+      if (!all) {
+        return new Handover(0, 1, allThatAnswer ? 1 : 0, 0);
+      }
+      Digest given = ours.get().digests().all();
+      if (LocalFault.in(() -> local.drop(listing, given))) {
+        return new Handover(1, 0, 0);
+      }
     }
-    boolean all = true;
-    boolean allThatAnswer = true;
-    for (RingDevice primary : primaries) {
-      boolean has = pass.mayAsk(primary) && bring(pass, primary, listing);
-      all &= has;
-      allThatAnswer &= has || !pass.mayAsk(primary);
-    }
-    Digest given = ours.get().digests().all();
-    if (all && LocalFault.in(() -> local.drop(listing, given))) {
-      return new Handover(1, 0, 0);
-    }
-    return new Handover(0, 1, !all && allThatAnswer ? 1 : 0, 0);
+    return new Handover(0, 1, 0);
   }
 
   /// @return whether the primary has all of it
   private boolean bring(Pass pass, RingDevice primary, ObjectHash listing) throws LocalFault {
     ListingReplica there = peer(primary);
     try {
-      RowExchange exchange = new RowExchange(pass, local, there, listing);
-      return switch (exchange.thereOnly()) {
+      RowExchange exchange = new RowExchange(terms(pass), local, there, listing);
+      return switch (exchange.thereOnly(RowSpan.ALL)) {
         case SAME -> hadItReported(there, listing);
         case NOT_YET -> false;
         case NOT_PRIMARY -> {
@@ -149,7 +164,7 @@ public final class ListingExchange implements SpaceExchange {
   /// which had fewer rows.
   private boolean hadItReported(ListingReplica there, ObjectHash listing)
       throws ReplicaFault, LocalFault {
-    if (there.summary(listing).isEmpty()) {
+    if (there.summary(listing, RowSpan.ALL).isEmpty()) {
       // It was deleted here so long ago that the primary does not need it.
       return true;
     }

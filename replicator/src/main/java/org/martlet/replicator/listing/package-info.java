@@ -1,12 +1,9 @@
-/// Makes containers and accounts equal on two replicas: finds the listings that differ, the parts
-/// of their names, and the rows, and sends each side what it lacks.
+/// Makes containers and accounts equal on two replicas: finds the listings that differ, hands over
+/// those that belong elsewhere, and reclaims deletions.
 ///
-/// Not here: the content of a row or of a listing's own state (the container server's own records,
-/// which are passed on unchanged), and the schedule (`run`).
+/// Not here: the exchange of one listing's rows (`common.exchange`), and the schedule (`run`).
 ///
-/// Invariant: all received data is merged with the present data, so that order, repetition and
-/// interruption do no harm. A listing is dropped only after every primary has confirmed that it has
-/// it.
+/// Invariant: a listing is dropped only after every primary has confirmed that it has it.
 @NullMarked
 package org.martlet.replicator.listing;
 

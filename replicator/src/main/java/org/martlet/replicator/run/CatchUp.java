@@ -3,6 +3,7 @@ package org.martlet.replicator.run;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import org.martlet.common.peer.LocalFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

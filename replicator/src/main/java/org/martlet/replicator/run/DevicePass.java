@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.DigestTable;
 import org.martlet.common.replication.HashRange;

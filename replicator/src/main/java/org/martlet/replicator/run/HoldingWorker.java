@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.plan.MissingRecords;
@@ -126,10 +127,10 @@ final class HoldingWorker {
   }
 
   private boolean mayLackSome() {
-    return holding.space().kind() == Space.Kind.OBJECTS && !progress.knowsAll();
+    return !progress.knowsAll();
   }
 
-  /// Whether the device does not vote on exclusive writes, and its last pass missed a peer.
+  /// Whether the device does not vote, and its last pass missed a peer.
   private boolean awaitsVote() {
     return mayLackSome() && !complete;
   }
@@ -164,7 +165,8 @@ final class HoldingWorker {
     if (votePause.compareTo(config.interval()) < 0) {
       votePause = votePause.multipliedBy(2);
     }
-    MissingRecords missing = new MissingRecords(mayLackSome());
+    // With two primaries, a device votes without fetching what it lacks: see DevicePass.
+    MissingRecords missing = new MissingRecords(mayLackSome() && ring.rows() > 2);
     complete = newPass(newContext(ring, missing), progress, nodeWorkers).run(reclaim);
     progress.end(complete);
     pause = pause(isNew);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.HashList;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.DataClock;
 import org.martlet.common.replication.MergeResult;

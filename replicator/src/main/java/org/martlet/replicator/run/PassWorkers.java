@@ -6,6 +6,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.peer.ReplicaFault;
 
 /// The workers that run steps of replication passes, several at once.
 interface PassWorkers {
@@ -46,7 +48,11 @@ interface PassWorkers {
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (T item : items) {
-        permits.acquireUninterruptibly();
+        if (!acquire(permits)) {
+          failure.compareAndSet(
+              null, new LocalFault(new ReplicaFault(ReplicaFault.Kind.STOPPED, "interrupted")));
+          break;
+        }
         if (failure.get() != null) {
           permits.release();
           break;
@@ -60,6 +66,17 @@ interface PassWorkers {
       case Error error -> throw error;
       case RuntimeException broken -> throw broken;
       case Throwable other -> throw new IllegalStateException(other);
+    }
+  }
+
+  /// The steps of other devices can keep all permits for hours, and this device may have to close.
+  private static boolean acquire(Semaphore permits) {
+    try {
+      permits.acquire();
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -227,7 +228,7 @@ public final class Progress implements DevicePass.Report {
       reasons.add("this device: " + localFault);
     }
     down.forEach(peer -> reasons.add(peer.reason()));
-    otherRings.forEach(peer -> reasons.add(peer + " has another ring"));
+    otherRings.forEach(peer -> reasons.add(peer + " had another ring in this pass"));
     return reasons;
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
 import org.slf4j.Logger;

@@ -4,20 +4,27 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
+import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Replicates every local device of one node, in every space.
 ///
-/// [#start] starts it, and [#close] ends it within the time of one request. The [Budget] that its
-/// replicas use limits all its work together.
+/// Devices come ([#add]) and go ([Work#stop]) while it runs, and [#close] ends it within the time
+/// of one request. The [Budget] that its replicas use limits all its work together.
 ///
 /// - Threads: a virtual one for each device and space, for each device's repairs, and for each
 ///   space's probes. Steps of passes run on others, as many at once as the configuration allows.
@@ -26,88 +33,142 @@ public final class Replicator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
   private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
 
+  private final ReplicatorConfig config;
   private final Budget budget;
-  private final List<HoldingWorker> workers = new ArrayList<>();
-  private final List<RepairQueue> queues = new ArrayList<>();
-  private final List<Loop> loops = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
+  private final InstantSource clock;
+  private final StatusMeters meters;
+  private final Threads threads;
+  private final Map<Space, PeerHealth> healths = new TreeMap<>();
+  private final List<Thread> probers = new CopyOnWriteArrayList<>();
+  private final List<Work> works = new CopyOnWriteArrayList<>();
+
+  /// Where the work runs.
+  ///
+  /// @param workers run steps of passes and repairs
+  /// @param probes runs probes
+  /// @param loops gives a loop a thread of its own, or steps it in another way
+  record Threads(NodeWorkers workers, Executor probes, Function<Loop, Optional<Thread>> loops) {}
 
   /// Work that is repeated.
   ///
   /// @param step says when to repeat it
   record Loop(String name, Supplier<Duration> step) {}
 
-  /// @param repairs of the local devices with objects, by name
+  /// Begins without devices.
+  ///
   /// @param budget the one that the replicas of the holdings use
   public Replicator(
-      ReplicatorConfig config,
-      List<Holding> holdings,
-      Map<String, RepairSource> repairs,
-      Budget budget,
-      InstantSource clock,
-      MeterRegistry metrics) {
+      ReplicatorConfig config, Budget budget, InstantSource clock, MeterRegistry metrics) {
     this(
         config,
-        holdings,
-        repairs,
         budget,
         clock,
-        NodeWorkers.of(config.concurrency()),
-        task -> Thread.ofVirtual().name("replicator-probe").start(task));
-    new StatusMeters(this, metrics).register(holdings, repairs.keySet());
+        metrics,
+        new Threads(
+            NodeWorkers.of(config.concurrency()),
+            task -> Thread.ofVirtual().name("replicator-probe").start(task),
+            loop ->
+                Optional.of(
+                    Thread.ofVirtual()
+                        .name("replicator-" + loop.name())
+                        .start(() -> runUntilStopped(loop, budget)))));
   }
 
-  /// @param nodeWorkers run steps of passes and repairs
-  /// @param probes runs probes
   Replicator(
       ReplicatorConfig config,
-      List<Holding> holdings,
-      Map<String, RepairSource> repairs,
       Budget budget,
       InstantSource clock,
-      NodeWorkers nodeWorkers,
-      Executor probes) {
+      MeterRegistry metrics,
+      Threads threads) {
+    this.config = config;
     this.budget = budget;
-    Map<Space, PeerHealth> healths = new TreeMap<>();
+    this.clock = clock;
+    this.threads = threads;
+    this.meters = new StatusMeters(this, metrics);
+    meters.register();
+  }
+
+  /// The replication of one device for one service.
+  public final class Work {
+    private final String device;
+    private final List<HoldingWorker> workers = new ArrayList<>();
+    private final List<RepairQueue> queues = new ArrayList<>();
+    private final List<Thread> running = new ArrayList<>();
+    private volatile boolean stopped;
+
+    private Work(String device) {
+      this.device = device;
+    }
+
+    private void start(String name, Supplier<Duration> step) {
+      threads.loops().apply(new Loop(name, step)).ifPresent(running::add);
+    }
+
+    /// Ends the work, and waits for its requests; can be repeated. Before it has ended, no other
+    /// disk may take the device's name: the end of a pass would tell that one that it is filled.
+    ///
+    /// @return whether it has ended
+    public boolean stop() {
+      stopped = true;
+      running.forEach(Thread::interrupt);
+      remove(this);
+      return haveEnded(running);
+    }
+  }
+
+  /// Starts to replicate a device.
+  ///
+  /// @param holdings its data in the spaces of one service
+  /// @param repairs its single repairs, if the spaces are those of objects
+  public synchronized Work add(
+      String device, List<Holding> holdings, Optional<RepairSource> repairs) {
+    Work work = new Work(device);
+    NodeWorkers nodeWorkers = threads.workers();
     for (Holding holding : holdings) {
-      PeerHealth health = healths.get(holding.space());
-      if (health == null) {
-        health = new PeerHealth(clock);
-        healths.put(holding.space(), health);
-        Prober prober = new Prober(holding, health, probes);
-        loops.add(new Loop("probe-" + holding.space(), prober::step));
-      }
       HoldingWorker worker =
-          new HoldingWorker(config, holding, health, nodeWorkers, clock, budget::isStopped);
-      workers.add(worker);
-      String what = holding.space() + "-" + holding.device();
-      loops.add(new Loop("pass-" + what, worker::step));
-      loops.add(new Loop("catch-up-" + what, new CatchUp(worker, nodeWorkers.catchUps())::step));
+          new HoldingWorker(
+              config,
+              holding,
+              healths.computeIfAbsent(holding.space(), space -> watchPeers(holding)),
+              nodeWorkers,
+              clock,
+              () -> work.stopped || budget.isStopped());
+      work.workers.add(worker);
+      String what = holding.space() + "-" + device;
+      work.start("pass-" + what, worker::step);
+      work.start("catch-up-" + what, new CatchUp(worker, nodeWorkers.catchUps())::step);
+      meters.register(holding);
     }
-    repairs.forEach((device, source) -> addQueue(device, source, nodeWorkers.repairs(), clock));
+    if (repairs.isPresent()) {
+      RepairQueue queue =
+          new RepairQueue(device, repairs.get(), work.workers, nodeWorkers.repairs(), clock);
+      work.queues.add(queue);
+      work.start("repair-" + device, queue::step);
+      meters.registerRepairs(device);
+    }
+    works.add(work);
+    return work;
   }
 
-  private void addQueue(
-      String device, RepairSource source, PassWorkers passWorkers, InstantSource clock) {
-    List<HoldingWorker> objects =
-        workers.stream()
-            .filter(worker -> worker.holding().space().kind() == Space.Kind.OBJECTS)
-            .filter(worker -> worker.holding().device().equals(device))
-            .toList();
-    RepairQueue queue = new RepairQueue(device, source, objects, passWorkers, clock);
-    queues.add(queue);
-    loops.add(new Loop("repair-" + device, queue::step));
+  private PeerHealth watchPeers(Holding any) {
+    PeerHealth health = new PeerHealth(clock);
+    Prober prober = new Prober(any, health, threads.probes());
+    threads.loops().apply(new Loop("probe-" + any.space(), prober::step)).ifPresent(probers::add);
+    return health;
   }
 
-  /// Starts the work; call this once.
-  public void start() {
-    for (Loop loop : loops) {
-      threads.add(
-          Thread.ofVirtual().name("replicator-" + loop.name()).start(() -> runUntilStopped(loop)));
+  private synchronized void remove(Work work) {
+    works.remove(work);
+    if (works.stream().noneMatch(other -> other.device.equals(work.device))) {
+      meters.remove(work.device);
     }
   }
 
-  private void runUntilStopped(Loop loop) {
+  private Stream<HoldingWorker> workers() {
+    return works.stream().flatMap(work -> work.workers.stream());
+  }
+
+  private static void runUntilStopped(Loop loop, Budget budget) {
     while (!budget.isStopped()) {
       Duration pause;
       try {
@@ -129,10 +190,15 @@ public final class Replicator implements AutoCloseable {
   public ReplicationStatus status() {
     return new ReplicationStatus(
         budget.isPaused(),
-        workers.stream()
+        workers()
             .map(worker -> worker.progress().status(budget.waiting(), worker.health().down()))
+            .sorted(Comparator.comparing(HoldingStatus::space).thenComparing(HoldingStatus::device))
             .toList(),
-        queues.stream().map(RepairQueue::status).toList());
+        works.stream()
+            .flatMap(work -> work.queues.stream())
+            .map(RepairQueue::status)
+            .sorted(Comparator.comparing(RepairStatus::device))
+            .toList());
   }
 
   /// The share of its budget that background work had last: over 0, at most 1.
@@ -151,27 +217,32 @@ public final class Replicator implements AutoCloseable {
 
   /// Starts a pass over everything as soon as the current passes have ended.
   public void passNow() {
-    workers.forEach(HoldingWorker::passNow);
-  }
-
-  /// The work as steps for a single thread, for simulations.
-  List<Loop> loops() {
-    return List.copyOf(loops);
+    workers().forEach(HoldingWorker::passNow);
   }
 
   /// Stops, and waits for running requests.
   @Override
   public void close() {
     budget.stop();
-    threads.forEach(Thread::interrupt);
+    List<Thread> all = new ArrayList<>(probers);
+    works.forEach(work -> all.addAll(work.running));
+    all.forEach(Thread::interrupt);
+    haveEnded(all);
+  }
+
+  private static boolean haveEnded(List<Thread> threads) {
+    boolean ended = true;
     try {
       for (Thread thread : threads) {
         if (!thread.join(STOP_WITHIN)) {
           LOG.warn("{} has not stopped within {}", thread.getName(), STOP_WITHIN);
+          ended = false;
         }
       }
+      return ended;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
     }
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.replicator.run;
 
 import java.util.Set;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.RingDevice;
@@ -38,7 +39,7 @@ public interface SpaceExchange {
   }
 
   /// Fetches the records that a pass has found to be missing here, if they are few and have not
-  /// come since. Only objects need this.
+  /// come since. Listings need not: their comparison brings what either side lacks.
   ///
   /// @return whether the local device now has everything that the compared devices had
   default boolean fetchMissing(Pass pass) throws LocalFault {

@@ -7,13 +7,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.DeviceTags;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.ReplicationStatus.PeerFault;
 import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
@@ -48,20 +47,25 @@ final class StatusMeters {
     return new Snapshot(status.paused(), holdings, repairs);
   }
 
-  void register(List<Holding> holdings, Collection<String> repaired) {
+  void register() {
     Gauge.builder("martlet.replication.paused", () -> snapshot.get().paused() ? 1 : 0)
         .description("1 while an operator has paused replication")
         .register(metrics);
     Gauge.builder("martlet.replication.share", replicator, Replicator::lastShare)
         .description("share of its budget that background work may use now")
         .register(metrics);
-    holdings.forEach(
-        holding -> {
-          Place place = new Place(holding.space(), holding.device());
-          registerPass(place);
-          registerBacklog(place);
-        });
-    repaired.forEach(this::registerRepairs);
+  }
+
+  /// The meters read the status, so they also fit a later device of the same name.
+  void register(Holding holding) {
+    Place place = new Place(holding.space(), holding.device());
+    registerPass(place);
+    registerBacklog(place);
+  }
+
+  /// Removes the meters of a device that is gone.
+  void remove(String device) {
+    DeviceTags.remove(metrics, "martlet.replication.", device);
   }
 
   private void registerPass(Place place) {
@@ -133,7 +137,7 @@ final class StatusMeters {
     return status.pass().lastComplete().map(Instant::getEpochSecond).orElse(0L);
   }
 
-  private void registerRepairs(String device) {
+  void registerRepairs(String device) {
     Gauge.builder("martlet.replication.repairs.queued", () -> repairs(device, RepairStatus::queued))
         .description("single repairs that wait for their first or next attempt")
         .tag("device", device)

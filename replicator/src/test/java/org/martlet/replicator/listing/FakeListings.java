@@ -262,7 +262,7 @@ public final class FakeListings implements ListingReplica {
   }
 
   @Override
-  public Optional<Summary> summary(ObjectHash listing) throws ReplicaFault {
+  public Optional<Summary> summary(ObjectHash listing, RowSpan span) throws ReplicaFault {
     call();
     Listing found = listings.get(listing);
     if (found == null) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -21,13 +22,14 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.MissingRecords;
 import org.martlet.replicator.plan.PassStep;
-import org.martlet.replicator.run.LocalFault;
 import org.martlet.replicator.run.Pass;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Progress;
@@ -316,24 +318,45 @@ class ListingExchangeTest {
     return replicas.subList(0, 3).stream().allMatch(replica -> replica.has(hash));
   }
 
-  @Example
-  void aHandoffThatChangedMeanwhileStays() throws Exception {
-    List<FakeListings> replicas = withHandoff(List.of(), 10);
-    ObjectHash hash = new ObjectHash(1, 1);
+  /// Hands a listing over that gets a new row at each of the first requests to a peer.
+  private Handover handOverWhileRowsArrive(List<FakeListings> replicas, ObjectHash hash, int rows)
+      throws LocalFault {
     replicas.get(3).put(hash, "o", new FakeListings.Row(2, false, 1));
-    ListingReplica local = replicas.get(3);
+    AtomicInteger arrived = new AtomicInteger();
     ListingExchange exchange =
         new ListingExchange(
-            local,
+            replicas.get(3),
             peer -> {
-              replicas.get(3).put(hash, "new", new FakeListings.Row(3, false, peer.id().value()));
+              if (arrived.incrementAndGet() <= rows) {
+                replicas.get(3).put(hash, "new" + arrived, new FakeListings.Row(3, false, 1));
+              }
               return replicas.get(peer.id().value());
             });
     PartitionId partition = new PartitionId(0);
-    Handover handover =
-        exchange.giveAway(pass(3, 0), new PassStep.GiveAway(partition, RING.primaries(partition)));
-    assertThat(handover).isEqualTo(new Handover(0, 1, 0));
+    return exchange.giveAway(
+        pass(3, 0), new PassStep.GiveAway(partition, RING.primaries(partition)));
+  }
+
+  @Example
+  void aHandoffThatKeepsChangingStays() throws Exception {
+    List<FakeListings> replicas = withHandoff(List.of(), 10);
+    ObjectHash hash = new ObjectHash(1, 1);
+    assertThat(handOverWhileRowsArrive(replicas, hash, Integer.MAX_VALUE))
+        .isEqualTo(new Handover(0, 1, 0));
     assertThat(replicas.get(3).has(hash)).isTrue();
+  }
+
+  @Example
+  void aHandoffThatChangedMeanwhileIsHandedOverAgainAtOnce() throws Exception {
+    List<FakeListings> replicas = withHandoff(List.of(), 10);
+    ObjectHash hash = new ObjectHash(1, 1);
+    assertThat(handOverWhileRowsArrive(replicas, hash, 3)).isEqualTo(new Handover(1, 0, 0));
+    assertThat(replicas.get(3).has(hash)).isFalse();
+    for (int primary = 0; primary < 3; primary++) {
+      assertThat(replicas.get(primary).summary(hash, RowSpan.ALL).orElseThrow().digests())
+          .as("the first primary was served before the last row came")
+          .isEqualTo(replicas.get(2).summary(hash, RowSpan.ALL).orElseThrow().digests());
+    }
   }
 
   @Example

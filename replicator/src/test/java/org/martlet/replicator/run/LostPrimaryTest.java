@@ -16,6 +16,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.Ring;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.peer.LocalFault;
 
 class NodeWorkersTest {
   /// A comparison with a peer that lacks everything takes hours.

@@ -18,6 +18,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.ModelState;
@@ -366,7 +367,7 @@ class ReplicatorTest {
   }
 
   private static void step(SimNode node, String loop) {
-    node.replicator.loops().stream()
+    node.loops.stream()
         .filter(each -> each.name().startsWith(loop))
         .forEach(each -> assertThat(each.step().get()).isPositive());
   }
@@ -467,7 +468,7 @@ class ReplicatorTest {
     pass(60 * SECOND);
     assertThat(primary(1).device.state(HASH)).isNotNull();
     assertThat(status(primary(1)).pass().waiting())
-        .containsExactly(PeerHealth.label(deviceOf(other)) + " has another ring");
+        .containsExactly(PeerHealth.label(deviceOf(other)) + " had another ring in this pass");
     assertThat(status(primary(1)).backlog().handoffsKept()).isEqualTo(1);
   }
 

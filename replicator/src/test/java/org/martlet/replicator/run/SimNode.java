@@ -1,10 +1,14 @@
 package org.martlet.replicator.run;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.Budget;
@@ -12,6 +16,11 @@ import org.martlet.common.ring.Ring;
 
 /// A node with one device and its replicator, in a [SimWorld].
 final class SimNode {
+  private static final MeterRegistry NO_METERS = new CompositeMeterRegistry();
+
+  /// The work of its replicator, as steps for a single thread.
+  final List<Replicator.Loop> loops = new ArrayList<>();
+
   final SimDevice device;
   final String name;
   private final SimWorld world;
@@ -101,16 +110,22 @@ final class SimNode {
             1,
             1,
             ReplicatorConfig.DEFAULT.timeouts());
+    loops.clear();
     replicator =
         new Replicator(
             config,
-            List.of(holding),
-            Map.of(name, local),
             budget,
             this::now,
-            nodeWorkers,
-            Runnable::run);
-    for (Replicator.Loop loop : replicator.loops()) {
+            NO_METERS,
+            new Replicator.Threads(
+                nodeWorkers,
+                Runnable::run,
+                loop -> {
+                  loops.add(loop);
+                  return Optional.empty();
+                }));
+    replicator.add(name, List.of(holding), Optional.of(local));
+    for (Replicator.Loop loop : loops) {
       world.every(this, thisLife, loop);
     }
   }

@@ -40,7 +40,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
             RecordList.MAX_BYTES,
             answer -> {
               RecordPage page = page(range, limit, answer);
-              return new Listed(page, isPrimary(answer.headers()));
+              return new Listed(page, answer.isPrimary());
             });
   }
 

@@ -21,6 +21,7 @@ import org.martlet.replicator.run.Replica;
 /// - Source: docs/internals/protocol/replication.md.
 public class HttpReplica implements Replica {
   private static final String ROOTS = "/replication/roots";
+  private static final String IN_TOUCH = "/replication/in-touch";
 
   private final DeviceCalls calls;
   private final @Nullable Integer policy;
@@ -137,29 +138,20 @@ public class HttpReplica implements Replica {
       }
       leaves.put(leaf, entry.getValue());
     }
-    return new LeafDigests(bits, isPrimary(answer.headers()), DigestSet.of(leaves));
+    return new LeafDigests(bits, answer.isPrimary(), DigestSet.of(leaves));
   }
 
   @Override
   public boolean inTouch(boolean whole) throws ReplicaFault {
-    String path = path("/replication/in-touch");
-    String sent = whole && policy != null ? path + "&whole=" + policy : path;
+    String path =
+        whole
+            ? path(IN_TOUCH, "whole", policy == null ? "true" : policy.toString())
+            : path(IN_TOUCH);
     return calls.post(
-        sent,
+        path,
         new byte[0],
         0,
         answer -> answer.headers().getOr(BackendHeaders.KNOWS_ALL, "").equals("true"));
-  }
-
-  /// Whether the device says that it is a primary for the request.
-  ///
-  /// @throws IllegalArgumentException if it does not say
-  protected static boolean isPrimary(Headers headers) {
-    return switch (headers.getOr(BackendHeaders.PRIMARY, "")) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw new IllegalArgumentException(BackendHeaders.PRIMARY + " is missing");
-    };
   }
 
   private static int number(Headers headers, String name) {
