@@ -46,7 +46,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
   public AccountReaper(
       AccountReaperConfig config,
       Backends backends,
-      List<LocalDevice<DeletedAccounts>> devices,
+      Iterable<LocalDevice<DeletedAccounts>> devices,
       InstantSource clock) {
     super("account-reaper", config.interval(), devices, clock);
     this.config = config;

@@ -1,5 +1,6 @@
 package org.martlet.background;
 
+import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -11,14 +12,18 @@ import org.martlet.common.peer.ReplicaFault;
 /// @param <S> the interface to a device
 public abstract class DeviceService<S> implements Service {
   private final Duration interval;
-  private final List<LocalDevice<S>> devices;
+  private final Iterable<LocalDevice<S>> devices;
   private final InstantSource clock;
   private final ServiceProgress progress;
 
+  /// Those of the last pass.
+  private List<LocalDevice<S>> known = List.of();
+
+  /// @param devices is read again for each pass, because devices come and go
   public DeviceService(
-      String name, Duration interval, List<LocalDevice<S>> devices, InstantSource clock) {
+      String name, Duration interval, Iterable<LocalDevice<S>> devices, InstantSource clock) {
     this.interval = interval;
-    this.devices = List.copyOf(devices);
+    this.devices = devices;
     this.clock = clock;
     this.progress = new ServiceProgress(name);
   }
@@ -27,6 +32,9 @@ public abstract class DeviceService<S> implements Service {
   ///
   /// @throws ReplicaFault if the device does not answer; the pass continues with the next one
   protected abstract void pass(LocalDevice<S> device) throws ReplicaFault;
+
+  /// Drops what the service knows of a device that was closed. Another may have its name by now.
+  protected void forget(String device) {}
 
   /// Does work that concerns several devices together, after each was asked.
   protected void finish() {}
@@ -52,7 +60,10 @@ public abstract class DeviceService<S> implements Service {
   @Override
   public final void pass() {
     progress.begun(clock.instant());
-    for (LocalDevice<S> device : devices) {
+    List<LocalDevice<S>> now = ImmutableList.copyOf(devices);
+    known.stream().filter(device -> !now.contains(device)).forEach(gone -> forget(gone.name()));
+    known = now;
+    for (LocalDevice<S> device : now) {
       try {
         pass(device);
       } catch (ReplicaFault e) {

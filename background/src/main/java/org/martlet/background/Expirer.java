@@ -50,7 +50,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
       ExpirerConfig config,
       Backends backends,
       EventNotes events,
-      List<LocalDevice<ExpiringSource>> devices,
+      Iterable<LocalDevice<ExpiringSource>> devices,
       InstantSource clock) {
     super("expirer", config.interval(), devices, clock);
     this.config = config;

@@ -40,7 +40,7 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
   public Reconciler(
       ReconcilerConfig config,
       Backends backends,
-      List<LocalDevice<MisplacedSource>> devices,
+      Iterable<LocalDevice<MisplacedSource>> devices,
       InstantSource clock) {
     super("reconciler", config.interval(), devices, clock);
     this.backends = backends;

@@ -36,6 +36,8 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -91,6 +93,7 @@ public final class FakeCluster implements Transport {
     StorageCluster cluster =
         new ClusterView(
                 new ClusterRings(here, here, Map.of(0, here, 1, here)),
+                StoragePolicies.single(Consistency.AVAILABLE),
                 hasher,
                 BackendSignature.none(clock),
                 Duration.ofDays(7))

@@ -46,7 +46,7 @@ public final class EventSender extends DeviceService<EventSource> {
       EventReceiver receiver,
       Webhook webhook,
       Turns turns,
-      List<LocalDevice<EventSource>> devices,
+      Iterable<LocalDevice<EventSource>> devices,
       InstantSource clock) {
     super("events " + receiver.name(), INTERVAL, devices, clock);
     this.receiver = receiver;
@@ -63,6 +63,11 @@ public final class EventSender extends DeviceService<EventSource> {
     private boolean full;
     private volatile int waiting;
     private volatile Instant oldest = Instant.MAX;
+  }
+
+  @Override
+  protected void forget(String device) {
+    backlogs.remove(device);
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class EventServices {
   /// @param tls the trusted authorities; by default those of Java
   public record Environment(
       Backends backends,
-      List<LocalDevice<EventSource>> devices,
+      Iterable<LocalDevice<EventSource>> devices,
       Function<RingDevice, EventSource> peers,
       Optional<SSLContext> tls,
       InstantSource clock,

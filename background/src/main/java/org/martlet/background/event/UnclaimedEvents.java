@@ -27,7 +27,7 @@ public final class UnclaimedEvents extends DeviceService<EventSource> {
 
   /// @param receivers the names of the known ones
   UnclaimedEvents(
-      Set<String> receivers, List<LocalDevice<EventSource>> devices, InstantSource clock) {
+      Set<String> receivers, Iterable<LocalDevice<EventSource>> devices, InstantSource clock) {
     super("unclaimed events", INTERVAL, devices, clock);
     this.receivers = Set.copyOf(receivers);
   }

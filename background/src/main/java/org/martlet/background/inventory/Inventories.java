@@ -2,7 +2,6 @@ package org.martlet.background.inventory;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -61,7 +60,7 @@ public final class Inventories extends DeviceService<InventorySource> {
       InventoryConfig config,
       Backends backends,
       ReportWriter reports,
-      List<LocalDevice<InventorySource>> devices,
+      Iterable<LocalDevice<InventorySource>> devices,
       InstantSource clock) {
     super("inventory", config.interval(), devices, clock);
     this.backends = backends;

@@ -86,7 +86,7 @@ public final class LifecycleExpirer extends DeviceService<AgedSource> {
       LifecycleConfig config,
       Backends backends,
       EventNotes events,
-      List<LocalDevice<AgedSource>> devices,
+      Iterable<LocalDevice<AgedSource>> devices,
       InstantSource clock) {
     super("lifecycle", config.interval(), devices, clock);
     this.backends = backends;

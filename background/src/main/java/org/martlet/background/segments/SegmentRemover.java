@@ -52,7 +52,7 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
   public SegmentRemover(
       SegmentRemoverConfig config,
       Backends backends,
-      List<LocalDevice<ClearedContainers>> devices,
+      Iterable<LocalDevice<ClearedContainers>> devices,
       InstantSource clock) {
     super("segment-remover", config.interval(), devices, clock);
     this.config = config;
@@ -80,6 +80,11 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
     for (ObjectPath container : containers) {
       due.computeIfAbsent(container.account(), account -> new ArrayList<>()).add(container);
     }
+  }
+
+  @Override
+  protected void forget(String device) {
+    byDevice.remove(device);
   }
 
   @Override

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// The waiter looks at the clock every [#SLICE] rather than being woken when the alarm is set:
 /// the result nearly always comes first, and a wake-up costs more than the alarm is worth. So an
-/// alarm may go off up to one slice late.
+/// alarm that is shorter than a slice may go off late.
 final class Alarm {
-  static final Duration SLICE = Duration.ofMillis(50);
+  static final Duration SLICE = Duration.ofMillis(25);
   private static final long OFF = Long.MAX_VALUE;
 
   private final WaitClock clock;

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -18,7 +19,7 @@ import org.martlet.common.http.Response;
 /// Asks several devices at once: for questions where each answer counts.
 ///
 /// Once the answers are enough, the others get a grace. A device gets none if it is error-limited,
-/// or still owes an answer for which its grace ran out.
+/// or has not answered since its last grace ran out.
 ///
 /// - Threads: one, which is blocked.
 final class AllAnswers {
@@ -42,9 +43,11 @@ final class AllAnswers {
   ///
   /// @param atMost a backstop; the transport's own timeouts come first
   /// @param enough whether the other devices need not be waited for beyond the grace
-  record Patience(Duration atMost, Predicate<List<BackendAnswer>> enough, Duration grace) {
-    static Patience forAll(Duration atMost) {
-      return new Patience(atMost, answers -> false, atMost);
+  /// @param grace by the time that enough answers took
+  record Patience(
+      Duration atMost, Predicate<List<BackendAnswer>> enough, UnaryOperator<Duration> grace) {
+    Patience(Duration atMost, Predicate<List<BackendAnswer>> enough, Duration grace) {
+      this(atMost, enough, taken -> grace);
     }
   }
 
@@ -62,14 +65,16 @@ final class AllAnswers {
     BooleanSupplier enough = () -> patience.enough.test(given(some));
     BooleanSupplier over = () -> haveAnswered(asked.keySet()) || enough.getAsBoolean();
     Duration backstop = patience.atMost.multipliedBy(2);
+    long began = client.clock().nanos();
     offer(some);
     await(over, backstop);
     if (!asked.keySet().containsAll(some) && !enough.getAsBoolean()) {
       some.forEach(this::ask);
       await(over, backstop);
     }
-    if (enough.getAsBoolean()) {
-      await(() -> haveAnswered(awaited), patience.grace);
+    Duration grace = patience.grace.apply(Duration.ofNanos(client.clock().nanos() - began));
+    if (enough.getAsBoolean() && grace.isPositive()) {
+      await(() -> haveAnswered(awaited), grace);
       asked.forEach(
           (node, answer) -> {
             if (awaited.contains(node) && !answer.isDone()) {
@@ -80,12 +85,10 @@ final class AllAnswers {
     return given(some);
   }
 
-  /// Asks those that were not asked yet, without waiting. Leaves out error-limited devices that
-  /// have too many requests.
+  /// Asks those that were not asked yet, without waiting. Leaves out devices that owe too
+  /// many answers.
   void offer(List<BackendNode> some) {
-    some.stream()
-        .filter(node -> !client.isLimited(node) || client.hasRoom(node))
-        .forEach(this::ask);
+    some.stream().filter(client::hasRoom).forEach(this::ask);
   }
 
   private void ask(BackendNode node) {

@@ -1,17 +1,27 @@
 package org.martlet.clusterclient.backend;
 
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.martlet.clusterclient.backend.Attendance.State;
 import org.martlet.clusterclient.quorum.Vote;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.CallEnvironment;
+import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.Standing;
 
 /// Sends one request to one device, with signature, id and timeouts, and counts failures.
 ///
@@ -20,10 +30,12 @@ public final class BackendClient {
   private final HttpClient http;
   private final BackendSignature signature;
   private final ErrorLimiter limiter;
+  private final BackendConfig config;
   private final Timeouts timeouts;
   private final WaitClock clock;
   private final UnansweredRequests unanswered = new UnansweredRequests();
-  private final UnansweredRequests overdue = new UnansweredRequests();
+  private final Attendance attendance = new Attendance();
+  private final ContestedNames contested;
 
   public BackendClient(
       HttpClient http,
@@ -33,8 +45,10 @@ public final class BackendClient {
       WaitClock clock) {
     this.http = http;
     this.clock = clock;
+    this.contested = new ContestedNames(clock);
     this.signature = signature;
     this.limiter = limiter;
+    this.config = config;
     this.timeouts =
         new Timeouts(config.connectTimeout(), config.nodeTimeout(), config.nodeTimeout());
   }
@@ -42,6 +56,10 @@ public final class BackendClient {
   /// An alarm for a thread that waits for answers.
   Alarm newAlarm() {
     return new Alarm(clock);
+  }
+
+  BackendConfig config() {
+    return config;
   }
 
   WaitClock clock() {
@@ -65,8 +83,38 @@ public final class BackendClient {
     return counted(node, -1, http.open(node.endpoint(), message(node, slot, request), timeouts));
   }
 
+  /// Sends a request that names no partition.
+  ///
+  /// @param rest of the path after the device's name, and the query
+  HttpClient.Call sendToDevice(
+      BackendNode node, String method, String rest, byte[] body, String transactionId) {
+    return sendToDevice(node, method, rest, Body.of(body), transactionId);
+  }
+
+  /// The same with a body that is sent as it arrives.
+  HttpClient.Call sendToDevice(
+      BackendNode node, String method, String rest, Body body, String transactionId) {
+    String target = "/" + PercentCoding.encodePath(node.device().device()) + rest;
+    Headers headers = Headers.of(BackendHeaders.TRANSACTION, transactionId);
+    signature.sign(node.endpoint(), method, target, body.length(), headers);
+    Request message = new Request(method, target, headers, body);
+    return counted(node, body.length(), http.send(node.endpoint(), message, timeouts));
+  }
+
+  /// For blocking requests of the kind that replicas send to each other, at any rate.
+  ///
+  /// @param patience for the head of each answer
+  DeviceCalls calls(BackendNode node, Duration patience) {
+    Timeouts limits = new Timeouts(timeouts.connect(), patience, timeouts.idle());
+    Budget unlimited = new Budget(0, 0, () -> 1, InstantSource.system(), Thread::sleep);
+    return new DeviceCalls(
+        new CallEnvironment(http, signature, limits, unlimited),
+        node.endpoint(),
+        node.device().device());
+  }
+
   private <C extends HttpClient.Call> C counted(BackendNode node, long bodyBytes, C call) {
-    if (isLimited(node)) {
+    if (!isPunctual(node)) {
       unanswered.add(node.device(), bodyBytes, call.response());
     }
     return call;
@@ -76,20 +124,39 @@ public final class BackendClient {
     return limiter.isLimited(node.device());
   }
 
+  /// Whether the device will probably not take a change, so that another one should get it too.
+  boolean needsStandIn(BackendNode node) {
+    return isLimited(node) || attendance.of(node.device()) == State.HUNG;
+  }
+
   /// Whether it is worth waiting for a device that is not needed.
   boolean isPunctual(BackendNode node) {
-    return !isLimited(node) && !overdue.hasAny(node.device());
+    return !needsStandIn(node) && attendance.of(node.device()) != State.LATE;
   }
 
-  /// Notes that a device has let its grace pass. It is not punctual until this request ends.
+  /// Whether nothing speaks against an answer with a vote. A server that dies closes its
+  /// connections, so its absence is known before a request fails.
+  boolean isPresent(BackendNode node) {
+    return attendance.of(node.device()) == State.PRESENT
+        && !isLimited(node)
+        && http.isConnected(node.endpoint());
+  }
+
+  /// Whether a device has lately refused a change of this object because of its clock.
+  boolean isContested(ObjectPath object) {
+    return contested.contains(object);
+  }
+
+  /// Notes that a device has let its grace pass. It is not punctual until it answers any request.
   void overdue(BackendNode node, CompletableFuture<?> answer) {
-    overdue.add(node.device(), 0, answer);
+    if (!answer.isDone()) {
+      attendance.note(node.device(), State.LATE);
+    }
   }
 
-  /// Whether an error-limited device may get a request that is not needed: see
-  /// [UnansweredRequests].
+  /// Whether a device may get a request that is not needed: see [UnansweredRequests].
   boolean hasRoom(BackendNode node) {
-    return unanswered.hasRoom(node.device());
+    return isPunctual(node) || unanswered.hasRoom(node.device());
   }
 
   private Request message(BackendNode node, int slot, BackendRequest request) {
@@ -126,7 +193,26 @@ public final class BackendClient {
       limiter.accepted(node.device());
     }
     int counted = isOurMistake(status) ? 503 : status;
-    return Votes.of(node.voter(), counted, request.path(), status, response.headers());
+    Vote vote = Votes.of(node.voter(), counted, request.path(), status, response.headers());
+    attended(node, vote);
+    if (status == 409 && request.path().object() != null) {
+      contested.add(request.path());
+    }
+    return vote;
+  }
+
+  /// What the consent to an upload counts as.
+  Vote consent(BackendNode node, HttpClient.Upload upload) {
+    Vote vote = Vote.consent(node.voter(), Standing.of(upload.continueHeaders()));
+    attended(node, vote);
+    return vote;
+  }
+
+  /// A handoff's standing says nothing about the partitions that are its own.
+  private void attended(BackendNode node, Vote vote) {
+    boolean votes = vote.standing() == Standing.VOTER || node.handoff();
+    State seen = votes ? State.PRESENT : State.VOTELESS;
+    attendance.note(node.device(), vote.status() >= 500 ? State.FAILED : seen);
   }
 
   private static boolean isOurMistake(int status) {
@@ -137,6 +223,8 @@ public final class BackendClient {
   public void note(BackendNode node, Throwable problem) {
     if (!wasAborted(problem) && HttpFault.of(problem).kind() != HttpFault.Kind.EXHAUSTED) {
       limiter.failed(node.device(), String.valueOf(cause(problem).getMessage()));
+      boolean hangs = HttpFault.of(problem).kind() == HttpFault.Kind.TIMEOUT;
+      attendance.note(node.device(), hangs ? State.HUNG : State.FAILED);
     }
   }
 

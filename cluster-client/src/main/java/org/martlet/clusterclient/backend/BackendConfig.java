@@ -8,7 +8,7 @@ import org.martlet.common.http.Timeouts;
 ///
 /// @param connectTimeout for making a connection
 /// @param nodeTimeout for the head of an answer, and between two pieces of a body
-/// @param postQuorumTimeout how long to wait for the other devices once a quorum agrees
+/// @param postQuorumTimeout the longest wait for the other devices once a quorum agrees
 /// @param errorLimit a device with more errors than this within the interval is asked last
 /// @param errorInterval errors are forgotten after this time without a new one
 /// @param writeQuorum how many copies a change needs
@@ -38,6 +38,14 @@ public record BackendConfig(
   Duration patience() {
     // dividedBy computes with BigDecimal, and this runs for every request.
     return Duration.ofNanos(nodeTimeout.toNanos() / 4);
+  }
+
+  /// How long a change waits for the devices that it does not need: as long as the others took,
+  /// within bounds. So a device that is only a little slower keeps pace, and one that hangs costs
+  /// little.
+  Duration grace(Duration taken) {
+    long most = postQuorumTimeout.toNanos();
+    return Duration.ofNanos(Math.clamp(taken.toNanos(), most / 16, most));
   }
 
   /// The same with the timeouts of another kind of work.

@@ -54,6 +54,13 @@ public record BackendRequest(
     return new BackendRequest("HEAD", path, query, plain, Body::empty, transactionId);
   }
 
+  /// The same read of an object, for nothing but its [org.martlet.common.protocol.ShownState].
+  BackendRequest forState() {
+    BackendRequest head = asHead();
+    head.headers.set(BackendHeaders.STATE_ONLY, "true");
+    return head;
+  }
+
   public BackendRequest withQuery(String rawQuery) {
     return new BackendRequest(method, path, rawQuery, headers, body, transactionId);
   }

@@ -1,21 +1,16 @@
 package org.martlet.clusterclient.backend;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.martlet.common.http.Body;
+import org.martlet.clusterclient.quorum.Electorate;
+import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.PartitionId;
-import org.martlet.common.ring.Ring;
 
 /// The account and container servers of a cluster.
 public final class ClusterListings implements ListingReplicas {
@@ -23,14 +18,16 @@ public final class ClusterListings implements ListingReplicas {
   private static final Duration GRACE = Duration.ofMillis(20);
 
   private final StorageCluster cluster;
+  private final ListingPages pages;
 
-  public ClusterListings(StorageCluster cluster) {
+  public ClusterListings(StorageCluster cluster, ListingPages pages) {
     this.cluster = cluster;
+    this.pages = pages;
   }
 
   @Override
   public Response read(Ask ask, boolean newest) throws InterruptedException {
-    return response(cluster.read(request(ask), newest));
+    return response(pages.read(request(ask), newest));
   }
 
   @Override
@@ -50,23 +47,20 @@ public final class ClusterListings implements ListingReplicas {
   }
 
   @Override
-  public List<Response> readAll(Ask ask) throws InterruptedException {
-    return cluster.readAll(request(ask)).stream()
-        .map(answer -> Response.empty(answer.status(), answer.headers()))
-        .toList();
+  public Response changeInAccount(Ask row) throws InterruptedException {
+    Placement account = cluster.place(ObjectPath.account(row.path().account()));
+    WriteRules rules =
+        WriteRules.plain(
+            cluster.durability(account),
+            cluster.majority(account, cluster.withoutMajority().defaultPolicy()));
+    BackendAnswer answer = cluster.change(account, request(row), rules, above -> row.headers());
+    answer.discard();
+    return Response.empty(answer.status(), answer.headers());
   }
 
   @Override
-  public List<Set<String>> primaries(ObjectPath path) {
-    return nodes(path).stream()
-        .map(ofRing -> ofRing.stream().map(BackendNode::key).collect(Collectors.toSet()))
-        .toList();
-  }
-
-  @Override
-  public boolean hasHandoffs(ObjectPath path) {
-    Placement placement = cluster.place(path);
-    return placement.ring().devices().size() > placement.replicas();
+  public Electorate electorate(ObjectPath path) {
+    return cluster.place(path).electorate();
   }
 
   @Override
@@ -75,7 +69,7 @@ public final class ClusterListings implements ListingReplicas {
     AllAnswers.Patience patience =
         new AllAnswers.Patience(
             cluster.config().patience(), answers -> enough.test(byDevice(answers)), GRACE);
-    List<BackendNode> members = List.copyOf(members(head.path()).values());
+    List<BackendNode> members = cluster.place(head.path()).members();
     return byDevice(AllAnswers.of(cluster.client(), members, request(head), patience));
   }
 
@@ -90,32 +84,8 @@ public final class ClusterListings implements ListingReplicas {
   }
 
   @Override
-  public Response readFrom(String device, Ask ask) throws InterruptedException {
-    Optional<BackendNode> node = Optional.ofNullable(members(ask.path()).get(device));
-    BackendAnswer anyState = new BackendAnswer(204, new Headers(), Body.empty(), node);
-    return cluster
-        .readFrom(anyState, cluster.place(ask.path()), request(ask))
-        .map(ClusterListings::response)
-        .orElseGet(() -> Response.empty(503));
-  }
-
-  private Map<String, BackendNode> members(ObjectPath path) {
-    Map<String, BackendNode> members = new LinkedHashMap<>();
-    nodes(path).forEach(ofRing -> ofRing.forEach(node -> members.putIfAbsent(node.key(), node)));
-    return members;
-  }
-
-  private List<List<BackendNode>> nodes(ObjectPath path) {
-    Placement placement = cluster.place(path);
-    List<Ring> rings = new ArrayList<>(List.of(placement.ring()));
-    rings.addAll(placement.previous());
-    return rings.stream().map(ring -> nodes(ring, ring.partition(placement.hash()))).toList();
-  }
-
-  private static List<BackendNode> nodes(Ring ring, PartitionId partition) {
-    return ring.primaries(partition).stream()
-        .map(device -> new BackendNode(device, partition, false))
-        .toList();
+  public Response readAny(Ask ask) throws InterruptedException {
+    return response(cluster.read(request(ask), false));
   }
 
   private static Response response(BackendAnswer answer) {

@@ -8,15 +8,21 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.StoragePolicies;
 
 /// What any client of the storage servers knows about its cluster.
 ///
 /// @param rings the places of all data
+/// @param policies of the cluster
 /// @param hasher with the cluster's prefix and suffix
 /// @param signature for requests to storage servers
 /// @param reclaimAge how long servers remember deletions at least
 public record ClusterView(
-    ClusterRings rings, PathHasher hasher, BackendSignature signature, Duration reclaimAge) {
+    ClusterRings rings,
+    StoragePolicies policies,
+    PathHasher hasher,
+    BackendSignature signature,
+    Duration reclaimAge) {
   /// Makes a client that waits in real time.
   ///
   /// @param missed learns about changes of objects that devices missed
@@ -30,7 +36,7 @@ public record ClusterView(
         rings,
         hasher,
         new BackendClient(http, signature, limiter, config, WaitClock.system()),
-        config,
+        new WithoutMajority(policies, clock),
         new ReadOrder(Ticker.systemTicker(), ThreadLocalRandom::current),
         missed,
         () -> Timestamp.of(clock.instant().minus(reclaimAge)));

@@ -3,26 +3,29 @@ package org.martlet.clusterclient.backend;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.quorum.DurabilityRule;
-import org.martlet.clusterclient.quorum.Majority;
+import org.martlet.clusterclient.quorum.Electorate;
+import org.martlet.clusterclient.quorum.MajorityRule;
 import org.martlet.clusterclient.quorum.UploadDecision;
+import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Headers;
-import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
-import org.martlet.common.ring.Ring;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Standing;
 
 /// Exclusive changes of objects: if several are made to one name at the same moment, at most one
 /// succeeds.
@@ -31,8 +34,7 @@ import org.martlet.common.ring.RingDevice;
 /// clock, and answer with their state. Then the change is sent with that clock. A device accepts it
 /// only if it has promised nothing newer since, and still has the state in its answer.
 ///
-/// No handoff stands in for a primary. While data moves to its place in a new ring, most primaries
-/// by each of the rings must agree. So it does not matter which ring a proxy knows.
+/// No handoff stands in for a primary: the [Electorate] must agree, whatever the policy.
 ///
 /// - Source: `docs/adr/0012-exclusive-writes.md`.
 /// - Threads: any; blocks.
@@ -40,10 +42,13 @@ public final class ExclusiveWrites {
   private final BackendClient client;
   private final BackendConfig config;
   private final MissedCopies missed;
+  private final Function<Placement, Confirmation> confirmation;
 
-  ExclusiveWrites(BackendClient client, BackendConfig config, MissedCopies missed) {
+  ExclusiveWrites(
+      BackendClient client, MissedCopies missed, Function<Placement, Confirmation> confirmation) {
     this.client = client;
-    this.config = config;
+    this.config = client.config();
+    this.confirmation = confirmation;
     this.missed = missed;
   }
 
@@ -69,6 +74,16 @@ public final class ExclusiveWrites {
           .withClaimed(Stream.concat(promises.states.stream(), Stream.of(at)).toList());
     }
 
+    /// Whether a plain write after this clock has taken effect. That is so if all states are later
+    /// than all earlier promises: each exclusive write among them has then seen such a state.
+    public boolean showsPlainWriteAfter(Timestamp clock) {
+      Timestamp oldest = Collections.min(promises.states);
+      return oldest.isAfter(clock)
+          && promises.told.stream()
+              .map(told -> ObjectHead.parseClock(told.get(BackendHeaders.PROMISED)))
+              .allMatch(before -> before != null && oldest.isAfter(before));
+    }
+
     /// Whether all primaries have promised.
     public boolean isOfAll() {
       return promises.told.size() >= promises.placement.replicas();
@@ -79,7 +94,7 @@ public final class ExclusiveWrites {
   /// @param nodes the devices that have promised, or were silent and may have
   /// @param promisers the devices that have promised
   /// @param witness a device that has the current object
-  /// @param rule when the change is accepted
+  /// @param rules when the change is accepted
   /// @param told the answers of the devices
   record Promises(
       Placement placement,
@@ -87,7 +102,7 @@ public final class ExclusiveWrites {
       List<BackendNode> nodes,
       List<BackendNode> promisers,
       BackendNode witness,
-      DurabilityRule rule,
+      WriteRules rules,
       List<Headers> told) {}
 
   /// The result of a claim.
@@ -106,6 +121,8 @@ public final class ExclusiveWrites {
   /// The result of a change.
   public enum Outcome {
     TAKEN,
+    /// It is taken, but too few replicas of the listing have its row. Sending it again is no help.
+    UNLISTED,
     /// No device has it, and none will.
     REFUSED,
     /// Too few devices have it, and one refused it because of a lock.
@@ -120,7 +137,7 @@ public final class ExclusiveWrites {
   /// @param at its clock
   public Answer claim(Placement placement, BackendRequest request, Timestamp at)
       throws InterruptedException {
-    List<BackendNode> members = members(placement);
+    List<BackendNode> members = placement.members();
     // With an answer that outbids the claim, the others are not needed either.
     Predicate<List<BackendAnswer>> enough =
         heard -> !(decide(placement, members, heard, at) instanceof Answer.Refused);
@@ -133,25 +150,7 @@ public final class ExclusiveWrites {
   }
 
   private AllAnswers.Patience until(Predicate<List<BackendAnswer>> enough) {
-    return new AllAnswers.Patience(config.nodeTimeout(), enough, config.postQuorumTimeout());
-  }
-
-  /// The primaries by the ring in force, and by earlier rings whose data is still moving.
-  private static List<BackendNode> members(Placement placement) {
-    Map<String, BackendNode> members = new LinkedHashMap<>();
-    add(placement.primaries(), placement.partition(), members);
-    for (Ring before : placement.previous()) {
-      PartitionId partition = before.partition(placement.hash());
-      add(before.primaries(partition), partition, members);
-    }
-    return List.copyOf(members.values());
-  }
-
-  private static void add(
-      List<RingDevice> devices, PartitionId partition, Map<String, BackendNode> members) {
-    for (RingDevice device : devices) {
-      members.putIfAbsent(BackendNode.key(device), new BackendNode(device, partition, false));
-    }
+    return new AllAnswers.Patience(config.nodeTimeout(), enough, config::grace);
   }
 
   private static Answer decide(
@@ -164,16 +163,9 @@ public final class ExclusiveWrites {
     if (newer.isPresent()) {
       return new Answer.Outbid(newer.get());
     }
-    // A device that left a partition has given away everything that it knew, and promises nothing.
-    Set<String> gone = keys(answers, answer -> answer.status() == 410);
-    List<Majority> majorities = majorities(placement, gone);
-    boolean countsNewcomers = !placement.previous().isEmpty();
-    List<BackendAnswer> promised =
-        answers.stream()
-            .filter(answer -> answer.status() == 202)
-            .filter(answer -> countsNewcomers || !isNewcomer(answer))
-            .toList();
-    if (promised.isEmpty() || !haveAll(majorities, keys(promised, answer -> true))) {
+    Electorate electorate = placement.electorate();
+    List<BackendAnswer> promised = answers.stream().filter(ExclusiveWrites::promises).toList();
+    if (promised.isEmpty() || !isHeard(electorate, answers, ExclusiveWrites::promises)) {
       boolean unable = answers.stream().anyMatch(answer -> answer.status() == 501);
       return new Answer.Refused(unable ? 501 : 503);
     }
@@ -187,6 +179,7 @@ public final class ExclusiveWrites {
     Set<String> refused = keys(answers, answer -> answer.status() == 410 || answer.status() >= 500);
     List<BackendNode> nodes =
         members.stream().filter(node -> !refused.contains(node.key())).toList();
+    Set<String> left = keys(answers, answer -> standing(answer) == Standing.LEFT);
     int quorum = placement.replicas() / 2 + 1;
     int servers = StorageCluster.hasTwoServers(placement.ring()) ? Math.min(2, quorum) : 1;
     Promises promises =
@@ -194,14 +187,18 @@ public final class ExclusiveWrites {
             placement,
             promised.stream().map(ExclusiveWrites::seen).collect(Collectors.toSet()),
             nodes,
-            answers.stream()
-                .filter(answer -> answer.status() == 202)
-                .flatMap(answer -> answer.node().stream())
-                .toList(),
+            promised.stream().flatMap(answer -> answer.node().stream()).toList(),
             newest.node().orElseThrow(),
-            new DurabilityRule(nodes.size(), quorum, servers, majorities),
+            new WriteRules(
+                new DurabilityRule(nodes.size(), quorum, servers),
+                new MajorityRule(electorate, left, Consistency.STRONG),
+                WriteRules.Conflicts.ANSWER,
+                WriteRules.Missing.ANSWER,
+                201,
+                1),
             promised.stream().map(BackendAnswer::headers).toList());
-    boolean isSettled = haveAll(majorities, keys(promised, answer -> isSame(answer, newest)));
+    boolean isSettled =
+        isHeard(electorate, answers, answer -> promises(answer) && isSame(answer, newest));
     return new Answer.Promised(new Claim(at, seen(newest), newest.headers(), isSettled, promises));
   }
 
@@ -211,18 +208,32 @@ public final class ExclusiveWrites {
     return shown == other.headers().contains("ETag") && (!shown || seen(one).equals(seen(other)));
   }
 
-  private static List<Majority> majorities(Placement placement, Set<String> gone) {
-    List<Majority> majorities = new ArrayList<>();
-    majorities.add(Majority.of(keys(placement.primaries())));
-    for (Ring before : placement.previous()) {
-      List<RingDevice> primaries = before.primaries(before.partition(placement.hash()));
-      majorities.add(Majority.of(keys(primaries)).without(gone));
-    }
-    return majorities;
+  private static boolean promises(BackendAnswer answer) {
+    return answer.status() == 202;
   }
 
-  private static Set<String> keys(List<RingDevice> devices) {
-    return devices.stream().map(BackendNode::key).collect(Collectors.toSet());
+  /// Whether some of the answers are those of a majority. A device that has left has given away
+  /// all that it knew, and has no say.
+  private static boolean isHeard(
+      Electorate electorate, List<BackendAnswer> answers, Predicate<BackendAnswer> which) {
+    Map<String, Standing> standings = new HashMap<>();
+    for (BackendAnswer answer : answers) {
+      Standing standing = standing(answer);
+      if (standing == Standing.LEFT || which.test(answer)) {
+        answer.node().ifPresent(node -> standings.put(node.key(), standing));
+      }
+    }
+    return electorate.isHeard(standings);
+  }
+
+  /// Servers of earlier releases tell their standing only by a status and a header of claims.
+  private static Standing standing(BackendAnswer answer) {
+    if (answer.status() == 410) {
+      return Standing.LEFT;
+    }
+    Standing told = Standing.of(answer.headers());
+    boolean isNew = told == Standing.VOTER && answer.headers().contains(BackendHeaders.NEWCOMER);
+    return isNew ? Standing.NEWCOMER : told;
   }
 
   private static Set<String> keys(List<BackendAnswer> answers, Predicate<BackendAnswer> which) {
@@ -231,14 +242,6 @@ public final class ExclusiveWrites {
         .flatMap(answer -> answer.node().stream())
         .map(BackendNode::key)
         .collect(Collectors.toSet());
-  }
-
-  private static boolean haveAll(List<Majority> majorities, Set<String> devices) {
-    return majorities.stream().allMatch(majority -> majority.isAmong(devices));
-  }
-
-  private static boolean isNewcomer(BackendAnswer answer) {
-    return answer.headers().contains(BackendHeaders.NEWCOMER);
   }
 
   private static Timestamp seen(BackendAnswer answer) {
@@ -260,7 +263,7 @@ public final class ExclusiveWrites {
   /// @param request of a [Claim#change]
   public Outcome change(Claim claim, BackendRequest request) throws InterruptedException {
     Promises promises = claim.promises;
-    AllAnswers devices = new AllAnswers(client, members(promises.placement), claimed(request));
+    AllAnswers devices = new AllAnswers(client, promises.placement.members(), claimed(request));
     List<BackendAnswer> answers =
         devices.from(promises.promisers, until(heard -> isTaken(claim, heard)));
     if (!isTaken(claim, answers)) {
@@ -279,7 +282,16 @@ public final class ExclusiveWrites {
           .findFirst()
           .ifPresent(witness -> missed.missed(witness, policy(request), promises.placement.hash()));
     }
-    return Outcome.TAKEN;
+    return confirmed(promises.placement, request, answers);
+  }
+
+  private Outcome confirmed(
+      Placement placement, BackendRequest request, List<BackendAnswer> answers)
+      throws InterruptedException {
+    List<Headers> heads = answers.stream().map(BackendAnswer::headers).toList();
+    return confirmation.apply(placement).confirms(request, heads)
+        ? Outcome.TAKEN
+        : Outcome.UNLISTED;
   }
 
   /// A device may have the change although its answer is no success: if the connection broke, the
@@ -293,30 +305,30 @@ public final class ExclusiveWrites {
   /// Sends a decision to all primaries, and to no handoffs.
   ///
   /// @param isDone whether an answer says that the device has it
-  /// @return whether most primaries have it, by each ring that counts
-  public boolean tell(Placement placement, BackendRequest request, Predicate<BackendAnswer> isDone)
+  /// @return `UNKNOWN` unless most primaries have it, by each ring that counts
+  public Outcome tell(Placement placement, BackendRequest request, Predicate<BackendAnswer> isDone)
       throws InterruptedException {
-    Predicate<List<BackendAnswer>> enough =
-        heard ->
-            haveAll(
-                majorities(placement, keys(heard, answer -> answer.status() == 410)),
-                keys(heard, isDone));
-    List<BackendAnswer> answers = AllAnswers.of(client, members(placement), request, until(enough));
+    Predicate<List<BackendAnswer>> enough = heard -> isHeard(placement.electorate(), heard, isDone);
+    List<BackendAnswer> answers =
+        AllAnswers.of(client, placement.members(), request, until(enough));
     Optional<BackendNode> witness =
         answers.stream().filter(isDone).flatMap(answer -> answer.node().stream()).findFirst();
     if (witness.isPresent() && !answers.stream().allMatch(isDone)) {
       missed.missed(witness.get(), policy(request), placement.hash());
     }
-    return enough.test(answers);
+    return enough.test(answers) ? confirmed(placement, request, answers) : Outcome.UNKNOWN;
   }
 
   private static boolean isTaken(Claim claim, List<BackendAnswer> answers) {
-    return claim.promises.rule.holds(
-        answers.stream()
-            .filter(answer -> tookIt(claim, answer))
-            .flatMap(answer -> answer.node().stream())
-            .map(BackendNode::voter)
-            .toList());
+    List<Vote> took = new ArrayList<>();
+    for (BackendAnswer answer : answers) {
+      if (tookIt(claim, answer)) {
+        answer.node().ifPresent(node -> took.add(Vote.consent(node.voter(), standing(answer))));
+      }
+    }
+    WriteRules rules = claim.promises.rules;
+    return rules.durability().holds(took.stream().map(Vote::voter).toList())
+        && rules.majority().isAmong(took, took);
   }
 
   /// The second step, for a body that is sent piece by piece. After any status but 201, the state
@@ -324,9 +336,6 @@ public final class ExclusiveWrites {
   public UploadFanout upload(
       Claim claim, BackendRequest request, UploadFanout.UploadLimits limits) {
     Promises promises = claim.promises;
-    WriteRules rules =
-        new WriteRules(
-            promises.rule, WriteRules.Conflicts.ANSWER, WriteRules.Missing.ANSWER, 201, 1);
     BackendRequest sent = claimed(request);
     Conversation talk =
         new Conversation(
@@ -334,10 +343,12 @@ public final class ExclusiveWrites {
             () -> NodeIterator.forChange(promises.nodes, client.limiter()),
             sent,
             above -> sent.headers(),
+            promises.rules,
             new CopyCount(
                 promises.placement.replicas(),
-                witness -> missed.missed(witness, policy(request), promises.placement.hash())));
-    return new UploadFanout(talk, new UploadDecision(rules), limits);
+                witness -> missed.missed(witness, policy(request), promises.placement.hash())),
+            new Conversation.Aftermath(() -> {}, confirmation.apply(promises.placement)));
+    return new UploadFanout(talk, new UploadDecision(promises.rules), limits);
   }
 
   /// Devices would take any other request without regard to their promises.

@@ -16,9 +16,16 @@ public final class Hedging {
   private static final double BUDGET_MAX = 10 * COST;
   private static final double STEP = 0.005;
 
+  /// The first delay is a guess. So each of the first reads that is far below it lowers it by a
+  /// leap.
+  private static final int FIRST_READS = 64;
+
+  private static final double LEAP = 0.75;
+
   private final double minNanos;
   private final double maxNanos;
   private double delayNanos;
+  private long observed;
   private double budget = BUDGET_MAX;
   private long sent;
   private long denied;
@@ -39,16 +46,18 @@ public final class Hedging {
     return Duration.ofNanos((long) delayNanos);
   }
 
-  /// Notes how long the first device took, even if another one answered first.
-  synchronized void observe(long nanos) {
+  /// Notes how long a device took.
+  public synchronized void observe(long nanos) {
     double step = STEP * delayNanos;
-    double moved = nanos > delayNanos ? delayNanos + 19 * step : delayNanos - step;
+    boolean leaps = observed++ < FIRST_READS && nanos < delayNanos / 2;
+    double lower = leaps ? delayNanos * LEAP : delayNanos - step;
+    double moved = nanos > delayNanos ? delayNanos + 19 * step : lower;
     delayNanos = Math.clamp(moved, minNanos, maxNanos);
     budget = Math.min(BUDGET_MAX, budget + 1);
   }
 
   /// Takes one extra request from the budget, if there is one.
-  synchronized boolean takeBudget() {
+  public synchronized boolean takeBudget() {
     if (budget < COST) {
       denied++;
       return false;
@@ -56,6 +65,11 @@ public final class Hedging {
     budget -= COST;
     sent++;
     return true;
+  }
+
+  /// Counts an extra request that needs no budget: a read of a majority asks each primary once.
+  synchronized void count() {
+    sent++;
   }
 
   /// Extra requests since the start.

@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.backend;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import org.martlet.common.ring.RingDevice;
 public final class NodeIterator {
   private final ErrorLimiter limiter;
   private final Map<Integer, BackendNode> ofSlots = new HashMap<>();
+  private final List<BackendNode> earlier = new ArrayList<>();
   private final Deque<BackendNode> first = new ArrayDeque<>();
   private final Deque<BackendNode> limitedPrimaries = new ArrayDeque<>();
   private final Deque<BackendNode> limited = new ArrayDeque<>();
@@ -66,6 +68,11 @@ public final class NodeIterator {
       if (nodes.seen.add(DeviceKey.of(device))) {
         nodes.addSlot(new BackendNode(device, placement.partition(), false));
       }
+    }
+    if (!placement.previous().isEmpty()) {
+      placement.members().stream()
+          .filter(node -> nodes.seen.add(DeviceKey.of(node.device())))
+          .forEach(nodes.earlier::add);
     }
     nodes.addHandoffs(placement.ring(), placement.partition(), nodesPerReplica);
     return nodes;
@@ -117,6 +124,11 @@ public final class NodeIterator {
   private void addHandoffs(Ring ring, PartitionId partition, int nodesPerReplica) {
     int replicas = ring.primaries(partition).size();
     handoffs.add(new Handoffs(ring, partition, replicas * (nodesPerReplica - 1)));
+  }
+
+  /// For a change: the devices that are primaries only by earlier rings. They stand in for nobody.
+  List<BackendNode> earlierPrimaries() {
+    return earlier;
   }
 
   /// The next device for a slot of a change: first its own, then those that can stand in.

@@ -34,7 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Every server of the new ring and of the old ones must report, for the new ring's version, that
 /// it has nothing left to move. The only exception is a server that is not in the new ring and has
-/// not answered for [#GIVEN_UP].
+/// not answered for [#GIVEN_UP]. Nobody hands over a replica that is added, or that replaces a lost
+/// one: then the servers of the new ring must also have compared their data with all peers.
 ///
 /// - Threads: a virtual one of its own, which asks while there is a previous ring.
 public final class PreviousRings implements AutoCloseable {
@@ -112,8 +113,9 @@ public final class PreviousRings implements AutoCloseable {
 
   private boolean hasSettled(String name, Ring current, List<Ring> previous) {
     Set<Endpoint> servers = servers(current);
+    boolean copies = previous.stream().anyMatch(before -> needsCopies(before, current));
     for (Endpoint server : servers) {
-      if (!settled(server, name, current).orElse(false)) {
+      if (!settled(server, name, current, copies).orElse(false)) {
         return false;
       }
     }
@@ -121,11 +123,16 @@ public final class PreviousRings implements AutoCloseable {
     previous.forEach(ring -> old.addAll(servers(ring)));
     old.removeAll(servers);
     for (Endpoint server : old) {
-      if (!settled(server, name, current).orElseGet(() -> isGivenUp(server))) {
+      if (!settled(server, name, current, false).orElseGet(() -> isGivenUp(server))) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean needsCopies(Ring before, Ring current) {
+    return current.replicaCount() > before.replicaCount()
+        || before.devices().stream().anyMatch(device -> current.device(device.id()) == null);
   }
 
   private static Set<Endpoint> servers(Ring ring) {
@@ -143,24 +150,27 @@ public final class PreviousRings implements AutoCloseable {
   }
 
   /// Whether a server has moved all data of a ring; empty if it does not answer.
-  private Optional<Boolean> settled(Endpoint server, String name, Ring current) {
+  ///
+  /// @param compared whether it must also have compared its data with all peers
+  private Optional<Boolean> settled(Endpoint server, String name, Ring current, boolean compared) {
     try {
       Request request = Request.withoutBody("GET", "/recon/martlet/replication", new Headers());
       Response response = BlockingHandlers.await(http.send(server, request, timeouts).response());
       byte[] body = BlockingHandlers.await(Bodies.readAll(response.body(), MAX_ANSWER));
       silentSince.remove(server);
-      return Optional.of(response.isSuccess() && settled(body, name, current.version()));
+      return Optional.of(response.isSuccess() && settled(body, name, current.version(), compared));
     } catch (HttpFault e) {
       LOG.debug("{} does not tell whether ring {} is settled", server, name, e);
       return Optional.empty();
     }
   }
 
-  private boolean settled(byte[] body, String name, long version) {
+  private boolean settled(byte[] body, String name, long version, boolean compared) {
     try {
       @Nullable JsonNode ring = json.readTree(body).path("rings").get(name);
       return ring != null
           && ring.path("settled").asBoolean(false)
+          && (!compared || ring.path("complete").asBoolean(true))
           && ring.path("version").asLong(-1) == version;
     } catch (JacksonException e) {
       return false;

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public final class ReadOrder {
     }
   }
 
-  private record Expected(RingDevice device, double nanos) {}
+  private record Expected<T>(T thing, double nanos) {}
 
   /// @param random gives a generator that the calling thread may use
   public ReadOrder(Ticker ticker, Supplier<RandomGenerator> random) {
@@ -80,20 +81,25 @@ public final class ReadOrder {
 
   /// The devices, best first.
   List<RingDevice> of(List<RingDevice> devices) {
+    return of(devices, Function.identity());
+  }
+
+  /// The same for things that each have a device.
+  <T> List<T> of(List<T> things, Function<T, RingDevice> device) {
     RandomGenerator chance = random.get();
-    List<RingDevice> ordered = new ArrayList<>(devices);
+    List<T> ordered = new ArrayList<>(things);
     Collections.shuffle(ordered, chance);
     if (chance.nextInt(EXPLORED) == 0 || estimates.isEmpty()) {
       return ordered;
     }
     long now = ticker.read();
-    List<Expected> expected = new ArrayList<>(ordered.size());
+    List<Expected<T>> expected = new ArrayList<>(ordered.size());
     double fastest = Double.MAX_VALUE;
     double slowest = 0;
-    for (RingDevice device : ordered) {
-      @Nullable Estimate estimate = estimates.get(DeviceKey.of(device));
+    for (T thing : ordered) {
+      @Nullable Estimate estimate = estimates.get(DeviceKey.of(device.apply(thing)));
       double nanos = estimate == null ? 0 : estimate.decayed(now);
-      expected.add(new Expected(device, nanos));
+      expected.add(new Expected<>(thing, nanos));
       fastest = estimate == null ? fastest : Math.min(fastest, nanos);
       slowest = Math.max(slowest, nanos);
     }
@@ -102,6 +108,6 @@ public final class ReadOrder {
       return ordered;
     }
     expected.sort(Comparator.comparingDouble(one -> one.nanos <= enough ? 0 : one.nanos));
-    return expected.stream().map(Expected::device).toList();
+    return expected.stream().map(Expected::thing).toList();
   }
 }

@@ -15,8 +15,17 @@ public record Settings(int status, Headers headers, Basis basis) {
     UNLEASED,
     /// Too few primaries have answered: it may lack changes.
     MINORITY,
-    /// Most primaries have never had it: its creation has failed, or has gone to handoffs.
-    STRAY
+    /// Too few primaries have answered, and the policy allows no guess. The status is 503.
+    REFUSED
+  }
+
+  /// Whether it includes every acknowledged change.
+  public boolean isConfirmed() {
+    return basis == Basis.MAJORITY || basis == Basis.UNLEASED;
+  }
+
+  public Settings on(Basis other) {
+    return new Settings(status, headers, other);
   }
 
   public boolean exists() {

@@ -1,5 +1,6 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.primitives.Ints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.DurabilityRule;
+import org.martlet.clusterclient.quorum.MajorityRule;
 import org.martlet.clusterclient.quorum.ReadDecision;
 import org.martlet.clusterclient.quorum.ReadRules;
 import org.martlet.clusterclient.quorum.UploadDecision;
@@ -21,6 +23,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -44,9 +47,13 @@ public final class StorageCluster {
   private final PathHasher hasher;
   private final BackendClient client;
   private final BackendConfig config;
+  private final WithoutMajority withoutMajority;
   private final ReadOrder order;
   private final MissedCopies missed;
   private final Supplier<Timestamp> heldBefore;
+  private final RowMajority rows;
+  private final AgreedReads agreedReads;
+  private final LateWrites lateWrites = new LateWrites(this);
   private final Hedging listings = new Hedging(LISTING_HEDGE_MIN, LISTING_HEDGE_MAX);
 
   /// When reads of listings ask one more device.
@@ -60,21 +67,32 @@ public final class StorageCluster {
       ClusterRings rings,
       PathHasher hasher,
       BackendClient client,
-      BackendConfig config,
+      WithoutMajority withoutMajority,
       ReadOrder order,
       MissedCopies missed,
       Supplier<Timestamp> heldBefore) {
     this.rings = rings;
     this.hasher = hasher;
     this.client = client;
-    this.config = config;
+    this.config = client.config();
+    this.withoutMajority = withoutMajority;
+    this.rows = new RowMajority(client, this::place, withoutMajority);
     this.order = order;
     this.missed = missed;
     this.heldBefore = heldBefore;
+    this.agreedReads = new AgreedReads(this, client, order, missed);
   }
 
   public BackendConfig config() {
     return config;
+  }
+
+  public RowMajority rows() {
+    return rows;
+  }
+
+  public WithoutMajority withoutMajority() {
+    return withoutMajority;
   }
 
   public BackendClient client() {
@@ -95,6 +113,16 @@ public final class StorageCluster {
     return Placement.of(holder, hasher.hash(path));
   }
 
+  /// The devices that decide about an account or a container.
+  public Members members(ObjectPath path) {
+    return new Members(client, order, place(path));
+  }
+
+  /// Deletions before this moment may have been forgotten.
+  public Timestamp reclaimedBefore() {
+    return heldBefore.get();
+  }
+
   /// Where an object belongs.
   ///
   /// @throws IllegalArgumentException if there is no ring for the policy
@@ -104,6 +132,11 @@ public final class StorageCluster {
             .object(policy)
             .orElseThrow(() -> new IllegalArgumentException("no ring for policy " + policy));
     return Placement.of(holder, hasher.hash(object));
+  }
+
+  /// Whether a ring is still that of a policy.
+  boolean isInForce(Ring ring, int policy) {
+    return rings.object(policy).map(RingHolder::current).orElse(ring) == ring;
   }
 
   /// Where anything belongs.
@@ -119,8 +152,15 @@ public final class StorageCluster {
         config.writeQuorum(), placement.replicas(), hasTwoServers(placement.ring()) ? 2 : 1);
   }
 
+  /// The rule for who must be among the devices that take a change.
+  public MajorityRule majority(Placement placement, int policy) {
+    return new MajorityRule(
+        placement.electorate(),
+        withoutMajority.isStrong(policy) ? Consistency.STRONG : Consistency.AVAILABLE);
+  }
+
   /// The durability rule in force when the data was written, possibly under the previous ring.
-  private DurabilityRule acknowledged(Placement placement) {
+  DurabilityRule acknowledged(Placement placement) {
     boolean always =
         hasTwoServers(placement.ring())
             && placement.previous().stream().allMatch(StorageCluster::hasTwoServers);
@@ -159,8 +199,10 @@ public final class StorageCluster {
   BackendAnswer change(BackendRequest request, Consumer<Map<Vote.Voter, Headers>> heard)
       throws InterruptedException {
     Placement placement = place(request.path());
-    Conversation talk = conversation(placement, request, above -> request.headers());
-    BackendAnswer answer = change(talk, WriteRules.plain(durability(placement)));
+    WriteRules rules =
+        WriteRules.plain(durability(placement), majority(placement, policy(request)));
+    Conversation talk = conversation(placement, request, rules, above -> request.headers());
+    BackendAnswer answer = new WriteFanout(talk, new WriteDecision(rules)).run();
     heard.accept(talk.decidedBy());
     return answer;
   }
@@ -174,15 +216,22 @@ public final class StorageCluster {
       WriteRules rules,
       Function<Timestamp, Headers> outbid)
       throws InterruptedException {
-    return change(conversation(placement, request, outbid), rules);
+    return attempt(placement, request, rules, outbid, Optional.empty()).answer();
   }
 
-  private BackendAnswer change(Conversation talk, WriteRules rules) throws InterruptedException {
-    return new WriteFanout(
-            talk,
-            new WriteDecision(rules),
-            new WriteFanout.Patience(config.postQuorumTimeout(), config.patience()))
-        .run();
+  /// The same for a change that a promise may keep from a majority.
+  ///
+  /// @param earlier the attempt that this request continues
+  public Attempt attempt(
+      Placement placement,
+      BackendRequest request,
+      WriteRules rules,
+      Function<Timestamp, Headers> outbid,
+      Optional<Attempt> earlier)
+      throws InterruptedException {
+    Conversation talk = conversation(placement, request, rules, outbid);
+    earlier.ifPresent(talk::resume);
+    return talk.attempt(new WriteFanout(talk, new WriteDecision(rules)).run());
   }
 
   /// Prepares to send a body to all devices that should have it. The caller must close the result.
@@ -195,18 +244,40 @@ public final class StorageCluster {
       Function<Timestamp, Headers> outbid,
       UploadFanout.UploadLimits limits) {
     return new UploadFanout(
-        conversation(placement, request, outbid), new UploadDecision(rules), limits);
+        conversation(placement, request, rules, outbid), new UploadDecision(rules), limits);
   }
 
   private Conversation conversation(
-      Placement placement, BackendRequest request, Function<Timestamp, Headers> outbid) {
+      Placement placement,
+      BackendRequest request,
+      WriteRules rules,
+      Function<Timestamp, Headers> outbid) {
+    Runnable count = () -> withoutMajority.goesOn(policy(request), WithoutMajority.Work.WRITE);
     return new Conversation(
-        client, () -> nodesForChange(placement), request, outbid, copies(placement, request));
+        client,
+        () -> nodesForChange(placement),
+        request,
+        outbid,
+        rules,
+        copies(placement, request),
+        new Conversation.Aftermath(count, lateWrites.after(placement)));
+  }
+
+  /// The policy that a request names, or else the default one.
+  int policy(BackendRequest request) {
+    @Nullable Integer named =
+        Ints.tryParse(request.headers().getOr(BackendHeaders.POLICY_INDEX, ""));
+    return named == null ? withoutMajority.defaultPolicy() : named;
+  }
+
+  /// Learns the clocks of objects before they are changed.
+  public LatestClocks latestClocks() {
+    return new LatestClocks(client);
   }
 
   /// Makes exclusive changes of objects.
   public ExclusiveWrites exclusiveWrites() {
-    return new ExclusiveWrites(client, config, missed);
+    return new ExclusiveWrites(client, missed, lateWrites::after);
   }
 
   /// Counts only copies of objects: replicas of accounts and containers find their gaps by
@@ -215,21 +286,9 @@ public final class StorageCluster {
     if (request.path().object() == null) {
       return new CopyCount(0, witness -> {});
     }
-    int policy = Integer.parseInt(request.headers().getOr(BackendHeaders.POLICY_INDEX, "0"));
+    int policy = policy(request);
     return new CopyCount(
         placement.replicas(), witness -> missed.missed(witness, policy, placement.hash()));
-  }
-
-  /// Asks all servers that should have an account or container, and returns the head of each
-  /// answer: 503 if a server failed.
-  public List<BackendAnswer> readAll(BackendRequest request) throws InterruptedException {
-    Placement placement = place(request.path());
-    List<BackendNode> primaries =
-        placement.primaries().stream()
-            .map(device -> new BackendNode(device, placement.partition(), false))
-            .toList();
-    AllAnswers.Patience patience = AllAnswers.Patience.forAll(config.nodeTimeout());
-    return AllAnswers.of(client, primaries, request, patience);
   }
 
   /// Reads an account or a container (GET, HEAD) from the first server that has it.
@@ -239,7 +298,12 @@ public final class StorageCluster {
     return read(place(request.path()), request, newest, listings);
   }
 
-  /// Reads something with this placement.
+  /// Reads objects by a majority.
+  public AgreedReads agreedReads() {
+    return agreedReads;
+  }
+
+  /// Reads something with this placement from any device.
   ///
   /// To read the newest state, a GET first asks all devices for the head, and then only the device
   /// with the newest one for the body.

@@ -19,13 +19,11 @@ final class UnansweredRequests {
   private final Map<DeviceKey, Long> taken = new HashMap<>();
   private long total;
 
-  /// Whether the device may get another request that nobody needs.
+  /// Whether the device may get another request that nobody needs. It may always get one, whatever
+  /// others owe: its answer is how it shows that it is back.
   synchronized boolean hasRoom(RingDevice device) {
-    return total < PLACES && taken.getOrDefault(DeviceKey.of(device), 0L) < PLACES_PER_DEVICE;
-  }
-
-  synchronized boolean hasAny(RingDevice device) {
-    return taken.containsKey(DeviceKey.of(device));
+    long own = taken.getOrDefault(DeviceKey.of(device), 0L);
+    return own == 0 || (total < PLACES && own < PLACES_PER_DEVICE);
   }
 
   /// Counts a request until it ends.

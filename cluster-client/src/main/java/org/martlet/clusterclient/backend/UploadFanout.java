@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Effect;
+import org.martlet.clusterclient.quorum.Slots;
 import org.martlet.clusterclient.quorum.UploadDecision;
 import org.martlet.clusterclient.quorum.UploadEffect;
 import org.martlet.clusterclient.quorum.Vote;
@@ -28,7 +29,7 @@ import org.martlet.common.http.Response;
 ///
 /// - Bounds: [UploadLimits#queue] bytes and a chunk for each device; chunks are shared, not copied.
 ///   The slowest device sets the pace, until it accepts nothing for [UploadLimits#stall], or for
-///   [#STUCK] times that if it is needed, or for a [#MOMENT] if it is error-limited. A device that
+///   [#STUCK] times that if it is needed, or for a [#MOMENT] if it is not punctual. A device that
 ///   has not consented yet sets no pace: it joins later if its queue still has the whole body, and
 ///   is left out otherwise.
 /// - Threads: one caller (a virtual thread), which is blocked; answers are handled on event loops,
@@ -37,7 +38,7 @@ public final class UploadFanout implements AutoCloseable {
   /// Even a needed device is given up after this many times [UploadLimits#stall].
   static final int STUCK = 3;
 
-  /// How long the others wait for an error-limited device that accepts no data, and is not needed.
+  /// How long the others wait for a device that accepts no data, if it is late and not needed.
   static final Duration MOMENT = Duration.ofMillis(100);
 
   private final Conversation talk;
@@ -61,10 +62,9 @@ public final class UploadFanout implements AutoCloseable {
 
   /// @param queue the most bytes that wait for one device
   /// @param stall a device that accepts no byte for this long may be given up
-  /// @param grace how long to wait for devices that the quorum does not need
-  public record UploadLimits(long queue, Duration stall, Duration grace) {
+  public record UploadLimits(long queue, Duration stall) {
     public UploadLimits {
-      if (queue < 1 || !stall.isPositive() || !grace.isPositive()) {
+      if (queue < 1 || !stall.isPositive()) {
         throw new IllegalArgumentException("a limit is not positive");
       }
     }
@@ -88,6 +88,7 @@ public final class UploadFanout implements AutoCloseable {
 
   private void start() {
     talk.alarmIn(limits.stall());
+    talk.begin(new Driving());
     apply(decision.start());
   }
 
@@ -109,7 +110,7 @@ public final class UploadFanout implements AutoCloseable {
         clock.sleep(room, left);
         room.drainPermits();
       } else if (stalledAt - now > 0) {
-        talk.event(() -> apply(decision.lagging(decision.round(), withoutRoom())));
+        talk.event(this::giveUpLagging);
         lagsAt = now + MOMENT.toNanos();
       } else {
         boolean forGood = ++stalls >= STUCK;
@@ -122,6 +123,18 @@ public final class UploadFanout implements AutoCloseable {
 
   private boolean haveRoom() {
     return live.values().stream().allMatch(ReplicaBody::hasRoom);
+  }
+
+  /// Other requests may have found meanwhile that a device is away.
+  private void giveUpLagging() {
+    Set<Integer> standing = withoutRoom();
+    for (int slot : standing) {
+      Replica replica = replicas.get(slot);
+      if (replica != null && !talk.client().isPunctual(replica.node())) {
+        slots().makeOptional(slot);
+      }
+    }
+    apply(decision.lagging(decision.round(), standing));
   }
 
   private void giveUpStalled(boolean forGood) {
@@ -155,9 +168,14 @@ public final class UploadFanout implements AutoCloseable {
   public BackendAnswer finish(Headers trailers) throws InterruptedException {
     finishing = true;
     Map<Integer, ReplicaBody> last = live;
-    talk.event(() -> apply(decision.bodyEnded()));
+    talk.event(this::bodyEnded);
     last.values().forEach(body -> body.end(trailers.copy()));
-    return talk.await(talk.result(), this::alarmWentOff);
+    return talk.answer(this::alarmWentOff);
+  }
+
+  private void bodyEnded() {
+    talk.beginStep();
+    apply(decision.bodyEnded());
   }
 
   /// Gives up an unfinished upload.
@@ -175,36 +193,30 @@ public final class UploadFanout implements AutoCloseable {
   }
 
   private void alarmWentOff() {
-    int round = decision.round();
-    List<UploadEffect> effects = decision.graceOver(round);
-    if (effects.isEmpty() && !opened.isDone()) {
-      replaceSilent(decision.silent(round));
-      talk.alarmIn(limits.stall());
+    if (talk.result().isDone()) {
+      return;
     }
-    apply(effects);
-  }
-
-  /// Asks other devices instead of the silent ones, as long as there are others.
-  private void replaceSilent(Set<Integer> silent) {
-    for (int slot : silent) {
-      Replica before = replicas.get(slot);
-      if (askNext(slot)) {
-        blame(before, "it does not answer");
-      }
+    if (slots().isInGrace()) {
+      (opened.isDone() ? live.keySet() : slots().awaited())
+          .stream().filter(slot -> !slots().isOptional(slot)).forEach(talk::late);
+      apply(decision.graceOver(decision.round()));
+    } else if (!opened.isDone()) {
+      talk.alarmIn(limits.stall());
+      talk.losePatience();
     }
   }
 
   private void apply(List<? extends UploadEffect> effects) {
     for (UploadEffect effect : effects) {
       switch (effect) {
-        case Effect.Ask ask -> ask(ask.slot());
-        case Effect.Need need -> talk.need(need.slot(), this::send);
+        case Effect.Ask ask -> talk.ask(ask.slot());
+        case Effect.Need need -> talk.need(need.slot());
         case Effect.Repeat repeat -> {
           giveUpAll();
           talk.repeat(repeat.above());
           start();
         }
-        case Effect.Grace asked -> talk.alarmIn(limits.grace());
+        case Effect.Grace asked -> talk.beginGrace();
         case UploadEffect.Begin begin -> begin(begin.slots());
         case UploadEffect.Join join -> proceed(join.slot());
         case UploadEffect.Drop drop -> drop(drop.slot());
@@ -219,15 +231,26 @@ public final class UploadFanout implements AutoCloseable {
     }
   }
 
-  private void ask(int slot) {
-    if (!askNext(slot)) {
+  private Slots slots() {
+    return decision.slots();
+  }
+
+  private final class Driving implements Conversation.Driver {
+    @Override
+    public Slots slots() {
+      return decision.slots();
+    }
+
+    @Override
+    public void send(int slot, BackendNode node) {
+      UploadFanout.this.send(slot, node);
+    }
+
+    @Override
+    public void exhausted(int slot) {
       giveUp(slot);
       apply(decision.exhausted(decision.round(), slot));
     }
-  }
-
-  private boolean askNext(int slot) {
-    return talk.ask(slot, decision::addOptionalSlot, this::send);
   }
 
   private void giveUp(int slot) {
@@ -253,6 +276,7 @@ public final class UploadFanout implements AutoCloseable {
           }
         });
     talk.listen(
+        slot,
         node,
         call,
         () -> isCurrent(slot, replica),
@@ -267,8 +291,9 @@ public final class UploadFanout implements AutoCloseable {
     if (!isCurrent(slot, replica)) {
       return;
     }
+    Vote consent = talk.client().consent(replica.node(), replica.call());
     if (replica.body().want()) {
-      apply(decision.consented(round, slot, replica.node().voter()));
+      apply(decision.consented(round, slot, consent));
     } else {
       // Else a device that is always a little late would never get the chance to end its limit.
       talk.client().limiter().accepted(replica.node().device());
@@ -321,7 +346,8 @@ public final class UploadFanout implements AutoCloseable {
   /// An optional device is not blamed: if it is only slow, its limit would never end.
   private void drop(int slot) {
     leave(slot);
-    if (!decision.isOptional(slot)) {
+    talk.late(slot);
+    if (!slots().isOptional(slot)) {
       blame(replicas.get(slot), "it accepts no data");
     }
     giveUp(slot);

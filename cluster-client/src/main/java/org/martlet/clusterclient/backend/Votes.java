@@ -1,12 +1,16 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.primitives.Longs;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Vote;
+import org.martlet.clusterclient.quorum.Vote.Past;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Standing;
 
 /// Turns a device's response into a vote.
 ///
@@ -21,12 +25,32 @@ final class Votes {
 
   /// @param counted the status that it counts as
   static Vote of(Vote.Voter voter, int counted, ObjectPath path, int status, Headers headers) {
+    Standing standing = Standing.of(headers);
     if (path.object() == null) {
-      return new Vote(voter, counted, ofListing(status, headers));
+      return new Vote(voter, counted, ofListing(status, headers), null, standing, Past.NEVER_HELD);
     }
     ObjectHead head = ObjectHead.of(status, headers);
     @Nullable Timestamp data = head.namedData().orElse(null);
-    return new Vote(voter, counted, newer(head.namedStored().orElse(null), data), data);
+    @Nullable Timestamp stored = newer(head.namedStored().orElse(null), data);
+    @Nullable Timestamp promise = ObjectHead.parseClock(headers.get(BackendHeaders.PROMISED));
+    return new Vote(
+        voter, counted, newer(stored, promise), data, standing, Past.NEVER_HELD, promise != null);
+  }
+
+  /// What a refusal tells of the change. Servers of earlier releases tell nothing, and are taken
+  /// never to have had it.
+  ///
+  /// @param age the time since the change was sent to the first device
+  static Past past(Headers refusal, Duration age) {
+    if (refusal.contains(BackendHeaders.HELD)) {
+      return Past.HELD;
+    }
+    @Nullable String text = refusal.get(BackendHeaders.NOT_HELD_FOR);
+    if (text == null) {
+      return refusal.contains(BackendHeaders.PROMISED) ? Past.NOT_YET : Past.NEVER_HELD;
+    }
+    @Nullable Long millis = Longs.tryParse(text);
+    return millis != null && millis > age.toMillis() ? Past.NEVER_HELD : Past.UNKNOWN;
   }
 
   private static @Nullable Timestamp ofListing(int status, Headers headers) {

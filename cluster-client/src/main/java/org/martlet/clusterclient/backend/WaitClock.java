@@ -1,5 +1,7 @@
 package org.martlet.clusterclient.backend;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -16,6 +18,18 @@ public interface WaitClock {
   /// Blocks until it gets a permit, or `nanos` have passed. It may leave a permit behind, so the
   /// caller must check why it woke up.
   void sleep(Semaphore wake, long nanos) throws InterruptedException;
+
+  /// Blocks until the work has ended, or the time has passed.
+  ///
+  /// @return whether it has ended
+  default boolean await(CompletableFuture<?> work, Duration time) throws InterruptedException {
+    Semaphore wake = new Semaphore(0);
+    Listening.to(work, (result, problem) -> wake.release());
+    if (!work.isDone()) {
+      sleep(wake, time.toNanos());
+    }
+    return work.isDone();
+  }
 
   /// Real time, with a timer thread of its own.
   static WaitClock system() {

@@ -1,11 +1,10 @@
 package org.martlet.clusterclient.backend;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Effect;
+import org.martlet.clusterclient.quorum.Slots;
 import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.WriteDecision;
 import org.martlet.common.http.Response;
@@ -17,76 +16,75 @@ import org.martlet.common.http.Response;
 ///
 /// - Threads: [#run] blocks the caller (a virtual thread); answers are handled on event loops, one
 ///   after the other.
-final class WriteFanout {
+final class WriteFanout implements Conversation.Driver {
   private final Conversation talk;
   private final WriteDecision decision;
-  private final Patience patience;
+  private final Slots slots;
 
-  /// The last device that was asked for each slot: only its failure counts.
-  private final Map<Integer, BackendNode> last = new HashMap<>();
+  /// After this time, another device is asked besides a silent one that is needed.
+  private final Duration patience;
 
-  /// How long to wait for devices.
-  ///
-  /// @param grace for devices that are not needed
-  /// @param silence after which another device is asked as well
-  record Patience(Duration grace, Duration silence) {}
-
-  WriteFanout(Conversation talk, WriteDecision decision, Patience patience) {
+  WriteFanout(Conversation talk, WriteDecision decision) {
     this.talk = talk;
     this.decision = decision;
-    this.patience = patience;
+    this.slots = decision.slots();
+    this.patience = talk.client().config().patience();
   }
 
   BackendAnswer run() throws InterruptedException {
     talk.event(this::start);
-    return talk.await(talk.result(), this::alarmWentOff);
+    return talk.answer(this::alarmWentOff);
   }
 
   private void start() {
-    talk.alarmIn(patience.silence);
+    talk.alarmIn(patience);
+    talk.begin(this);
     apply(decision.start());
   }
 
   private void alarmWentOff() {
-    int round = decision.round();
-    List<Effect> effects = decision.graceOver(round);
-    if (effects.isEmpty() && !talk.result().isDone()) {
-      decision.silent(round).forEach(this::askNext);
-      talk.alarmIn(patience.silence);
+    if (talk.result().isDone()) {
+      return;
     }
-    apply(effects);
+    if (slots.isInGrace()) {
+      slots.awaited().forEach(talk::late);
+      apply(decision.graceOver(decision.round()));
+      return;
+    }
+    talk.alarmIn(patience);
+    talk.losePatience();
   }
 
   private void apply(List<Effect> effects) {
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.Ask ask -> ask(ask.slot());
-        case Effect.Need need -> talk.need(need.slot(), this::send);
+        case Effect.Ask ask -> talk.ask(ask.slot());
+        case Effect.Need need -> talk.need(need.slot());
         case Effect.Repeat repeat -> {
           talk.repeat(repeat.above());
-          last.clear();
           start();
         }
-        case Effect.Grace asked -> talk.alarmIn(patience.grace);
+        case Effect.Grace asked -> talk.beginGrace();
         case Effect.Finish finish -> talk.finish(finish.outcome());
       }
     }
   }
 
-  private void ask(int slot) {
-    if (!askNext(slot)) {
-      apply(decision.exhausted(decision.round(), slot));
-    }
+  @Override
+  public Slots slots() {
+    return slots;
   }
 
-  private boolean askNext(int slot) {
-    return talk.ask(slot, decision::addOptionalSlot, this::send);
+  @Override
+  public void exhausted(int slot) {
+    apply(decision.exhausted(decision.round(), slot));
   }
 
-  private void send(int slot, BackendNode node) {
+  @Override
+  public void send(int slot, BackendNode node) {
     int round = decision.round();
-    last.put(slot, node);
     talk.listen(
+        slot,
         node,
         talk.client().send(node, talk.copyOf(slot), talk.request()),
         () -> round == decision.round(),
@@ -95,20 +93,12 @@ final class WriteFanout {
 
   private List<Effect> heard(int round, int slot, BackendNode node, @Nullable Response response) {
     if (response == null) {
-      return isReplaced(round, slot, node) ? List.of() : decision.failed(round, slot);
+      return decision.failed(round, slot);
     }
     Vote vote = talk.vote(node, response);
     if (round == decision.round()) {
       talk.keep(vote, response);
     }
-    boolean failed = vote.status() >= 500;
-    return failed && isReplaced(round, slot, node)
-        ? List.of()
-        : decision.answered(round, slot, vote);
-  }
-
-  /// Whether another device was asked for the slot, because this one was silent.
-  private boolean isReplaced(int round, int slot, BackendNode node) {
-    return round == decision.round() && !node.equals(last.get(slot));
+    return decision.answered(round, slot, vote);
   }
 }

@@ -1,26 +1,22 @@
 package org.martlet.clusterclient.lease;
 
-import com.google.common.collect.Iterables;
-import com.google.common.primitives.Longs;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.ListingReplicas;
 import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
-import org.martlet.clusterclient.quorum.Majority;
+import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.Leases;
 
 /// The listing servers as one holder of leases uses them.
 ///
@@ -31,14 +27,13 @@ public final class LeasedListings implements ListingServers {
   /// How often a change is sent at most, if entries have later clocks than it.
   private static final int MAX_ROUNDS = 3;
 
-  /// The most changes that one read writes back; replication does the rest.
-  private static final int MAX_REPAIRS = 8;
-
   private final ListingReplicas replicas;
-  private final String holder;
-  private final Pause pause;
+  private final WithoutMajority withoutMajority;
+  private final MergedSettings merged;
+  private final LeaseWaits leases;
+  private final AccountRows account;
+  private final ContainerDeletion deletion;
   private final LongAdder unconfirmed = new LongAdder();
-  private final LongAdder waitedNanos = new LongAdder();
 
   /// Lets time pass.
   @FunctionalInterface
@@ -46,11 +41,28 @@ public final class LeasedListings implements ListingServers {
     void of(Duration time) throws InterruptedException;
   }
 
-  /// @param holder differs from that of every other cache, also of an earlier process
-  public LeasedListings(ListingReplicas replicas, String holder, Pause pause) {
+  /// @param policies the indexes of all storage policies
+  /// @param holder differs from that of every other cache, also of an earlier process; no spaces
+  public LeasedListings(
+      ListingReplicas replicas,
+      WithoutMajority withoutMajority,
+      Set<Integer> policies,
+      String holder,
+      Pause pause) {
     this.replicas = replicas;
-    this.holder = holder;
-    this.pause = pause;
+    this.withoutMajority = withoutMajority;
+    this.merged = new MergedSettings(replicas);
+    this.leases = new LeaseWaits(replicas, holder, pause);
+    this.account = new AccountRows(replicas, withoutMajority);
+    AtomicLong ballots = new AtomicLong();
+    this.deletion =
+        new ContainerDeletion(
+            replicas,
+            leases,
+            account,
+            policies,
+            pause,
+            () -> holder + "." + ballots.incrementAndGet());
   }
 
   /// How often settings were read without a majority.
@@ -60,7 +72,7 @@ public final class LeasedListings implements ListingServers {
 
   /// How long all changes have waited for the leases of others.
   public Duration waited() {
-    return Duration.ofNanos(waitedNanos.sum());
+    return leases.waited();
   }
 
   @Override
@@ -73,146 +85,157 @@ public final class LeasedListings implements ListingServers {
     return replicas.readAll(ask);
   }
 
-  /// Reads from one replica, but not from one that lacks rows which others are known to have. The
-  /// response has the known settings instead of that replica's.
+  /// The response has the known settings instead of those of the replica that gave it.
   ///
   /// @param known of something that exists
   public Response read(Ask ask, boolean newest, Settings known) throws InterruptedException {
     ListingHead settings = ListingHead.of(known);
     Response response = replicas.read(ask, newest);
-    if (response.isSuccess() && ListingHead.of(response).lacksRowsOf(settings)) {
-      response.body().close();
-      response = readFullest(ask, settings);
-    }
     return response.isSuccess()
         ? new Response(
             response.status(), ListingHead.of(response).withSettingsOf(settings), response.body())
         : response;
   }
 
-  private Response readFullest(Ask ask, ListingHead known) throws InterruptedException {
-    Survey survey = survey(ask.path(), new Headers(), ask.transactionId());
-    Optional<String> fullest = survey.fullest();
-    Response response =
-        fullest.isPresent() ? replicas.readFrom(fullest.get(), ask) : replicas.read(ask, true);
-    ListingHead head = ListingHead.of(response);
-    if (!survey.isDecided() && head.isBlankBeside(known) && head.lacksRowsOf(known)) {
-      response.body().close();
-      return Response.empty(503);
-    }
-    return response;
-  }
-
-  /// Merges the replicas of a majority of the primaries, or as many as answer.
+  /// Merges the replicas of a majority of the primaries. Waits for the end of a deletion.
   @Override
   public Settings settings(ObjectPath path, boolean lease) throws InterruptedException {
-    Headers headers = lease ? Headers.of(BackendHeaders.LEASE_HOLDER, holder) : new Headers();
-    Survey survey = survey(path, headers, "-");
-    Settings settings;
-    if (survey.exists()) {
-      settings = merge(path, survey);
-    } else if (survey.foundTrace() || (survey.isDecided() && !replicas.hasHandoffs(path))) {
-      settings =
-          new Settings(survey.absence().status(), survey.absence().headers(), survey.basis());
-    } else {
-      settings = ofAnyDevice(new Ask("HEAD", path, "", headers, "-"), survey);
-    }
-    if (settings.basis() == Settings.Basis.MINORITY || settings.basis() == Settings.Basis.STRAY) {
-      unconfirmed.increment();
-    }
-    return settings;
+    return settings(path, lease, OptionalInt.empty());
   }
 
-  private Settings ofAnyDevice(Ask ask, Survey primaries) throws InterruptedException {
-    Response head = replicas.read(ask, false);
-    head.body().close();
-    Settings.Basis basis =
-        head.isSuccess() && primaries.isDecided() ? Settings.Basis.STRAY : primaries.basis();
-    return new Settings(head.status(), head.headers(), basis);
+  @Override
+  public Settings renew(ObjectPath path, Settings last) throws InterruptedException {
+    return settings(path, true, ListingHead.of(last).policy());
   }
 
-  /// If replicas differ, asks them for the clocks of these entries. A change that only a minority
-  /// has is written back, so that the next reader sees it, whichever replicas answer then.
-  private Settings merge(ObjectPath path, Survey first) throws InterruptedException {
-    Dispute dispute = Dispute.in(first);
-    if (dispute.names().isEmpty()) {
-      return new Settings(204, first.facts(), first.basis());
-    }
-    // The lease is on what the first replicas have shown, so their word must count.
-    Set<String> lessors = first.live().keySet();
-    Survey second = survey(new Ask("HEAD", path, "", dispute.question(), "-"), lessors);
-    if (second.foundTrace() && !second.exists() && second.isDecided()) {
-      return new Settings(second.absence().status(), second.absence().headers(), second.basis());
-    }
-    boolean isConfirmed = second.exists() && second.isDecided();
-    Dispute.Settled settled = dispute.settle(first.facts(), second.exists() ? second : first);
-    if (isConfirmed) {
-      for (Map.Entry<Timestamp, Headers> repair :
-          Iterables.limit(settled.repairs().entrySet(), MAX_REPAIRS)) {
-        Headers entries = repair.getValue().copy();
-        entries.set(BackendHeaders.TIMESTAMP, repair.getKey().internal());
-        entries.set(BackendHeaders.NO_TIMESTAMP_UPDATE, "true");
-        replicas.change(new Ask("POST", path, "", entries, "-"));
-      }
-    }
-    Settings.Basis basis = isConfirmed ? first.basis() : Settings.Basis.MINORITY;
-    boolean isLeased = second.live().keySet().containsAll(lessors);
-    return new Settings(
-        204,
-        settled.merged(),
-        basis == Settings.Basis.MAJORITY && !isLeased ? Settings.Basis.UNLEASED : basis);
-  }
-
-  private Survey survey(ObjectPath path, Headers headers, String transactionId)
+  /// @param policy of the container, if the caller knows it
+  private Settings settings(ObjectPath path, boolean lease, OptionalInt policy)
       throws InterruptedException {
-    return survey(new Ask("HEAD", path, "", headers, transactionId), Set.of());
+    Settings found = ofPrimaries(path, lease, policy);
+    if (found.basis() != Settings.Basis.MINORITY) {
+      return found;
+    }
+    unconfirmed.increment();
+    if (found.exists() || found.isMissing()) {
+      return found;
+    }
+    Response head = replicas.readAny(new Ask("HEAD", path, "", new Headers(), "-"));
+    head.body().close();
+    return new Settings(head.status(), head.headers(), Settings.Basis.MINORITY);
   }
 
-  /// @param needed devices to wait for in any case
-  private Survey survey(Ask head, Set<String> needed) throws InterruptedException {
-    List<Set<String>> rings = replicas.primaries(head.path());
-    return new Survey(
-        rings,
-        replicas.survey(
-            head,
-            some -> some.keySet().containsAll(needed) && new Survey(rings, some).isDecided()));
+  private Settings ofPrimaries(ObjectPath path, boolean lease, OptionalInt policy)
+      throws InterruptedException {
+    Headers headers = lease ? leases.named(new Headers()) : new Headers();
+    Settings found = deletion.settled(path, merged.read(path, headers));
+    if (found.isConfirmed()) {
+      return found;
+    }
+    int deciding =
+        ListingHead.of(found).policy().orElse(policy.orElse(withoutMajority.defaultPolicy()));
+    return withoutMajority.goesOn(deciding, WithoutMajority.Work.SETTINGS)
+        ? found
+        : new Settings(503, new Headers(), Settings.Basis.REFUSED);
   }
 
-  /// Makes the change, and then waits for the leases of others.
+  @Override
+  public boolean isStrong(int policy) {
+    return withoutMajority.isStrong(policy);
+  }
+
+  @Override
+  public Response delete(Ask ask, Deleter deleter) throws InterruptedException {
+    return Response.empty(deletion.delete(ask.path(), deleter));
+  }
+
+  @Override
+  public void list(ObjectPath container, Settings known) throws InterruptedException {
+    account.send(container, ListingHead.of(known));
+  }
+
+  /// Makes the change, and then waits for the leases of others. For containers, see [#delete].
   @Override
   public Response change(Ask ask) throws InterruptedException {
-    Ask named = ask.as(ask.method(), ask.headers().copy().set(BackendHeaders.LEASE_HOLDER, holder));
-    Changed changed = ask.method().equals("PUT") ? put(named) : send(named);
-    Duration wait = waitAfter(ask, changed);
-    if (wait.isPositive()) {
-      waitedNanos.add(wait.toNanos());
-      pause.of(wait);
+    Ask named = ask.as(ask.method(), leases.named(ask.headers()));
+    Changed changed = ask.path().container() == null ? ofAccount(named) : ofContainer(named);
+    // A DELETE that finds nothing may repeat one that was cut off while it waited.
+    boolean isGone = ask.method().equals("DELETE") && changed.result().status() == 404;
+    if (changed.result().isSuccess() || isGone) {
+      leases.after(ask.path(), changed);
     }
     return changed.result();
+  }
+
+  private Changed ofAccount(Ask ask) throws InterruptedException {
+    return ask.method().equals("DELETE")
+        ? send(after(ListingHead.of(merged.read(ask.path())).put(), ask))
+        : send(ask);
+  }
+
+  /// Looks first: a replica that has missed the container's deletion would take a POST, and its
+  /// clock would bring the container back.
+  private Changed ofContainer(Ask ask) throws InterruptedException {
+    Headers headers = ask.headers();
+    String asked =
+        headers.getOr(
+            BackendHeaders.POLICY_INDEX, headers.getOr(BackendHeaders.POLICY_DEFAULT, ""));
+    OptionalInt policy =
+        asked.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(asked));
+    Settings known = ofPrimaries(ask.path(), false, policy);
+    boolean isPut = ask.method().equals("PUT");
+    if (known.basis() == Settings.Basis.REFUSED
+        || (!isPut && known.isConfirmed() && !known.exists())) {
+      return new Changed(Response.empty(known.status()), Map.of());
+    }
+    ListingHead head = ListingHead.of(known);
+    Ask later = after(head.deleted(), ask);
+    if (!isPut) {
+      return send(inPolicyOf(head, later));
+    }
+    return known.exists() ? putAgain(later, head) : create(later, head);
   }
 
   /// A PUT would create a blank container on a replica that has lost it. So a container that exists
   /// gets a POST, which does the same to the other replicas. If too few of them are left for that,
   /// the PUT is sent after all.
-  private Changed put(Ask ask) throws InterruptedException {
-    List<Set<String>> rings = replicas.primaries(ask.path());
-    if (ask.path().container() == null || rings.stream().allMatch(ring -> ring.size() == 1)) {
-      return send(ask);
-    }
-    Survey survey = survey(ask.path(), new Headers(), ask.transactionId());
-    if (!survey.exists()) {
-      return send(ask);
-    }
-    String policy = survey.facts().getOr(BackendHeaders.POLICY_INDEX, "0");
+  private Changed putAgain(Ask ask, ListingHead known) throws InterruptedException {
+    String policy = Integer.toString(known.policy().orElse(0));
     Headers told = Headers.of(BackendHeaders.POLICY_INDEX, policy);
     if (!ask.headers().getOr(BackendHeaders.POLICY_INDEX, policy).equals(policy)) {
       return new Changed(Response.empty(409, told), Map.of());
     }
-    Changed posted = send(ask.as("POST", ask.headers()));
-    if (posted.result().isSuccess()) {
-      return new Changed(Response.empty(202, told), posted.responses());
+    Changed posted = send(inPolicyOf(known, ask.as("POST", ask.headers())));
+    if (!posted.result().isSuccess()) {
+      return create(
+          ask.as("PUT", ask.headers().copy().set(BackendHeaders.POLICY_DEFAULT, policy)), known);
     }
-    return send(ask.as("PUT", ask.headers().copy().set(BackendHeaders.POLICY_DEFAULT, policy)));
+    int listed = account.send(ask.path(), known);
+    return new Changed(Response.empty(listed / 100 == 2 ? 202 : listed, told), posted.responses());
+  }
+
+  /// Names the container's policy, which decides if no majority answers.
+  private static Ask inPolicyOf(ListingHead known, Ask ask) {
+    Headers headers = ask.headers().copy();
+    known.policy().ifPresent(index -> headers.set(BackendHeaders.POLICY_INDEX, index));
+    return ask.as(ask.method(), headers);
+  }
+
+  /// Some replicas may have it already, because they have missed its deletion or a reader has
+  /// written it back. It is new all the same.
+  private Changed create(Ask ask, ListingHead before) throws InterruptedException {
+    Changed put =
+        send(ask.as("PUT", ask.headers().copy().set(BackendHeaders.TELLS_ACCOUNT, "true")));
+    if (!put.result().isSuccess()) {
+      return put;
+    }
+    int policy = ListingHead.of(put.result()).policy().orElse(0);
+    int listed = account.send(ask.path(), clockOf(ask), before.deleted(), policy);
+    boolean isNew =
+        !before.exists()
+            && put.responses().values().stream()
+                .anyMatch(headers -> headers.contains(BackendHeaders.CREATED));
+    int status = listed / 100 != 2 ? listed : isNew ? 201 : put.result().status();
+    return new Changed(Response.empty(status, put.result().headers()), put.responses());
   }
 
   /// If entries come from a proxy whose clock runs ahead, sends again with a later one.
@@ -226,35 +249,22 @@ public final class LeasedListings implements ListingServers {
       if (stored.equals(Timestamp.ZERO) || stored.ticks() == Timestamp.MAX_TICKS) {
         break;
       }
-      Headers later =
-          ask.headers().copy().set(BackendHeaders.TIMESTAMP, stored.nextTick().internal());
-      changed = replicas.changeEach(ask.as(ask.method(), later));
+      changed = replicas.changeEach(after(stored, ask));
     }
     return changed;
   }
 
-  /// Each lease is known to a majority of the primaries, so any majority knows them all. Without
-  /// the word of one, a whole term must pass. A DELETE that finds nothing may repeat one that was
-  /// cut off while it waited.
-  private Duration waitAfter(Ask ask, Changed changed) {
-    Map<String, Long> waits = new HashMap<>();
-    changed
-        .responses()
-        .forEach(
-            (device, headers) -> {
-              @Nullable Long millis = Longs.tryParse(headers.getOr(BackendHeaders.LEASE_WAIT, ""));
-              if (millis != null) {
-                waits.put(device, Math.min(millis, 2 * Leases.TERM.toMillis()));
-              }
-            });
-    Duration longest = Duration.ofMillis(waits.values().stream().reduce(0L, Math::max));
-    if (!changed.result().isSuccess()) {
-      boolean isGone = ask.method().equals("DELETE") && changed.result().status() == 404;
-      return isGone ? longest : Duration.ZERO;
+  /// The change with a clock that is later than the stored one.
+  private static Ask after(Timestamp stored, Ask ask) {
+    if (clockOf(ask).isAfter(stored) || stored.ticks() == Timestamp.MAX_TICKS) {
+      return ask;
     }
-    boolean isKnown =
-        replicas.primaries(ask.path()).stream()
-            .allMatch(ring -> Majority.of(ring).isAmong(waits.keySet()));
-    return isKnown ? longest : Leases.TERM;
+    return ask.as(
+        ask.method(),
+        ask.headers().copy().set(BackendHeaders.TIMESTAMP, stored.nextTick().internal()));
+  }
+
+  private static Timestamp clockOf(Ask ask) {
+    return ListingHead.parse(ask.headers().getOr(BackendHeaders.TIMESTAMP, ""));
   }
 }

@@ -1,9 +1,12 @@
 package org.martlet.clusterclient.lease;
 
+import com.google.common.primitives.Ints;
 import java.math.BigInteger;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.Settings;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -45,10 +48,16 @@ public record ListingHead(int status, Headers headers) {
   }
 
   /// A deleted account names no clock: no PUT brings it back.
-  Timestamp deleted() {
+  public Timestamp deleted() {
     return status == 410 || headers.getOr("X-Account-Status", "").equalsIgnoreCase("deleted")
         ? Timestamp.ofTicks(Timestamp.MAX_TICKS)
         : clock(BackendHeaders.DELETE_TIMESTAMP);
+  }
+
+  /// The storage policy of a container that exists.
+  public OptionalInt policy() {
+    @Nullable Integer index = Ints.tryParse(headers.getOr(BackendHeaders.POLICY_INDEX, ""));
+    return index == null || !exists() ? OptionalInt.empty() : OptionalInt.of(index);
   }
 
   Timestamp statusChanged() {
@@ -62,7 +71,7 @@ public record ListingHead(int status, Headers headers) {
   }
 
   /// Grows with each change of a row; 0 from a server that does not tell.
-  BigInteger weight() {
+  public BigInteger weight() {
     String text = headers.getOr(BackendHeaders.ROWS_WEIGHT, "");
     return WEIGHT.matcher(text).matches() ? new BigInteger(text) : BigInteger.ZERO;
   }
@@ -70,13 +79,6 @@ public record ListingHead(int status, Headers headers) {
   /// Whether a PUT has created this replica although the other one existed.
   boolean isBlankBeside(ListingHead other) {
     return exists() && other.exists() && created().isAfter(other.created());
-  }
-
-  /// Whether this replica certainly lacks rows that the other one has.
-  boolean lacksRowsOf(ListingHead other) {
-    return headers.contains(BackendHeaders.ROWS_WEIGHT)
-        ? weight().compareTo(other.weight()) < 0
-        : isBlankBeside(other);
   }
 
   /// Whether this state may lack settings of the other one.
@@ -94,6 +96,14 @@ public record ListingHead(int status, Headers headers) {
           }
         });
     return settings;
+  }
+
+  /// The headers of a PUT that gives a replica this state's metadata and storage policy.
+  Headers creation(Timestamp clock) {
+    Headers put = Headers.of(BackendHeaders.TIMESTAMP, clock.internal());
+    settings().forEach(put::set);
+    policy().ifPresent(index -> put.set(BackendHeaders.POLICY_DEFAULT, index));
+    return put.set(BackendHeaders.TELLS_ACCOUNT, "true");
   }
 
   /// These headers with the metadata and the storage policy of another state.

@@ -5,31 +5,28 @@ import com.google.common.collect.Sets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.martlet.clusterclient.backend.Settings;
-import org.martlet.clusterclient.quorum.Majority;
+import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Standing;
 
 /// What the responses of the primaries say together: whether the account or container exists, and
 /// whether enough replicas have answered to know its settings.
 ///
-/// A replica has no vote if it lacks what others have, or if a PUT has created it after them: its
-/// disk may be a replacement, and the old one may have acknowledged changes.
+/// The [Electorate] says which answers count. One that lacks the container counts like others.
 final class Survey {
-  private final List<Set<String>> rings;
+  private final Electorate electorate;
   private final Map<String, ListingHead> heads = new LinkedHashMap<>();
 
-  /// @param rings the primaries by each ring, the current one first
-  Survey(List<Set<String>> rings, Map<String, Response> responses) {
-    this.rings = rings;
+  Survey(Electorate electorate, Map<String, Response> responses) {
+    this.electorate = electorate;
     responses.forEach(
         (device, response) -> {
           if (response.isSuccess() || response.status() == 404 || response.status() == 410) {
@@ -68,37 +65,31 @@ final class Survey {
 
   /// Whether the responses that are still missing cannot hold an acknowledged change alone.
   boolean isDecided() {
-    if (rings.stream().allMatch(heads.keySet()::containsAll)) {
-      return true;
-    }
-    if (exists()) {
-      return isMajority(
-          devices(head -> head.exists() && heads.values().stream().noneMatch(head::isBlankBeside)));
-    }
-    return isMajority(foundTrace() ? devices(ListingHead::isTombstone) : heads.keySet());
+    return isMajority(heads.keySet());
   }
 
-  Settings.Basis basis() {
-    if (exists() && Majority.of(rings.getFirst()).isAmong(unaware())) {
-      return Settings.Basis.STRAY;
-    }
-    if (!isDecided()) {
-      return Settings.Basis.MINORITY;
-    }
-    return exists() && !isMajority(live().keySet())
-        ? Settings.Basis.UNLEASED
-        : Settings.Basis.MAJORITY;
+  /// The devices that have handed their replicas over, if it is decided only with them.
+  Set<String> decidingLeft() {
+    Map<String, Standing> all = standings();
+    Map<String, Standing> others = Maps.filterValues(all, standing -> standing != Standing.LEFT);
+    return isDecided() && !electorate.isHeard(others)
+        ? Sets.difference(all.keySet(), others.keySet())
+        : Set.of();
   }
 
-  /// Whether the devices are a majority by each ring. One that has left the partition and has
-  /// nothing any more has handed its replica over.
+  /// Whether these devices are enough, with those that have handed their replicas over.
   boolean isMajority(Collection<String> devices) {
-    Set<String> gone = Sets.difference(unaware(), rings.getFirst());
-    return rings.stream().allMatch(ring -> Majority.of(ring).without(gone).isAmong(devices));
+    return electorate.isHeard(
+        Maps.filterEntries(
+            standings(), one -> one.getValue() == Standing.LEFT || devices.contains(one.getKey())));
+  }
+
+  private Map<String, Standing> standings() {
+    return Maps.transformValues(heads, head -> Standing.of(head.headers()));
   }
 
   /// The device whose replica has the most rows.
-  Optional<String> fullest() {
+  private Optional<String> fullest() {
     return live().entrySet().stream()
         .max(
             Map.Entry.comparingByValue(
@@ -117,6 +108,7 @@ final class Survey {
         .min(Comparator.naturalOrder())
         .ifPresent(first -> facts.set(BackendHeaders.TIMESTAMP, first.normal()));
     facts.set("X-PUT-Timestamp", latest(ListingHead::put).normal());
+    facts.set(BackendHeaders.DELETE_TIMESTAMP, lastDeletion().internal());
     // Of two lives the later one counts; of two creations of one life, the earlier one.
     live.stream()
         .max(
@@ -133,10 +125,6 @@ final class Survey {
         .filter(head -> !head.exists())
         .max(Comparator.comparing(ListingHead::deleted))
         .orElseThrow();
-  }
-
-  private Set<String> unaware() {
-    return devices(head -> !head.exists() && !head.isTombstone());
   }
 
   private Set<String> devices(Predicate<ListingHead> which) {

@@ -41,6 +41,11 @@ final class Claimant {
     };
   }
 
+  /// Makes the next claim later than this clock.
+  void exceed(Timestamp clock) {
+    above = Timestamp.max(above, clock);
+  }
+
   /// A clock for a step that follows a claim.
   Timestamp after(Claim claim) {
     return timestamps.nextAfter(Timestamp.max(claim.at(), above));

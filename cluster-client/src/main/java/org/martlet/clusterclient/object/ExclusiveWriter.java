@@ -40,8 +40,7 @@ public final class ExclusiveWriter {
   private static final int LOOKS_BEFORE_REPAIR = 4;
 
   private static final int LOOKS_BEFORE_WRITE = 6;
-  private static final DeviceCommand.Claim CLAIM =
-      new DeviceCommand.Claim(Optional.empty(), true, false);
+  static final DeviceCommand.Claim CLAIM = new DeviceCommand.Claim(Optional.empty(), true, false);
   private static final DeviceCommand.Claim LOOK =
       new DeviceCommand.Claim(Optional.empty(), false, false);
 
@@ -178,6 +177,9 @@ public final class ExclusiveWriter {
       Sent<T> sent = change.send(claim);
       if (sent.outcome == Outcome.TAKEN) {
         return Optional.of(sent.result);
+      }
+      if (sent.outcome == Outcome.UNLISTED) {
+        throw new Refusal(Reason.UNAVAILABLE);
       }
       if (sent.outcome == Outcome.UNKNOWN) {
         if (!repeatable) {

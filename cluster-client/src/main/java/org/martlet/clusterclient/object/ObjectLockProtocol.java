@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.ExclusiveWrites;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
+import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Refusal.Reason;
@@ -183,8 +184,13 @@ public final class ObjectLockProtocol {
     boolean decide(Claim claim, Map<Register, String> registers, boolean removes)
         throws InterruptedException, Refusal {
       DeviceChange decision = claim.change(new Decide(version, registers, removes, bypass));
-      return switch (writes.change(claim, target.request(decision))) {
+      return isTaken(writes.change(claim, target.request(decision)));
+    }
+
+    private static boolean isTaken(Outcome outcome) throws Refusal {
+      return switch (outcome) {
         case TAKEN -> true;
+        case UNLISTED -> throw new Refusal(Reason.UNAVAILABLE);
         case REFUSED, UNKNOWN -> false;
         case FORBIDDEN -> throw new Refusal(Reason.LOCKED);
       };
@@ -198,12 +204,12 @@ public final class ObjectLockProtocol {
           || (decide(claim, Map.of(), true) && bury(claim));
     }
 
-    private boolean bury(Claim claim) throws InterruptedException {
+    private boolean bury(Claim claim) throws InterruptedException, Refusal {
       DeviceChange tombstone =
           new DeleteVersion(version, false, true, bypass)
               .at(claimant.after(claim))
               .withEvent(event);
-      return writes.tell(placement, target.request(tombstone), Subject::isGone);
+      return isTaken(writes.tell(placement, target.request(tombstone), Subject::isGone));
     }
 
     /// Whether a device has the tombstone, no matter which request sent it.

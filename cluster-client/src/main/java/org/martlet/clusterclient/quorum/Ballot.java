@@ -2,20 +2,24 @@ package org.martlet.clusterclient.quorum;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
 import org.martlet.common.model.Timestamp;
 
-/// The present round of a change: the state of each slot, the votes so far, and the clock that the
-/// next round must outbid. [Effect] explains slots and rounds.
+/// The present round of a change: the state of each slot, the votes so far, and what a conflict
+/// means by now. [Effect] explains slots and rounds.
 ///
 /// - Threads: not safe.
 ///
 /// @param <S> the states of a slot
-final class Ballot<S> {
+final class Ballot<S> implements Slots {
+  private final WriteRules rules;
   private final S asked;
   private final int copies;
   private final List<S> slots;
@@ -24,30 +28,36 @@ final class Ballot<S> {
   private int round = 1;
   private boolean grace;
   private boolean nobodyIsLeft;
-  private @Nullable Timestamp toOutbid;
+  private boolean isAboveMajority;
 
   /// @param asked the state of a slot whose device has not answered
-  Ballot(int slots, S asked) {
+  Ballot(WriteRules rules, S asked) {
+    this.rules = rules;
     this.asked = asked;
-    this.copies = slots;
-    this.slots = new ArrayList<>(Collections.nCopies(slots, asked));
+    this.copies = rules.durability().replicas();
+    this.slots = new ArrayList<>(Collections.nCopies(copies, asked));
+    this.isAboveMajority = rules.conflicts() == Conflicts.OVERTAKEN;
   }
 
-  int round() {
+  @Override
+  public int round() {
     return round;
   }
 
   /// What a round begins with: a request for every slot.
   List<Effect> start() {
     List<Effect> effects = new ArrayList<>(size());
-    for (int slot = 0; slot < size(); slot++) {
+    for (int slot = 0; slot < copies; slot++) {
       effects.add(new Effect.Ask(slot));
     }
     return effects;
   }
 
   /// Begins the next round, in which nothing of this one counts.
-  Effect repeat(Timestamp above) {
+  ///
+  /// @param isOfMajority whether a majority has nothing after that clock
+  Effect repeat(Timestamp above, boolean isOfMajority) {
+    isAboveMajority = isOfMajority;
     round++;
     slots.subList(copies, size()).clear();
     Collections.fill(slots, asked);
@@ -55,18 +65,22 @@ final class Ballot<S> {
     votes.clear();
     grace = false;
     nobodyIsLeft = false;
-    toOutbid = null;
     return new Effect.Repeat(above);
   }
 
-  /// Adds an optional slot, and returns its number.
-  int addOptional() {
-    optional.add(size());
+  @Override
+  public int addSlot() {
     slots.add(asked);
     return size() - 1;
   }
 
-  boolean isOptional(int slot) {
+  @Override
+  public void makeOptional(int slot) {
+    optional.add(slot);
+  }
+
+  @Override
+  public boolean isOptional(int slot) {
     return optional.contains(slot);
   }
 
@@ -87,10 +101,6 @@ final class Ballot<S> {
   boolean hasRegular(S state) {
     return IntStream.range(0, size())
         .anyMatch(slot -> state.equals(state(slot)) && !isOptional(slot));
-  }
-
-  private boolean waitsFor(int slot) {
-    return asked.equals(state(slot)) && !isOptional(slot);
   }
 
   /// The number of slots, optional ones included.
@@ -114,8 +124,13 @@ final class Ballot<S> {
   /// Opens a slot for the next device.
   Effect askAgain(int slot) {
     set(slot, asked);
-    optional.remove(slot);
     return new Effect.Ask(slot);
+  }
+
+  /// Opens a further slot, and waits for it.
+  Effect askAnother() {
+    grace = false;
+    return new Effect.Ask(addSlot());
   }
 
   /// Closes a slot for which no device is left.
@@ -128,15 +143,15 @@ final class Ballot<S> {
     return nobodyIsLeft;
   }
 
-  /// The slots that the round waits for; none during the grace, when it does not need them.
-  Set<Integer> silent() {
-    Set<Integer> silent = new TreeSet<>();
-    for (int slot = 0; slot < size() && !grace; slot++) {
-      if (waitsFor(slot)) {
-        silent.add(slot);
+  @Override
+  public Set<Integer> awaited() {
+    Set<Integer> awaited = new TreeSet<>();
+    for (int slot = 0; slot < size(); slot++) {
+      if (asked.equals(state(slot)) && !isOptional(slot)) {
+        awaited.add(slot);
       }
     }
-    return silent;
+    return awaited;
   }
 
   void add(Vote vote) {
@@ -147,17 +162,34 @@ final class Ballot<S> {
     return Collections.unmodifiableList(votes);
   }
 
-  /// Notes that a device has something with this clock, which is later than that of the change.
-  void conflict(Timestamp stored) {
-    toOutbid = toOutbid == null ? stored : Timestamp.max(toOutbid, stored);
+  /// Whether a device that has something later counts as one that took the change. Without a
+  /// majority, that is assumed in the last round.
+  boolean countsConflicts() {
+    return isAboveMajority || (round > 1 && round == rules.rounds());
   }
 
-  /// The newest clock of all conflicts; null if there were none.
-  @Nullable Timestamp toOutbid() {
-    return toOutbid;
+  /// The latest refusal for which a promise is the reason.
+  Optional<Vote> promise() {
+    return votes.stream()
+        .filter(Vote::isPromised)
+        .max(Comparator.comparing(Vote::stored, Comparator.nullsFirst(Comparator.naturalOrder())));
   }
 
-  boolean isInGrace() {
+  /// The clock that another round must exceed; empty if there is no conflict, or no such round.
+  Optional<Timestamp> toOutbid() {
+    boolean isTentative = rules.conflicts() == Conflicts.OUTBID && !isAboveMajority;
+    if (!(isTentative || promise().isPresent()) || round == rules.rounds()) {
+      return Optional.empty();
+    }
+    return votes.stream()
+        .filter(vote -> vote.status() == 409)
+        .flatMap(vote -> Stream.ofNullable(vote.stored()))
+        .max(Comparator.naturalOrder())
+        .filter(newest -> newest.ticks() < Timestamp.MAX_TICKS);
+  }
+
+  @Override
+  public boolean isInGrace() {
     return grace;
   }
 

@@ -1,7 +1,9 @@
 package org.martlet.clusterclient.quorum;
 
 import java.util.Collection;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 
 /// When a change is durable: enough distinct devices have it, on enough distinct servers.
@@ -9,18 +11,12 @@ import org.martlet.clusterclient.quorum.Vote.Voter;
 /// @param replicas how many copies the ring wants, 1 or more
 /// @param quorum how many devices must acknowledge the change, 1 to replicas
 /// @param servers the least number of machines, 1 to quorum
-/// @param majorities each of them must be among the devices, too
-public record DurabilityRule(int replicas, int quorum, int servers, List<Majority> majorities) {
+public record DurabilityRule(int replicas, int quorum, int servers) {
   public DurabilityRule {
     if (quorum < 1 || quorum > replicas || servers < 1 || servers > quorum) {
       throw new IllegalArgumentException(
           "not 1 <= servers <= quorum <= replicas: " + servers + ", " + quorum + ", " + replicas);
     }
-    majorities = List.copyOf(majorities);
-  }
-
-  public DurabilityRule(int replicas, int quorum, int servers) {
-    this(replicas, quorum, servers, List.of());
   }
 
   /// The rule for a ring. If the ring has two servers and two copies are needed, they must be on
@@ -35,18 +31,7 @@ public record DurabilityRule(int replicas, int quorum, int servers, List<Majorit
 
   /// Whether these devices are enough. A device that is named twice counts once.
   public boolean holds(Collection<Voter> acknowledged) {
-    return acknowledged.size() >= quorum
-        && hasDevices(acknowledged)
-        && hasServers(acknowledged)
-        && hasMajorities(acknowledged);
-  }
-
-  private boolean hasMajorities(Collection<Voter> acknowledged) {
-    if (majorities.isEmpty()) {
-      return true;
-    }
-    List<String> devices = acknowledged.stream().map(Voter::device).toList();
-    return majorities.stream().allMatch(majority -> majority.isAmong(devices));
+    return acknowledged.size() >= quorum && hasDevices(acknowledged) && hasServers(acknowledged);
   }
 
   /// Whether there are enough devices, but on too few servers.
@@ -55,10 +40,16 @@ public record DurabilityRule(int replicas, int quorum, int servers, List<Majorit
   }
 
   private boolean hasDevices(Collection<Voter> acknowledged) {
-    return acknowledged.stream().map(Voter::device).distinct().limit(quorum).count() == quorum;
+    return distinct(acknowledged, Voter::device) >= quorum;
   }
 
   private boolean hasServers(Collection<Voter> acknowledged) {
-    return acknowledged.stream().map(Voter::server).distinct().limit(servers).count() == servers;
+    return distinct(acknowledged, Voter::server) >= servers;
+  }
+
+  private static int distinct(Collection<Voter> voters, Function<Voter, String> name) {
+    Set<String> names = new HashSet<>();
+    voters.forEach(voter -> names.add(name.apply(voter)));
+    return names.size();
   }
 }

@@ -9,8 +9,9 @@ import org.martlet.common.model.Timestamp;
 /// the same slot. A *round* begins at 1. [Repeat] starts the next one, and answers from an earlier
 /// round are ignored.
 ///
-/// An error-limited device gets an *optional* slot beyond the n. Its answer counts, but the
-/// decision waits for it only if the change would fail otherwise.
+/// The answer in an *optional* slot counts, but the decision waits for it only if it needs it, and
+/// no other device replaces one that fails. Such slots are for devices that are late or fail often,
+/// and for the primaries of earlier rings. A device that stands in for one gets a further slot.
 public sealed interface Effect extends UploadEffect {
   /// For this slot, ask the next device that was not asked in this round. If there is none left,
   /// tell the decision.
@@ -34,8 +35,13 @@ public sealed interface Effect extends UploadEffect {
   ///
   /// @param status 503 if too few agreed
   /// @param vote the chosen answer, null if there is none
-  record Outcome(int status, @Nullable Vote vote) {
+  /// @param lacksMajority whether it was decided without a majority
+  record Outcome(int status, @Nullable Vote vote, boolean lacksMajority) {
     static final Outcome UNAVAILABLE = new Outcome(503, null);
+
+    public Outcome(int status, @Nullable Vote vote) {
+      this(status, vote, false);
+    }
 
     public boolean isSuccess() {
       return status / 100 == 2;

@@ -1,13 +1,13 @@
 package org.martlet.clusterclient.quorum;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.martlet.clusterclient.quorum.Effect.Outcome;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
@@ -16,15 +16,18 @@ import org.martlet.common.model.Timestamp;
 /// Decides about a PUT whose body waits for the devices' consent: opening, sending, committing.
 ///
 /// - Opening: each device consents (100), answers, or fails and is replaced. After a 409, the
-///   decision repeats the request with a later clock before the body begins; a 412 is final. The
-///   body begins when all devices have answered, or enough have consented and the grace is over. If
-///   enough consented, but on too few servers, one of them makes room for the next device.
+///   decision repeats the request with a clock above all that a majority has; a 412 is final. The
+///   body begins when a majority has consented, and the others have answered or their grace is
+///   over. If enough consented, but on too few servers, a further device is asked.
 /// - Sending: a device that fails or is too slow is given up as long as the others can still make
 ///   the change durable. Otherwise, the whole upload is given up. A device that consents late
 ///   joins the others.
-/// - Committing: a 409 means that somebody who wrote at the same time won, so the device counts.
+/// - Committing: a 409 means that a concurrent write has won, so the device counts: one that had
+///   ended before would have made a device of the majority refuse its consent. A device that
+///   refuses because of a promise does not count: the exclusive write has not seen this one.
 /// - Invariant: a 2xx outcome means that [DurabilityRule#holds] for the devices that answered 2xx
-///   or 409 to the complete body.
+///   or 409 to the complete body. They include a majority, unless the outcome says otherwise.
+/// - Source: `docs/adr/0025-majorities.md`.
 /// - Threads: not safe; the driver calls it under a lock.
 public final class UploadDecision {
   private enum Phase {
@@ -42,15 +45,29 @@ public final class UploadDecision {
     LOST
   }
 
+  private static final Set<Slot> ABLE = Set.of(Slot.CONSENTED, Slot.DONE);
+  private static final Set<Slot> STORED = Set.of(Slot.DONE);
+
   private final WriteRules rules;
   private final Ballot<Slot> ballot;
-  private final Map<Integer, Voter> voters = new HashMap<>();
+
+  /// The last word of each device that has consented, or counts without the body.
+  private final Map<Integer, Vote> agreed = new HashMap<>();
 
   private Phase phase = Phase.OPENING;
 
+  /// Whether the present round has given up on a majority, and whether any round has.
+  private boolean goesOnWithout;
+
+  private boolean wentOnWithout;
+
   public UploadDecision(WriteRules rules) {
     this.rules = rules;
-    this.ballot = new Ballot<>(rules.durability().replicas(), Slot.ASKED);
+    this.ballot = new Ballot<>(rules, Slot.ASKED);
+  }
+
+  public Slots slots() {
+    return ballot;
   }
 
   /// The present round.
@@ -63,23 +80,13 @@ public final class UploadDecision {
     return ballot.start();
   }
 
-  /// Adds an optional slot to the present round, and returns its number.
-  public int addOptionalSlot() {
-    return ballot.addOptional();
-  }
-
-  /// Whether the decision waits for a slot only if it needs it.
-  public boolean isOptional(int slot) {
-    return ballot.isOptional(slot);
-  }
-
   /// A device consents, and waits for the body.
-  public List<UploadEffect> consented(int inRound, int slot, Voter voter) {
+  public List<UploadEffect> consented(int inRound, int slot, Vote consent) {
     if (phase == Phase.FINISHED || inRound != round() || ballot.state(slot) != Slot.ASKED) {
       return List.of();
     }
     ballot.set(slot, Slot.CONSENTED);
-    voters.put(slot, voter);
+    agreed.put(slot, consent);
     return phase == Phase.OPENING ? openOrWait() : List.of(new UploadEffect.Join(slot));
   }
 
@@ -99,17 +106,12 @@ public final class UploadDecision {
     return phase == Phase.OPENING ? replace(slot) : lose(slot);
   }
 
-  /// An optional slot has its replacement already.
   private List<UploadEffect> replace(int slot) {
+    agreed.remove(slot);
     if (ballot.isOptional(slot)) {
       ballot.set(slot, Slot.LOST);
-      return List.of();
+      return openOrWait();
     }
-    return askAgain(slot);
-  }
-
-  private List<UploadEffect> askAgain(int slot) {
-    voters.remove(slot);
     return List.of(ballot.askAgain(slot));
   }
 
@@ -129,21 +131,12 @@ public final class UploadDecision {
     }
     return switch (phase) {
       case OPENING -> {
-        if (ballot.toOutbid() != null || canSucceed(Set.of())) {
-          yield open();
-        }
         ballot.endGrace();
-        yield List.of();
+        yield canSucceed(Set.of()) ? begin() : List.of();
       }
       case COMMITTING -> settle();
       case SENDING, FINISHED -> List.of();
     };
-  }
-
-  /// The slots whose devices have been silent for long, if the upload needs one of them to go on.
-  /// Other devices may then be asked in their place.
-  public Set<Integer> silent(int inRound) {
-    return phase == Phase.OPENING && inRound == round() ? ballot.silent() : Set.of();
   }
 
   /// The devices of these slots have accepted no data for too long. They are given up if the others
@@ -174,7 +167,7 @@ public final class UploadDecision {
     if (phase != Phase.SENDING || inRound != round() || standing.isEmpty()) {
       return List.of();
     }
-    return canSucceed(standing) ? stalled(inRound, standing) : finish(failure(), true);
+    return canGoOn(standing) ? stalled(inRound, standing) : finish(failure(), true);
   }
 
   /// The whole body was passed to every remaining slot.
@@ -191,52 +184,60 @@ public final class UploadDecision {
       return replace(slot);
     }
     if (vote.status() == 412) {
-      return finish(new Outcome(412, vote), true);
+      return finish(new Outcome(412, vote, false), true);
     }
-    Timestamp stored = vote.stored();
-    boolean conflict = vote.status() == 409 && rules.conflicts() == Conflicts.OUTBID;
-    if (conflict && round() == rules.rounds()) {
+    if (vote.status() == 409 && !vote.isPromised() && ballot.countsConflicts()) {
       ballot.set(slot, Slot.DONE);
-      voters.put(slot, vote.voter());
+      agreed.put(slot, vote);
     } else {
       ballot.set(slot, Slot.LOST);
+      agreed.remove(slot);
       ballot.add(vote);
-      if (conflict && stored != null && stored.ticks() < Timestamp.MAX_TICKS) {
-        ballot.conflict(stored);
-      }
     }
     return openOrWait();
   }
 
   private List<UploadEffect> openOrWait() {
-    if (!ballot.waits()) {
-      return open();
+    Optional<Timestamp> newest = ballot.toOutbid();
+    if (newest.isPresent() && (goesOnWithout || isHeard())) {
+      return repeat(newest.get());
     }
-    if (!ballot.isInGrace() && (ballot.toOutbid() != null || canSucceed(Set.of()))) {
-      return List.of(ballot.beginGrace());
+    if (canSucceed(Set.of())) {
+      if (!ballot.waits()) {
+        return begin();
+      }
+      return ballot.isInGrace() ? List.of() : List.of(ballot.beginGrace());
     }
-    return List.of();
+    ballot.endGrace();
+    if (ballot.waits()) {
+      return List.of();
+    }
+    List<Effect> needed = ballot.needOptional();
+    return needed.isEmpty() ? lastResort() : List.copyOf(needed);
   }
 
-  /// Begins the body, repeats the request after a conflict, or gives up.
-  private List<UploadEffect> open() {
-    Timestamp newest = ballot.toOutbid();
-    if (newest != null) {
-      return repeat(newest);
+  /// All devices have answered or failed, and too few have consented.
+  private List<UploadEffect> lastResort() {
+    if (!goesOnWithout && !isHeard() && goOnWithoutMajority()) {
+      return openOrWait();
     }
-    if (!canSucceed(Set.of())) {
-      int spare = ballot.isNobodyLeft() ? -1 : spareSlot();
-      if (spare >= 0) {
-        return askAgain(spare);
-      }
-      Optional<Vote> chosen = AnswerChoice.choose(ballot.votes(), rules.durability());
-      List<Effect> needed = chosen.isEmpty() ? ballot.needOptional() : List.of();
-      if (!needed.isEmpty()) {
-        return List.copyOf(needed);
-      }
-      return finish(
-          chosen.map(vote -> new Outcome(vote.status(), vote)).orElse(Outcome.UNAVAILABLE), true);
+    List<Vote> able = votesIn(ABLE, Set.of());
+    if (!ballot.isNobodyLeft()
+        && includesMajority(able)
+        && rules.durability().lacksOnlyServers(voters(able))) {
+      return List.of(ballot.askAnother());
     }
+    return finish(failure(), true);
+  }
+
+  /// @return false if the policy forbids it
+  private boolean goOnWithoutMajority() {
+    goesOnWithout = !rules.majority().isRequired();
+    wentOnWithout |= goesOnWithout;
+    return goesOnWithout;
+  }
+
+  private List<UploadEffect> begin() {
     Set<Integer> begin = new LinkedHashSet<>();
     for (int slot = 0; slot < ballot.size(); slot++) {
       if (ballot.state(slot) == Slot.CONSENTED) {
@@ -248,35 +249,23 @@ public final class UploadDecision {
     return List.of(new UploadEffect.Begin(begin));
   }
 
-  /// The slot that a device on another server can take, if only another server is missing;
-  /// otherwise -1.
-  private int spareSlot() {
-    Collection<Voter> agreed = votersIn(Set.of(Slot.CONSENTED, Slot.DONE), Set.of());
-    int spare = -1;
-    if (rules.durability().lacksOnlyServers(agreed)) {
-      for (int slot = 0; slot < ballot.size(); slot++) {
-        boolean better = spare < 0 || ballot.state(spare) == Slot.CONSENTED;
-        if (better && (ballot.state(slot) == Slot.LOST || ballot.state(slot) == Slot.CONSENTED)) {
-          spare = slot;
-        }
-      }
-    }
-    return spare;
-  }
-
   private List<UploadEffect> repeat(Timestamp above) {
-    voters.clear();
-    return List.of(ballot.repeat(above));
+    Effect repeat = ballot.repeat(above, !goesOnWithout);
+    agreed.clear();
+    goesOnWithout = false;
+    return List.of(repeat);
   }
 
   private List<UploadEffect> answeredLate(int slot, Vote vote) {
-    boolean superseded = vote.status() == 409 && rules.conflicts() != Conflicts.ANSWER;
+    boolean superseded =
+        vote.status() == 409 && !vote.isPromised() && rules.conflicts() != Conflicts.ANSWER;
     boolean early = phase == Phase.SENDING && vote.statusClass() == 2;
-    if (early || !(vote.statusClass() == 2 || superseded)) {
+    if (early || !agreed.containsKey(slot) || !(vote.statusClass() == 2 || superseded)) {
       ballot.add(vote);
       return lose(slot);
     }
     ballot.set(slot, Slot.DONE);
+    agreed.put(slot, vote);
     return phase == Phase.COMMITTING ? commitOrWait() : List.of();
   }
 
@@ -285,11 +274,11 @@ public final class UploadDecision {
     if (phase == Phase.COMMITTING) {
       return commitOrWait();
     }
-    return canSucceed(Set.of()) ? List.of() : finish(failure(), true);
+    return canGoOn(Set.of()) ? List.of() : finish(failure(), true);
   }
 
   private List<UploadEffect> commitOrWait() {
-    boolean durable = isDurable();
+    boolean durable = areEnough(votesIn(STORED, Set.of()));
     if (!(durable ? ballot.hasRegular(Slot.CONSENTED) : ballot.has(Slot.CONSENTED))) {
       return settle();
     }
@@ -300,33 +289,74 @@ public final class UploadDecision {
   }
 
   private List<UploadEffect> settle() {
-    return finish(isDurable() ? new Outcome(rules.done(), null) : failure(), false);
+    return finish(
+        areEnoughAtLast(votesIn(STORED, Set.of()))
+            ? new Outcome(rules.done(), null, wentOnWithout)
+            : failure(),
+        false);
   }
 
-  private boolean isDurable() {
-    return rules.durability().holds(votersIn(Set.of(Slot.DONE), Set.of()));
-  }
-
+  /// A refusal that enough devices agree on, or 503.
   private Outcome failure() {
-    List<Vote> refusals = ballot.votes().stream().filter(vote -> vote.statusClass() == 4).toList();
-    return AnswerChoice.choose(refusals, rules.durability())
-        .map(vote -> new Outcome(vote.status(), vote))
-        .orElse(Outcome.UNAVAILABLE);
+    List<Vote> refusals =
+        ballot.votes().stream()
+            .filter(vote -> vote.statusClass() == 4 && !vote.isPromised())
+            .toList();
+    AnswerChoice choice =
+        goesOnWithout
+            ? AnswerChoice.ofAny(rules.durability())
+            : AnswerChoice.ofMajority(rules, allVotes());
+    boolean lacksMajority = phase == Phase.OPENING ? !isHeard() : ballot.promise().isEmpty();
+    return choice
+        .choose(refusals)
+        .map(vote -> new Outcome(vote.status(), vote, wentOnWithout))
+        .orElseGet(() -> new Outcome(503, null, lacksMajority));
   }
 
-  /// Whether the change would be durable if every device that can still succeed does.
+  /// Whether the change would succeed if every device that can still store it does.
   private boolean canSucceed(Set<Integer> without) {
-    return rules.durability().holds(votersIn(Set.of(Slot.CONSENTED, Slot.DONE), without));
+    return areEnough(votesIn(ABLE, without));
   }
 
-  private Collection<Voter> votersIn(Set<Slot> states, Set<Integer> without) {
-    List<Voter> found = new ArrayList<>(ballot.size());
-    for (int slot = 0; slot < ballot.size(); slot++) {
-      Voter voter = voters.get(slot);
-      if (voter != null && states.contains(ballot.state(slot)) && !without.contains(slot)) {
-        found.add(voter);
-      }
-    }
+  /// The same, if there is no use in waiting for other devices.
+  private boolean canGoOn(Set<Integer> without) {
+    return areEnoughAtLast(votesIn(ABLE, without));
+  }
+
+  private boolean areEnough(List<Vote> votes) {
+    return rules.durability().holds(voters(votes)) && includesMajority(votes);
+  }
+
+  private boolean areEnoughAtLast(List<Vote> votes) {
+    return rules.durability().holds(voters(votes))
+        && (includesMajority(votes) || (ballot.promise().isEmpty() && goOnWithoutMajority()));
+  }
+
+  private boolean includesMajority(List<Vote> votes) {
+    return goesOnWithout || rules.majority().isAmong(votes, allVotes());
+  }
+
+  private boolean isHeard() {
+    List<Vote> all = allVotes();
+    return rules.majority().isAmong(all, all);
+  }
+
+  private List<Vote> allVotes() {
+    return Stream.concat(agreed.values().stream(), ballot.votes().stream()).toList();
+  }
+
+  private static List<Voter> voters(List<Vote> votes) {
+    return votes.stream().map(Vote::voter).toList();
+  }
+
+  private List<Vote> votesIn(Set<Slot> states, Set<Integer> without) {
+    List<Vote> found = new ArrayList<>(ballot.size());
+    agreed.forEach(
+        (slot, vote) -> {
+          if (states.contains(ballot.state(slot)) && !without.contains(slot)) {
+            found.add(vote);
+          }
+        });
     return found;
   }
 

@@ -2,6 +2,7 @@ package org.martlet.clusterclient.quorum;
 
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Standing;
 
 /// The answer of one device.
 ///
@@ -11,9 +12,57 @@ import org.martlet.common.model.Timestamp;
 ///     none
 /// @param data the clock of the body or tombstone (`X-Backend-Data-Timestamp`), null if it named
 ///     none: then `stored` counts instead
-public record Vote(Voter voter, int status, @Nullable Timestamp stored, @Nullable Timestamp data) {
+/// @param standing whether it counts towards a majority
+/// @param past counts if the device refuses a change because it has a later one
+/// @param isPromised whether it refuses a plain change because it has promised a later clock to an
+///     exclusive write. `stored` includes that clock
+public record Vote(
+    Voter voter,
+    int status,
+    @Nullable Timestamp stored,
+    @Nullable Timestamp data,
+    Standing standing,
+    Past past,
+    boolean isPromised) {
+  public Vote(
+      Voter voter,
+      int status,
+      @Nullable Timestamp stored,
+      @Nullable Timestamp data,
+      Standing standing,
+      Past past) {
+    this(voter, status, stored, data, standing, past, false);
+  }
+
+  public Vote(Voter voter, int status, @Nullable Timestamp stored, @Nullable Timestamp data) {
+    this(voter, status, stored, data, Standing.VOTER, Past.NEVER_HELD);
+  }
+
   public Vote(Voter voter, int status, @Nullable Timestamp stored) {
     this(voter, status, stored, null);
+  }
+
+  /// Whether a change has reached the device before its own request did: from another replica.
+  public enum Past {
+    NEVER_HELD,
+    /// Only a promise keeps it out, and that does not stop another replica from bringing it.
+    NOT_YET,
+    HELD,
+    /// The device does not remember all the time since the change was sent.
+    UNKNOWN
+  }
+
+  /// A device waits for the body of an upload.
+  public static Vote consent(Voter voter, Standing standing) {
+    return new Vote(voter, 100, null, null, standing, Past.NEVER_HELD);
+  }
+
+  public Vote with(Past other) {
+    return new Vote(voter, status, stored, data, standing, other, isPromised);
+  }
+
+  Vote countingAs(int other) {
+    return new Vote(voter, other, stored, data, standing, past, isPromised);
   }
 
   /// A device that answers.

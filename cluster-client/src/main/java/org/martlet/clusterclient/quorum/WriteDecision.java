@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.quorum.Effect.Outcome;
+import org.martlet.clusterclient.quorum.Vote.Past;
+import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
 import org.martlet.clusterclient.quorum.WriteRules.Missing;
 import org.martlet.common.model.Timestamp;
@@ -12,13 +14,19 @@ import org.martlet.common.model.Timestamp;
 /// Decides about a change that is sent whole to n devices at once: small PUT, POST, DELETE, and the
 /// verbs that change accounts and containers.
 ///
-/// If a device fails (no answer, or a status of 500 and above), the next one replaces it. Once a
-/// quorum agrees, the others get a short grace; then [AnswerChoice] selects the answer. If enough
-/// devices agree, but on too few servers, further devices are asked one by one. The answer is 501
-/// only if there is no other, and a quorum lacks the ability.
+/// If a device fails (no answer, or a status of 500 and above), the next one replaces it. Once
+/// [AnswerChoice] finds an answer that a majority agrees on, the others get a short grace. If
+/// enough devices agree, but on too few servers, further devices are asked one by one. Only when
+/// all have answered or failed, and no majority is among them, may any quorum decide. The answer is
+/// 501 only if there is no other, and a quorum lacks the ability.
 ///
-/// - Invariant: a 2xx outcome means that [DurabilityRule#holds] for the devices that acknowledged
-///   the change in the last round. Only the clock of that round counts.
+/// A change that devices refuse because of its clock is sent again only if no client can have read
+/// it. If a silent device leaves that open, the answer is 503. A device that refuses because of a
+/// promise never counts. If that leaves it open, the answer is the 409 of that device.
+///
+/// - Invariant: a 2xx outcome means that [DurabilityRule#holds] for the devices that have the last
+///   round's change or a later one. They include a majority, unless the outcome says otherwise.
+/// - Source: `docs/adr/0025-majorities.md`.
 /// - Threads: not safe; the driver calls it under a lock.
 public final class WriteDecision {
   private enum Slot {
@@ -31,16 +39,21 @@ public final class WriteDecision {
   private final Ballot<Slot> ballot;
   private final List<Vote> unable = new ArrayList<>();
 
-  /// The votes of optional slots. They decide only what the others leave open: else a device and
-  /// the handoff that stands in for it could outvote the other primaries.
-  private final List<Vote> optional = new ArrayList<>();
+  /// The devices that answered in optional slots. Without a majority, they decide only what the
+  /// others leave open: else a device and the handoff that stands in for it could outvote them.
+  private final List<Voter> optional = new ArrayList<>();
 
   private boolean finished;
   private boolean askedElsewhere;
+  private boolean repeatedWithoutMajority;
 
   public WriteDecision(WriteRules rules) {
     this.rules = rules;
-    this.ballot = new Ballot<>(rules.durability().replicas(), Slot.ASKED);
+    this.ballot = new Ballot<>(rules, Slot.ASKED);
+  }
+
+  public Slots slots() {
+    return ballot;
   }
 
   /// The present round.
@@ -51,11 +64,6 @@ public final class WriteDecision {
   /// What to do first: ask a device for every slot.
   public List<Effect> start() {
     return ballot.start();
-  }
-
-  /// Adds an optional slot to the present round, and returns its number.
-  public int addOptionalSlot() {
-    return ballot.addOptional();
   }
 
   /// A device answered.
@@ -70,10 +78,9 @@ public final class WriteDecision {
       return failed(inRound, slot);
     }
     ballot.set(slot, Slot.CLOSED);
-    Vote counted = count(vote);
-    ballot.add(counted);
+    ballot.add(vote);
     if (ballot.isOptional(slot)) {
-      optional.add(counted);
+      optional.add(vote.voter());
     }
     return proceed();
   }
@@ -85,9 +92,9 @@ public final class WriteDecision {
     }
     if (ballot.isOptional(slot)) {
       ballot.set(slot, Slot.CLOSED);
-      return List.of();
+      return proceed();
     }
-    return List.of(new Effect.Ask(slot));
+    return List.of(ballot.askAgain(slot));
   }
 
   /// No device is left to ask for a slot.
@@ -99,108 +106,186 @@ public final class WriteDecision {
     return proceed();
   }
 
-  /// The slots whose devices have been silent for long, if the decision needs one of them. Other
-  /// devices may then be asked as well.
-  public Set<Integer> silent(int inRound) {
-    return ignores(inRound) ? Set.of() : ballot.silent();
-  }
-
   /// The grace that the decision asked for is over.
   public List<Effect> graceOver(int inRound) {
-    return ignores(inRound) || !ballot.isInGrace() ? List.of() : settle();
+    return ignores(inRound) || !ballot.isInGrace()
+        ? List.of()
+        : byMajority().map(this::finish).orElseGet(this::afterPromise);
   }
 
   private boolean ignores(int inRound) {
     return finished || inRound != round();
   }
 
-  /// Notes a conflict; in the last round, it counts as success.
-  private Vote count(Vote vote) {
-    if (vote.status() != 409 || rules.conflicts() != Conflicts.OUTBID) {
-      return vote;
-    }
-    if (round() == rules.rounds()) {
-      return new Vote(vote.voter(), rules.done(), vote.stored());
-    }
-    Timestamp stored = vote.stored();
-    if (stored != null) {
-      ballot.conflict(stored);
-    }
-    return vote;
-  }
-
   private List<Effect> proceed() {
-    if (allClosed()) {
-      return settle();
+    Optional<Outcome> decided = byMajority();
+    if (decided.isPresent()) {
+      if (!ballot.waits()) {
+        return finish(decided.get());
+      }
+      return ballot.isInGrace() ? List.of() : List.of(ballot.beginGrace());
     }
-    if (!ballot.isInGrace() && (ballot.toOutbid() != null || choice().isPresent())) {
-      return List.of(ballot.beginGrace());
+    Optional<Timestamp> newest = ballot.toOutbid();
+    if (newest.isPresent() && isHeard() && !mayHaveHeld(Set.of(Past.NEVER_HELD))) {
+      return repeat(newest.get(), true);
     }
-    return List.of();
+    if (isKeptOut()) {
+      if (!ballot.waits()) {
+        return afterPromise();
+      }
+      return ballot.isInGrace() ? List.of() : List.of(ballot.beginGrace());
+    }
+    ballot.endGrace();
+    if (ballot.waits()) {
+      return List.of();
+    }
+    List<Effect> needed = ballot.needOptional();
+    return needed.isEmpty() ? lastResort() : needed;
   }
 
-  private boolean allClosed() {
-    return !ballot.waits();
+  /// Whether a majority has answered, but a promise keeps it from taking the change.
+  private boolean isKeptOut() {
+    return ballot.promise().isPresent()
+        && isHeard()
+        && !rules
+            .majority()
+            .isAmong(counted().stream().filter(this::took).toList(), ballot.votes());
   }
 
-  private Optional<Vote> choice() {
-    List<Vote> regular = ballot.votes().stream().filter(vote -> !optional.contains(vote)).toList();
-    return choice(regular).or(() -> choice(ballot.votes()));
+  /// A replica can carry a change past a promise, so it is sent again only if no primary is
+  /// known to have it.
+  private List<Effect> afterPromise() {
+    if (!isKeptOut()) {
+      return List.of();
+    }
+    boolean isNowhere =
+        !mayHaveHeld(Set.of(Past.NEVER_HELD, Past.NOT_YET))
+            && ballot.votes().stream()
+                .filter(rules.majority()::isMember)
+                .noneMatch(vote -> took(vote) || vote.past() == Past.HELD);
+    return ballot
+        .toOutbid()
+        .filter(newest -> isNowhere)
+        .map(newest -> repeat(newest, true))
+        .orElseGet(() -> finish(new Outcome(409, ballot.promise().orElseThrow(), false)));
   }
 
-  private Optional<Vote> choice(List<Vote> votes) {
+  private boolean mayHaveHeld(Set<Past> without) {
+    return rules.majority().mayHaveHeld(ballot.votes(), without);
+  }
+
+  private boolean isHeard() {
+    return rules.majority().isAmong(ballot.votes(), ballot.votes());
+  }
+
+  private Optional<Outcome> byMajority() {
+    if (ballot.votes().size() < rules.durability().quorum()) {
+      return Optional.empty();
+    }
+    List<Vote> counted = counted();
+    return choose(AnswerChoice.ofMajority(rules, ballot.votes()), counted)
+        .map(vote -> outcome(vote, counted, false));
+  }
+
+  /// The votes with each conflict as what it means. One that calls for another round is left out.
+  private List<Vote> counted() {
+    List<Vote> votes = ballot.votes();
+    if (rules.conflicts() == Conflicts.ANSWER || votes.stream().noneMatch(WriteDecision::refuses)) {
+      return votes;
+    }
+    // A write that ended before this one began would have made one of any majority refuse it.
+    boolean areConcurrent =
+        ballot.countsConflicts()
+            || rules.majority().isAmong(votes.stream().filter(this::took).toList(), votes);
+    return votes.stream()
+        .filter(vote -> !vote.isPromised())
+        .map(
+            vote ->
+                refuses(vote) && (areConcurrent || took(vote))
+                    ? vote.countingAs(rules.done())
+                    : vote)
+        .filter(vote -> !refuses(vote) || isFinal(vote))
+        .toList();
+  }
+
+  private static boolean refuses(Vote vote) {
+    return vote.status() == 409;
+  }
+
+  /// Whether no clock can outbid a refusal.
+  private static boolean isFinal(Vote refusal) {
+    Timestamp stored = refusal.stored();
+    return stored == null || stored.ticks() == Timestamp.MAX_TICKS;
+  }
+
+  private boolean took(Vote vote) {
+    if (refuses(vote)) {
+      return vote.past() == Past.HELD && !vote.isPromised();
+    }
     return rules.missing() == Missing.COUNTS_AS_DONE
-        ? AnswerChoice.chooseForDelete(votes, rules.durability())
-        : AnswerChoice.choose(votes, rules.durability());
+        ? AnswerChoice.countsForDelete(vote)
+        : vote.statusClass() == 2;
   }
 
-  private List<Effect> settle() {
-    Timestamp newest = ballot.toOutbid();
-    if (newest != null && newest.ticks() < Timestamp.MAX_TICKS) {
-      return repeat(newest);
+  private Optional<Vote> choose(AnswerChoice choice, List<Vote> votes) {
+    return rules.missing() == Missing.COUNTS_AS_DONE
+        ? choice.chooseForDelete(votes)
+        : choice.choose(votes);
+  }
+
+  /// A POST that one device took may spread, so it has not certainly failed.
+  private Outcome outcome(Vote chosen, List<Vote> counted, boolean lacksMajority) {
+    boolean isOpen =
+        rules.missing() == Missing.ASK_ANOTHER
+            && chosen.statusClass() != 2
+            && counted.stream().anyMatch(this::took);
+    return isOpen
+        ? new Outcome(503, null, lacksMajority)
+        : new Outcome(chosen.status(), chosen, lacksMajority);
+  }
+
+  /// All devices have answered or failed, and no majority agrees.
+  private List<Effect> lastResort() {
+    List<Vote> counted = counted();
+    List<Vote> takers = counted.stream().filter(this::took).toList();
+    boolean mayGoOn = !isHeard() && !rules.majority().isRequired();
+    if (!ballot.isNobodyLeft()
+        && (mayGoOn || rules.majority().isAmong(takers, ballot.votes()))
+        && rules.durability().lacksOnlyServers(takers.stream().map(Vote::voter).toList())) {
+      return List.of(ballot.askAnother());
     }
-    Optional<Vote> chosen = choice();
-    if (chosen.isEmpty() && !ballot.isNobodyLeft() && allClosed() && lacksOnlyServers()) {
-      ballot.endGrace();
-      return List.of(ballot.askAgain(rules.durability().replicas() - 1));
+    return mayGoOn ? withoutMajority(counted) : finish(withoutQuorum());
+  }
+
+  private List<Effect> withoutMajority(List<Vote> counted) {
+    Optional<Timestamp> newest = ballot.toOutbid();
+    if (newest.isPresent()) {
+      return repeat(newest.get(), false);
     }
-    boolean done = chosen.isPresent() && chosen.get().statusClass() == 2;
-    if (!done && rules.missing() == Missing.ASK_ANOTHER) {
+    AnswerChoice choice = AnswerChoice.ofAny(rules.durability());
+    List<Vote> regular = counted.stream().filter(vote -> !optional.contains(vote.voter())).toList();
+    Optional<Vote> chosen = choose(choice, regular).or(() -> choose(choice, counted));
+    if (rules.missing() == Missing.ASK_ANOTHER && chosen.filter(this::took).isEmpty()) {
       List<Effect> more = askElsewhere();
       if (!more.isEmpty()) {
         return more;
       }
-      if (ballot.votes().stream().anyMatch(vote -> vote.statusClass() == 2)) {
-        return finish(Outcome.UNAVAILABLE);
-      }
     }
-    return finish(
-        chosen.map(vote -> new Outcome(vote.status(), vote)).orElseGet(this::withoutQuorum));
+    return finish(chosen.map(vote -> outcome(vote, counted, true)).orElseGet(this::withoutQuorum));
   }
 
   private Outcome withoutQuorum() {
     return unable.size() >= rules.durability().quorum()
-        ? new Outcome(501, unable.getFirst())
-        : Outcome.UNAVAILABLE;
+        ? new Outcome(501, unable.getFirst(), false)
+        : new Outcome(503, null, !isHeard());
   }
 
-  private boolean lacksOnlyServers() {
-    boolean delete = rules.missing() == Missing.COUNTS_AS_DONE;
-    return rules
-        .durability()
-        .lacksOnlyServers(
-            ballot.votes().stream()
-                .filter(
-                    vote -> delete ? AnswerChoice.countsForDelete(vote) : vote.statusClass() == 2)
-                .map(Vote::voter)
-                .toList());
-  }
-
-  private List<Effect> repeat(Timestamp above) {
+  private List<Effect> repeat(Timestamp above, boolean isOfMajority) {
+    repeatedWithoutMajority |= !isOfMajority;
     askedElsewhere = false;
     unable.clear();
     optional.clear();
-    return List.of(ballot.repeat(above));
+    return List.of(ballot.repeat(above, isOfMajority));
   }
 
   /// Once in each round, asks one further device for each device that has nothing and knows of
@@ -210,28 +295,16 @@ public final class WriteDecision {
       return List.of();
     }
     askedElsewhere = true;
-    long missing =
-        ballot.votes().stream()
-            .filter(vote -> vote.status() == 404 && vote.stored() == null)
-            .count();
-    List<Effect> effects = new ArrayList<>();
-    for (int slot = 0; slot < ballot.size() && effects.size() < missing; slot++) {
-      if (ballot.state(slot) == Slot.CLOSED) {
-        effects.add(ballot.askAgain(slot));
-      }
-    }
-    if (!effects.isEmpty()) {
-      ballot.endGrace();
-    }
-    return effects;
+    return ballot.votes().stream()
+        .filter(vote -> vote.status() == 404 && vote.stored() == null)
+        .map(vote -> ballot.askAnother())
+        .toList();
   }
 
   private List<Effect> finish(Outcome outcome) {
-    List<Effect> needed = outcome.equals(Outcome.UNAVAILABLE) ? ballot.needOptional() : List.of();
-    if (!needed.isEmpty()) {
-      return needed;
-    }
     finished = true;
-    return List.of(new Effect.Finish(outcome, false));
+    Outcome told =
+        repeatedWithoutMajority ? new Outcome(outcome.status(), outcome.vote(), true) : outcome;
+    return List.of(new Effect.Finish(told, false));
   }
 }

@@ -3,19 +3,28 @@ package org.martlet.clusterclient.quorum;
 /// The rules for one kind of change.
 ///
 /// @param durability when the change is durable
+/// @param majority who must be among the devices that take it
 /// @param conflicts what a 409 means
 /// @param missing what a 404 means
 /// @param done the status of success; a 409 that counts as success counts as this status
 /// @param rounds how often to send the change at most, 1 or more
 public record WriteRules(
-    DurabilityRule durability, Conflicts conflicts, Missing missing, int done, int rounds) {
+    DurabilityRule durability,
+    MajorityRule majority,
+    Conflicts conflicts,
+    Missing missing,
+    int done,
+    int rounds) {
   /// What it means if a device has something newer.
   public enum Conflicts {
     /// The answer counts like others.
     ANSWER,
-    /// The proxy chose the clock, and it was late: choose a later one and repeat. If there are no
-    /// rounds left, somebody wrote at the same time as this request, and won: the device counts.
-    OUTBID
+    /// The clock of the change may be below that of a write which has ended. Then the change is
+    /// sent again with a later one.
+    OUTBID,
+    /// The clock is above all that a majority had when the change began. So the device has a
+    /// concurrent write, which comes after this one: the device counts.
+    OVERTAKEN
   }
 
   /// What it means if a device has nothing.
@@ -24,7 +33,7 @@ public record WriteRules(
     ANSWER,
     /// For DELETE: counts as success if there is no other quorum.
     COUNTS_AS_DONE,
-    /// For POST: another device may have stood in, and have the object.
+    /// For POST: without a majority, a handoff may have the object.
     ASK_ANOTHER
   }
 
@@ -35,7 +44,7 @@ public record WriteRules(
   }
 
   /// For accounts and containers: every answer counts as it is.
-  public static WriteRules plain(DurabilityRule durability) {
-    return new WriteRules(durability, Conflicts.ANSWER, Missing.ANSWER, 201, 1);
+  public static WriteRules plain(DurabilityRule durability, MajorityRule majority) {
+    return new WriteRules(durability, majority, Conflicts.ANSWER, Missing.ANSWER, 201, 1);
   }
 }

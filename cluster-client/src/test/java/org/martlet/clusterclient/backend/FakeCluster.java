@@ -18,6 +18,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -108,7 +110,7 @@ public final class FakeCluster {
                 limiter,
                 config,
                 simulated ? waits : WaitClock.system()),
-            config,
+            new WithoutMajority(StoragePolicies.single(Consistency.AVAILABLE), clock),
             new ReadOrder(STOPPED, () -> new Random(42)),
             (witness, policy, hash) -> missed.add(new Missed(witness.device().device(), hash)),
             () -> HELD_BEFORE);

@@ -19,6 +19,14 @@ class HedgingTest {
   }
 
   @Test
+  void aFewFastReadsCorrectTheFirstDelay() {
+    for (int i = 0; i < 12; i++) {
+      hedging.observe(1);
+    }
+    assertThat(hedging.delay()).isLessThan(Duration.ofMillis(20));
+  }
+
+  @Test
   void theDelayStaysWithinItsBounds() {
     for (int i = 0; i < 10_000; i++) {
       hedging.observe(1);

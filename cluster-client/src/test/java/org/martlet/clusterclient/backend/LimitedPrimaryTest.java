@@ -220,7 +220,7 @@ class LimitedPrimaryTest {
 
     assertThat(claim()).isInstanceOf(Answer.Outbid.class);
     assertThat(claim()).isInstanceOf(Answer.Promised.class);
-    assertThat(fake.waits.elapsed()).isEqualTo(GRACE);
+    assertThat(fake.waits.elapsed()).isEqualTo(GRACE.dividedBy(16));
   }
 
   private Answer claim() throws InterruptedException {
@@ -249,8 +249,7 @@ class LimitedPrimaryTest {
   private UploadFanout upload() {
     BackendRequest request = request();
     request.headers().set(BackendHeaders.COMMIT, "trailers");
-    UploadFanout.UploadLimits limits =
-        new UploadFanout.UploadLimits(QUEUE, Duration.ofSeconds(3), GRACE);
+    UploadFanout.UploadLimits limits = new UploadFanout.UploadLimits(QUEUE, Duration.ofSeconds(3));
     return fake.cluster.upload(placement, request, rules(), above -> request.headers(), limits);
   }
 
@@ -273,6 +272,7 @@ class LimitedPrimaryTest {
   }
 
   private WriteRules rules() {
-    return WriteRules.plain(fake.cluster.durability(placement));
+    return WriteRules.plain(
+        fake.cluster.durability(placement), fake.cluster.majority(placement, 0));
   }
 }

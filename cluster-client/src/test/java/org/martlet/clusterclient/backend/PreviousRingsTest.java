@@ -76,6 +76,31 @@ class PreviousRingsTest {
   }
 
   @Test
+  void anAddedReplicaIsWaitedForThoughNobodyHandsItOver() {
+    moving.replace(ring(2, 0, 1, 2));
+    assertKeptUntilComplete();
+  }
+
+  @Test
+  void soIsOneThatReplacesALostDevice() {
+    moving.replace(ring(2, 1, 2));
+    assertKeptUntilComplete();
+  }
+
+  private void assertKeptUntilComplete() {
+    for (boolean complete : List.of(false, true)) {
+      for (int device = 0; device < 3; device++) {
+        answers.put(
+            "10.0.0." + device + ":6200",
+            "{\"rings\": {\"object-1\": {\"version\": 2, \"settled\": true, \"complete\": %s}}}"
+                .formatted(complete));
+      }
+      rings.check();
+      assertThat(moving.previous().isEmpty()).isEqualTo(complete);
+    }
+  }
+
+  @Test
   void aServerThatHasNotSeenTheNewRingHasNotSettled() {
     moving.replace(ring(2, 1, 2));
     answers(0, true, 2);

@@ -1,7 +1,6 @@
 package org.martlet.clusterclient.backend;
 
 import com.google.common.base.Ticker;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,15 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.LongSupplier;
 import org.martlet.clusterclient.quorum.WriteQuorum;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
@@ -27,20 +23,29 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
-import org.martlet.common.model.PathHasher;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.Standing;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 
-/// Devices that keep one object and its promises, over a network that loses and delays what is sent
+/// Devices that keep objects and their promises, over a network that loses and delays what is sent
 /// and what is answered. Replicas bring each other up to date now and then; a device may be wiped,
 /// and the ring may put another one in the place of a primary.
 ///
 /// Everything happens under one lock, so each device's answer is one moment of the history.
 public final class RegisterDevices implements HttpClient {
+  /// The only metadata that they store.
+  public static final String NOTE = "X-Object-Meta-Note";
+
+  /// The object of tests that need only one.
+  private static final ObjectHash OBJECT =
+      RegisterDevice.HASHER.hash(ObjectPath.object("a", "c", "o"));
+
   private static final int DEVICES = 5;
   private static final int REPLICAS = 3;
 
@@ -51,7 +56,8 @@ public final class RegisterDevices implements HttpClient {
   private final Random random;
   private final int faultsInHundred;
   private final Runnable onTheWay;
-  private final Map<String, Device> devices = new TreeMap<>();
+  private final LongSupplier nanos;
+  private final Map<String, RegisterDevice> devices = new TreeMap<>();
   private final List<Runnable> late = new ArrayList<>();
   private final RingHolder devicesRing;
   private int[] primaries = {0, 1, 2};
@@ -61,32 +67,30 @@ public final class RegisterDevices implements HttpClient {
   private boolean repairs = true;
   private String away = "";
 
-  /// What a device has.
-  private static final class Device {
-    Timestamp promised = Timestamp.ZERO;
-    Timestamp at = Timestamp.ZERO;
-    Optional<String> content = Optional.empty();
-    boolean knowsAll = true;
-
-    void merge(Device other) {
-      promised = Timestamp.max(promised, other.promised);
-      if (other.at.isAfter(at)) {
-        at = other.at;
-        content = other.content;
-      }
-    }
-  }
-
   /// @param faultsInHundred messages that are lost or late
   /// @param onTheWay called for each message before it arrives
   public RegisterDevices(long seed, int faultsInHundred, Runnable onTheWay) {
+    this(seed, faultsInHundred, onTheWay, () -> 0);
+  }
+
+  /// Devices behind a [SimulatedNetwork].
+  public RegisterDevices(long seed, Timeline time) {
+    this(seed, 0, () -> {}, time::nanos);
+  }
+
+  private RegisterDevices(long seed, int faultsInHundred, Runnable onTheWay, LongSupplier nanos) {
+    this.nanos = nanos;
     this.random = new Random(seed);
     this.onTheWay = onTheWay;
     this.faultsInHundred = faultsInHundred;
     for (int i = 0; i < DEVICES; i++) {
-      devices.put("d" + i, new Device());
+      devices.put("d" + i, new RegisterDevice(nanos, -Duration.ofHours(1).toNanos()));
     }
     this.devicesRing = new RingHolder(ring());
+  }
+
+  private RegisterDevice blank() {
+    return new RegisterDevice(nanos, nanos.getAsLong());
   }
 
   private Ring ring() {
@@ -121,13 +125,27 @@ public final class RegisterDevices implements HttpClient {
             WriteQuorum.MAJORITY,
             2);
     ErrorLimiter limiter = new ErrorLimiter(1_000_000, config.errorInterval(), clock);
-    return new StorageCluster(
-        new ClusterRings(holder, holder, Map.of(0, holder)),
-        new PathHasher("pre", "suf"),
+    return cluster(
         new BackendClient(
             devices, BackendSignature.none(clock), limiter, config, WaitClock.system()),
-        config,
+        holder,
+        new WithoutMajority(StoragePolicies.single(Consistency.AVAILABLE), clock),
         new ReadOrder(Ticker.systemTicker(), () -> new Random(1)),
+        missed);
+  }
+
+  static StorageCluster cluster(
+      BackendClient client,
+      RingHolder holder,
+      WithoutMajority withoutMajority,
+      ReadOrder order,
+      MissedCopies missed) {
+    return new StorageCluster(
+        new ClusterRings(holder, holder, Map.of(0, holder)),
+        RegisterDevice.HASHER,
+        client,
+        withoutMajority,
+        order,
         missed,
         () -> Timestamp.ZERO);
   }
@@ -146,8 +164,9 @@ public final class RegisterDevices implements HttpClient {
   /// Only one primary has something, another has nothing, the third promises nothing; and nobody
   /// brings anything to anybody.
   public synchronized void keepOnOne(String content) {
-    devices.get("d0").content = Optional.of(content);
-    devices.get("d0").at = Timestamp.ofTicks(1);
+    devices
+        .get("d0")
+        .merge(OBJECT, RegisterState.written(Timestamp.ofTicks(1), Optional.of(content), ""));
     devices.get("d2").knowsAll = false;
     repairs = false;
   }
@@ -158,7 +177,7 @@ public final class RegisterDevices implements HttpClient {
   }
 
   /// A device brings the others what it has.
-  private synchronized void repair(String name) {
+  synchronized void repair(String name) {
     for (int primary : primaries) {
       if (repairs && !away.equals("d" + primary) && happens(50)) {
         devices.get("d" + primary).merge(devices.get(name));
@@ -182,20 +201,36 @@ public final class RegisterDevices implements HttpClient {
           }
         }
       }
-      case 5, 6 -> devices.get(any()).merge(devices.get(any()));
+      case 5, 6 -> replicate();
       default -> deliver();
     }
   }
 
-  private String any() {
+  /// A device loses what it has in memory.
+  synchronized void restart(String name) {
+    devices.get(name).restart();
+  }
+
+  /// One of the primaries.
+  public synchronized String any() {
     return "d" + primaries[random.nextInt(REPLICAS)];
   }
 
+  /// One primary brings another what it has.
+  public synchronized void replicate() {
+    devices.get(any()).merge(devices.get(any()));
+  }
+
+  /// Whether no device is being filled, and no data moves.
+  public synchronized boolean isAtRest() {
+    return devicesRing.previous().isEmpty()
+        && Arrays.stream(primaries).allMatch(i -> devices.get("d" + i).knowsAll);
+  }
+
   /// One at a time, and only where the others have all: else nobody could know what was lost.
-  private void wipe() {
-    if (devicesRing.previous().isEmpty()
-        && Stream.of(0, 1, 2).allMatch(i -> devices.get("d" + primaries[i]).knowsAll)) {
-      Device empty = new Device();
+  public synchronized void wipe() {
+    if (isAtRest()) {
+      RegisterDevice empty = blank();
       empty.knowsAll = false;
       devices.put(any(), empty);
       wipedAt = messages;
@@ -204,9 +239,9 @@ public final class RegisterDevices implements HttpClient {
 
   /// A device that was wiped has everything that the other primaries have, and votes again. The
   /// others learn nothing.
-  private void fill() {
+  public synchronized void fill() {
     for (int primary : primaries) {
-      Device device = devices.get("d" + primary);
+      RegisterDevice device = devices.get("d" + primary);
       if (!device.knowsAll) {
         Arrays.stream(primaries).forEach(other -> device.merge(devices.get("d" + other)));
         device.knowsAll = true;
@@ -214,47 +249,58 @@ public final class RegisterDevices implements HttpClient {
     }
   }
 
-  /// Another device takes the place of a primary; its data is on its way from now on.
+  /// The proxies hear of a new ring one after the other.
   private void change(List<RingHolder> holders) {
-    if (!devicesRing.previous().isEmpty()
-        || Stream.of(0, 1, 2).anyMatch(i -> !devices.get("d" + primaries[i]).knowsAll)) {
-      return;
+    if (isAtRest() && random.nextInt(DEVICES) >= REPLICAS) {
+      changeRing();
+      for (RingHolder holder : holders) {
+        late.add(() -> holder.replace(ring()));
+      }
     }
-    Set<Integer> used = Arrays.stream(primaries).boxed().collect(Collectors.toSet());
-    int other = random.nextInt(DEVICES);
-    if (used.contains(other)) {
-      return;
-    }
+  }
+
+  /// Another device takes the place of a primary; its data is on its way from now on.
+  public synchronized Ring changeRing() {
+    String other = others().get(random.nextInt(DEVICES - REPLICAS));
     primaries = primaries.clone();
-    primaries[random.nextInt(REPLICAS)] = other;
+    primaries[random.nextInt(REPLICAS)] = Integer.parseInt(other.substring(1));
     version++;
     devicesRing.replace(ring());
-    for (RingHolder holder : holders) {
-      late.add(() -> holder.replace(ring()));
-    }
+    return devicesRing.current();
   }
 
   /// All that was on its way has come: every server, and then every proxy, forgets the old ring.
   private void settle(List<RingHolder> holders) {
-    Device all = new Device();
+    RegisterDevice all = blank();
     devices.values().forEach(all::merge);
     for (int primary : primaries) {
       devices.get("d" + primary).merge(all);
       devices.get("d" + primary).knowsAll = true;
     }
     if (!devicesRing.previous().isEmpty()) {
-      devicesRing.settled(devicesRing.previous());
+      forgetOldRing();
       for (RingHolder holder : holders) {
         holder.replace(ring());
         holder.settled(holder.previous());
       }
-      for (int i = 0; i < DEVICES; i++) {
-        int device = i;
-        if (Arrays.stream(primaries).noneMatch(primary -> primary == device)) {
-          devices.put("d" + i, new Device());
-        }
-      }
     }
+  }
+
+  /// Devices that are no primaries bring what they have to all that are.
+  public synchronized void handOver() {
+    for (int primary : primaries) {
+      others().forEach(other -> devices.get("d" + primary).merge(devices.get(other)));
+    }
+  }
+
+  /// The servers do. Those that are no primaries drop what they have.
+  public synchronized void forgetOldRing() {
+    devicesRing.settled(devicesRing.previous());
+    others().forEach(other -> devices.put(other, blank()));
+  }
+
+  private List<String> others() {
+    return devices.keySet().stream().filter(name -> !isIn(devicesRing.current(), name)).toList();
   }
 
   private void deliver() {
@@ -265,7 +311,7 @@ public final class RegisterDevices implements HttpClient {
 
   /// What one of them has, as somebody finds it who reads without asking the others.
   public synchronized Optional<String> look(Random by) {
-    return devices.get("d" + primaries[by.nextInt(REPLICAS)]).content;
+    return devices.get("d" + primaries[by.nextInt(REPLICAS)]).state(OBJECT).content();
   }
 
   /// Lets everything arrive and all replicas agree.
@@ -276,7 +322,7 @@ public final class RegisterDevices implements HttpClient {
       deliver();
     }
     settle(holders);
-    return devices.get("d" + primaries[0]).content;
+    return devices.get("d" + primaries[0]).state(OBJECT).content();
   }
 
   private boolean happens(int inHundred) {
@@ -292,7 +338,7 @@ public final class RegisterDevices implements HttpClient {
   private synchronized Call arrive(Request request) {
     messages++;
     CompletableFuture<Response> answer = new CompletableFuture<>();
-    String name = request.rawPath().split("/", 3)[1];
+    String name = addressee(request);
     byte[] body = Bodies.readAll(request.body(), 1 << 10).join();
     if (name.equals(away)) {
       answer.completeExceptionally(new HttpFault(HttpFault.Kind.TIMEOUT, "away"));
@@ -319,56 +365,35 @@ public final class RegisterDevices implements HttpClient {
     public void abort() {}
   }
 
-  /// As the object server does; see its `ClaimHandler`.
-  private Response answer(String name, Request request, byte[] body) {
-    Device device = devices.get(name);
-    String given = request.headers().getOr(BackendHeaders.TIMESTAMP, "0");
-    Timestamp at = Timestamp.parse(request.headers().getOr(BackendHeaders.CLOCK, given));
-    if (request.headers().contains(BackendHeaders.CLAIM)) {
-      return claim(name, device, at, request.headers().getOr(BackendHeaders.CLAIM, ""));
-    }
-    if (!device.knowsAll) {
-      return Response.empty(503);
-    }
-    Set<Timestamp> states =
-        Stream.of(request.headers().getOr(BackendHeaders.CLAIMED, "").split(","))
-            .map(Timestamp::parse)
-            .collect(Collectors.toSet());
-    if (!device.promised.equals(at) || !states.contains(device.at)) {
-      return Response.empty(409);
-    }
-    device.at = at;
-    device.content = Optional.of(new String(body, StandardCharsets.UTF_8));
-    return Response.empty(201);
+  /// The device that a request is for.
+  public static String addressee(Request request) {
+    return request.rawPath().split("/", 3)[1];
   }
 
-  private Response claim(String name, Device device, Timestamp at, String how) {
-    int number = Integer.parseInt(name.substring(1));
-    boolean isPrimary = Arrays.stream(primaries).anyMatch(i -> i == number);
-    boolean wasPrimary =
-        devicesRing.previous().stream()
-            .anyMatch(
-                ring ->
-                    ring.primaries(ring.partition(new ObjectHash(0, 0))).stream()
-                        .anyMatch(one -> one.device().equals(name)));
-    if (!isPrimary && !wasPrimary) {
-      return Response.empty(410);
+  /// What a device answers if the request arrives now.
+  public synchronized Response answer(String name, Request request, byte[] body) {
+    return devices.get(name).answer(request, body, standing(name));
+  }
+
+  /// What a device answers to the head of an upload; empty means consent.
+  public synchronized Optional<Response> beforeBody(String name, Request request) {
+    return devices.get(name).beforeBody(request, standing(name));
+  }
+
+  private Standing standing(String name) {
+    boolean wasPrimary = devicesRing.previous().stream().anyMatch(ring -> isIn(ring, name));
+    if (!isIn(devicesRing.current(), name) && !wasPrimary) {
+      return Standing.LEFT;
     }
-    if (!device.knowsAll) {
-      return Response.empty(503);
+    if (!devices.get(name).knowsAll) {
+      return Standing.FILLING;
     }
-    Timestamp newest = Timestamp.max(device.promised, device.at);
-    boolean promises = how.equals("true");
-    if (promises && !at.isAfter(newest)) {
-      return Response.empty(409, Headers.of(BackendHeaders.STORED_TIMESTAMP, newest.internal()));
-    }
-    device.promised = promises ? at : device.promised;
-    Headers told = Headers.of(BackendHeaders.DATA_TIMESTAMP, device.at.internal());
-    device.content.ifPresent(content -> told.set("ETag", content));
-    if (!devicesRing.previous().isEmpty() && !wasPrimary) {
-      told.set(BackendHeaders.NEWCOMER, "true");
-    }
-    return Response.empty(202, told);
+    return devicesRing.previous().isEmpty() || wasPrimary ? Standing.VOTER : Standing.NEWCOMER;
+  }
+
+  private static boolean isIn(Ring ring, String name) {
+    return ring.primaries(ring.partition(new ObjectHash(0, 0))).stream()
+        .anyMatch(one -> one.device().equals(name));
   }
 
   @Override

@@ -91,15 +91,6 @@ class StorageClusterTest {
   }
 
   @Test
-  void everybodyIsAskedWhereEachAnswerCounts() throws Exception {
-    all(204);
-    primaries().get(1).dead();
-    assertThat(fake.cluster.readAll(change("HEAD")))
-        .extracting(BackendAnswer::status)
-        .containsExactly(204, 503, 204);
-  }
-
-  @Test
   void aDeviceThatFailedOftenStillGetsChangesButNoReads() throws Exception {
     all(201);
     FakeDevice bad = primaries().get(0);
@@ -137,7 +128,12 @@ class StorageClusterTest {
     Placement placement = fake.cluster.place(object, 0);
     WriteRules rules =
         new WriteRules(
-            fake.cluster.durability(placement), Conflicts.OUTBID, Missing.ANSWER, 201, 3);
+            fake.cluster.durability(placement),
+            fake.cluster.majority(placement, 0),
+            Conflicts.OUTBID,
+            Missing.ANSWER,
+            201,
+            3);
     assertThatThrownBy(
             () ->
                 fake.cluster.change(

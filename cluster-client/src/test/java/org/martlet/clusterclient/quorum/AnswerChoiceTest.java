@@ -15,6 +15,7 @@ import org.martlet.common.model.Timestamp;
 
 class AnswerChoiceTest {
   private static final DurabilityRule THREE = DurabilityRule.of(WriteQuorum.MAJORITY, 3, 3);
+  private static final AnswerChoice ANY = AnswerChoice.ofAny(THREE);
 
   @Test
   void theFirstClassWithAQuorumGivesItsHighestStatus() {
@@ -38,10 +39,8 @@ class AnswerChoiceTest {
   void aHandoffThatNeverHeardOfItSaysNothing() {
     List<Vote> votes = List.of(vote(0, 404), vote(1, 404, true, null), vote(2, 404, true, null));
 
-    assertThat(AnswerChoice.choose(votes, THREE)).isEmpty();
-    assertThat(
-            AnswerChoice.choose(
-                List.of(vote(0, 404), vote(1, 404, true, Timestamp.ofTicks(5))), THREE))
+    assertThat(ANY.choose(votes)).isEmpty();
+    assertThat(ANY.choose(List.of(vote(0, 404), vote(1, 404, true, Timestamp.ofTicks(5)))))
         .hasValueSatisfying(vote -> assertThat(vote.status()).isEqualTo(404));
   }
 
@@ -52,10 +51,10 @@ class AnswerChoiceTest {
             new Vote(new Voter("a/1", "a", false), 201, null),
             new Vote(new Voter("a/2", "a", false), 201, null));
 
-    assertThat(AnswerChoice.choose(sameServer, THREE)).isEmpty();
-    assertThat(AnswerChoice.choose(sameServer, DurabilityRule.of(WriteQuorum.MAJORITY, 3, 1)))
+    assertThat(ANY.choose(sameServer)).isEmpty();
+    assertThat(AnswerChoice.ofAny(DurabilityRule.of(WriteQuorum.MAJORITY, 3, 1)).choose(sameServer))
         .isPresent();
-    assertThat(AnswerChoice.choose(sameServer, DurabilityRule.of(WriteQuorum.SWIFT, 3, 3)))
+    assertThat(AnswerChoice.ofAny(DurabilityRule.of(WriteQuorum.SWIFT, 3, 3)).choose(sameServer))
         .isPresent();
   }
 
@@ -93,7 +92,8 @@ class AnswerChoiceTest {
     List<Vote> votes = new ArrayList<>();
     statuses.forEach(status -> votes.add(vote(votes.size(), status)));
 
-    AnswerChoice.choose(votes, rule)
+    AnswerChoice.ofAny(rule)
+        .choose(votes)
         .ifPresent(
             chosen -> {
               assertThat(chosen.statusClass()).isBetween(2, 4);
@@ -104,11 +104,11 @@ class AnswerChoiceTest {
   }
 
   private static int choose(int... statuses) {
-    return AnswerChoice.choose(votes(statuses), THREE).map(Vote::status).orElse(503);
+    return ANY.choose(votes(statuses)).map(Vote::status).orElse(503);
   }
 
   private static int chooseForDelete(int... statuses) {
-    return AnswerChoice.chooseForDelete(votes(statuses), THREE).map(Vote::status).orElse(503);
+    return ANY.chooseForDelete(votes(statuses)).map(Vote::status).orElse(503);
   }
 
   private static List<Vote> votes(int... statuses) {

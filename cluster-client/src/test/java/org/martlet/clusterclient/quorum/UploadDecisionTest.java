@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.clusterclient.quorum.WriteDecisionTest.majority;
 import static org.martlet.clusterclient.quorum.WriteDecisionTest.outcome;
 
 import java.util.List;
@@ -10,16 +11,22 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
 import org.martlet.clusterclient.quorum.WriteRules.Missing;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.Standing;
 
 class UploadDecisionTest {
   private static final DurabilityRule THREE = DurabilityRule.of(WriteQuorum.MAJORITY, 3, 3);
 
   private final UploadDecision upload =
-      new UploadDecision(new WriteRules(THREE, Conflicts.OUTBID, Missing.ANSWER, 201, 3));
+      new UploadDecision(
+          new WriteRules(
+              THREE, majority(3, Consistency.STRONG), Conflicts.OUTBID, Missing.ANSWER, 201, 3));
 
   @Test
   void beginsWhenAllConsent() {
@@ -47,15 +54,16 @@ class UploadDecisionTest {
     consent(0);
     upload.exhausted(1, 1);
     List<UploadEffect> effects = upload.exhausted(1, 2);
-    assertThat(effects).containsExactly(new Effect.Finish(Effect.Outcome.UNAVAILABLE, true));
+    assertThat(effects)
+        .containsExactly(new Effect.Finish(new Effect.Outcome(503, null, true), true));
   }
 
   @Test
   void outbidsBeforeTheBody() {
     consent(0);
-    assertThat(upload.answered(1, 1, conflict(1, 80))).containsExactly(new Effect.Grace());
-    assertThat(consent(2)).containsExactly(new Effect.Repeat(Timestamp.ofTicks(80)));
-    assertThat(upload.consented(1, 0, voter(0))).isEmpty();
+    assertThat(upload.answered(1, 1, conflict(1, 80)))
+        .containsExactly(new Effect.Repeat(Timestamp.ofTicks(80)));
+    assertThat(upload.consented(1, 0, Vote.consent(voter(0), Standing.VOTER))).isEmpty();
     assertThat(upload.round()).isEqualTo(2);
   }
 
@@ -72,7 +80,7 @@ class UploadDecisionTest {
     beginAll();
     assertThat(upload.failed(1, 0)).isEmpty();
     assertThat(upload.failed(1, 1))
-        .containsExactly(new Effect.Finish(Effect.Outcome.UNAVAILABLE, true));
+        .containsExactly(new Effect.Finish(new Effect.Outcome(503, null, true), true));
   }
 
   @Test
@@ -95,7 +103,7 @@ class UploadDecisionTest {
     beginAll();
     assertThat(upload.stuck(1, Set.of())).isEmpty();
     assertThat(upload.stuck(1, Set.of(1, 2)))
-        .containsExactly(new Effect.Finish(Effect.Outcome.UNAVAILABLE, true));
+        .containsExactly(new Effect.Finish(new Effect.Outcome(503, null, true), true));
   }
 
   @Test
@@ -105,30 +113,63 @@ class UploadDecisionTest {
   }
 
   @Test
-  void othersMayTakeThePlaceOfSilentDevicesUntilAQuorumConsented() {
+  void outbidsOnlyWhenItHasHeardAMajority() {
+    assertThat(upload.answered(1, 1, conflict(1, 80))).isEmpty();
+
+    assertThat(upload.answered(1, 2, conflict(2, 90)))
+        .containsExactly(new Effect.Repeat(Timestamp.ofTicks(90)));
+  }
+
+  /// The third may be the only one that has a write which has ended.
+  @Test
+  void doesNotBeginOnTheWordOfAHandoffOrOfADeviceThatIsBeingFilled() {
     consent(0);
-    assertThat(upload.silent(1)).containsExactly(1, 2);
-    consent(1);
-    assertThat(upload.silent(1)).isEmpty();
+    assertThat(upload.consented(1, 1, Vote.consent(voter(1), Standing.FILLING))).isEmpty();
+    assertThat(upload.consented(1, upload.slots().addSlot(), consent("h", "x"))).isEmpty();
+
+    assertThat(upload.answered(1, 2, conflict(2, 80)))
+        .containsExactly(new Effect.Repeat(Timestamp.ofTicks(80)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STRONG, 503", "AVAILABLE, 201"})
+  void goesOnWithHandoffsOnlyWhereThePolicyLetsIt(Consistency consistency, int status) {
+    UploadDecision other = new UploadDecision(WriteRules.plain(THREE, majority(3, consistency)));
+    other.consented(1, 0, consent("d0", "a"));
+    other.consented(1, 1, consent("d1", "b"));
+    other.consented(1, 2, consent("h", "c"));
+    List<UploadEffect> effects = other.failed(1, 1);
+    if (effects.isEmpty()) {
+      other.bodyEnded();
+      other.answered(1, 0, vote(0, 201));
+      effects = other.answered(1, 2, new Vote(new Voter("h", "c", true), 201, null));
+    }
+
+    assertThat(outcome(effects)).isEqualTo(new Effect.Outcome(status, null, true));
   }
 
   @Test
-  void makesRoomForADeviceOnASecondServerBeforeTheBody() {
-    upload.consented(1, 0, new Voter("d0", "a", false));
-    upload.consented(1, 1, new Voter("d1", "a", false));
+  void asksADeviceOnASecondServerBeforeTheBody() {
+    upload.consented(1, 0, consent("d0", "a"));
+    upload.consented(1, 1, consent("d1", "a"));
     upload.failed(1, 2);
-    assertThat(upload.consented(1, 2, new Voter("d2", "a", true))).hasSize(1);
-    List<UploadEffect> begin = upload.consented(1, 2, new Voter("d3", "b", true));
-    assertThat(begin).containsExactly(new UploadEffect.Begin(Set.of(0, 1, 2)));
+    assertThat(upload.consented(1, 2, consent("h1", "a"))).containsExactly(new Effect.Ask(3));
+
+    assertThat(upload.consented(1, 3, consent("h2", "b")))
+        .containsExactly(new UploadEffect.Begin(Set.of(0, 1, 2, 3)));
   }
 
   @Test
   void isUnavailableBeforeTheBodyWhereNobodyIsLeftOnASecondServer() {
-    upload.consented(1, 0, new Voter("d0", "a", false));
-    upload.consented(1, 1, new Voter("d1", "a", false));
-    assertThat(upload.consented(1, 2, new Voter("d2", "a", true)))
-        .containsExactly(new Effect.Ask(2));
-    assertThat(outcome(upload.exhausted(1, 2)).status()).isEqualTo(503);
+    upload.consented(1, 0, consent("d0", "a"));
+    upload.consented(1, 1, consent("d1", "a"));
+
+    assertThat(upload.consented(1, 2, consent("h", "a"))).containsExactly(new Effect.Ask(3));
+    assertThat(outcome(upload.exhausted(1, 3)).status()).isEqualTo(503);
+  }
+
+  private static Vote consent(String device, String server) {
+    return Vote.consent(new Voter(device, server, device.startsWith("h")), Standing.VOTER);
   }
 
   @Test
@@ -173,7 +214,15 @@ class UploadDecisionTest {
     DurabilityRule rule = DurabilityRule.of(WriteQuorum.MAJORITY, replicas, 2);
     UploadRun run =
         new UploadRun(
-            new WriteRules(rule, Conflicts.OUTBID, Missing.ANSWER, 201, 3), script, replicas * 2);
+            new WriteRules(
+                rule,
+                majority(replicas, Consistency.STRONG),
+                Conflicts.OUTBID,
+                Missing.ANSWER,
+                201,
+                3),
+            script,
+            replicas * 2);
 
     Effect.Outcome outcome = run.play();
 
@@ -189,7 +238,7 @@ class UploadDecisionTest {
   }
 
   private List<UploadEffect> consent(int slot) {
-    return upload.consented(upload.round(), slot, voter(slot));
+    return upload.consented(upload.round(), slot, Vote.consent(voter(slot), Standing.VOTER));
   }
 
   private static Voter voter(int device) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.martlet.clusterclient.quorum.Effect.Outcome;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Standing;
 
 /// Plays a script of answers against an [UploadDecision] and keeps its own account of who has the
 /// complete body.
@@ -66,11 +67,11 @@ final class UploadRun {
     switch (choice) {
       case 0, 1, 2, 3, 4 -> {
         sending.put(slot, voter);
-        apply(decision.consented(round, slot, voter));
+        apply(decision.consented(round, slot, Vote.consent(voter, Standing.VOTER)));
       }
       case 5 -> {
-        // In the last round a conflict is somebody who won.
-        if (round == rules.rounds()) {
+        // In a later round a conflict is somebody who won.
+        if (round > 1) {
           complete.add(voter);
         }
         apply(decision.answered(round, slot, new Vote(voter, 409, Timestamp.ofTicks(70))));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.martlet.clusterclient.quorum.Effect.Outcome;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.common.model.Timestamp;
@@ -20,6 +21,7 @@ final class WriteRun {
   private final int devices;
   private final Deque<Asked> open = new ArrayDeque<>();
   private final List<Voter> acknowledged = new ArrayList<>();
+  private final List<Voter> overtaken = new ArrayList<>();
   private int nextDevice;
   private boolean grace;
   private Outcome outcome;
@@ -32,7 +34,10 @@ final class WriteRun {
   }
 
   List<Voter> acknowledged() {
-    return acknowledged;
+    long primaries = acknowledged.stream().filter(voter -> !voter.handoff()).count();
+    return decision.round() == 1 && primaries > rules.durability().replicas() / 2
+        ? Stream.concat(acknowledged.stream(), overtaken.stream()).toList()
+        : acknowledged;
   }
 
   Outcome play() {
@@ -66,9 +71,11 @@ final class WriteRun {
 
   private void vote(Asked asked, int status, Timestamp stored) {
     boolean deleted = rules.missing() == WriteRules.Missing.COUNTS_AS_DONE && status == 404;
-    boolean lastRound = asked.round == rules.rounds();
+    if (asked.round == decision.round() && status == 409) {
+      overtaken.add(asked.voter);
+    }
     if (asked.round == decision.round()
-        && (status == rules.done() || deleted || (status == 409 && lastRound))) {
+        && (status == rules.done() || deleted || (status == 409 && asked.round > 1))) {
       acknowledged.add(asked.voter);
     }
     apply(decision.answered(asked.round, asked.slot, new Vote(asked.voter, status, stored)));
@@ -81,6 +88,7 @@ final class WriteRun {
         case Effect.Need need -> throw new AssertionError("no slot is optional");
         case Effect.Repeat repeat -> {
           acknowledged.clear();
+          overtaken.clear();
           nextDevice = 0;
           apply(decision.start());
         }

@@ -1,0 +1,16 @@
+package org.martlet.clusterclient.backend;
+
+import java.util.Collection;
+import org.martlet.common.http.Headers;
+
+/// The last step of every change of an object that enough devices have taken.
+///
+/// - Threads: that of the change; may block.
+@FunctionalInterface
+interface Confirmation {
+  /// Whether the change may be acknowledged. If not, its result is unknown.
+  ///
+  /// @param request as it was last sent
+  /// @param answers those of all devices that had answered it at the decision, refusals included
+  boolean confirms(BackendRequest request, Collection<Headers> answers) throws InterruptedException;
+}

@@ -1,0 +1,223 @@
+package org.martlet.clusterclient.backend;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.quorum.Agreement;
+import org.martlet.common.protocol.ShownState;
+
+/// Does what an [Agreement] decides, until a majority has shown one state of an object.
+///
+/// If devices differ, a write is under way or was cut off. So it looks again, and starts a
+/// [WriteBack] if the difference stays. It goes on looking while that runs: the write itself may
+/// arrive first, or a device may come back.
+///
+/// - Threads: one; blocks.
+final class MajorityRead {
+  /// The time between two looks.
+  private static final Duration PAUSE = Duration.ofMillis(2);
+
+  /// The longest time between two looks while records are copied.
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+
+  /// A name that changes all the time may hide a lasting difference: after so many looks, records
+  /// are copied anyway.
+  private static final int LOOKS_TO_WRITE_BACK = 16;
+
+  /// The read ends after so many looks, without those during a write-back.
+  private static final int MAX_LOOKS = 1000;
+
+  /// The read ends after so many write-backs that have changed nothing.
+  private static final int MAX_IN_VAIN = 3;
+
+  /// The response with the state of a majority.
+  ///
+  /// @param shown what each device that was heard has shown in the last look
+  record Agreed(BackendAnswer answer, ShownState state, Map<String, ShownState> shown) {
+    /// The devices that have shown this state last.
+    Set<String> supporters() {
+      return Maps.filterValues(shown, state::isSame).keySet();
+    }
+
+    /// Whether a device has shown another state.
+    boolean hasDissent() {
+      return !shown.values().stream().allMatch(state::isSame);
+    }
+  }
+
+  private final BackendClient client;
+  private final ReadOrder order;
+  private final WriteBack writeBack;
+  private final ObjectQuery query;
+  private final Map<String, BackendNode> members = new LinkedHashMap<>();
+  private final Agreement agreement;
+  private final boolean mayGoOnWithout;
+
+  private long slowAt;
+  private boolean hasSlow;
+  private @Nullable CompletableFuture<?> copying;
+  private Duration pause = PAUSE;
+  private boolean followsWriteBack;
+  private int looks;
+  private int inVain;
+
+  /// @param mayGoOnWithout whether the client gets an answer also without a majority: then slow
+  ///     devices are not waited for until they time out
+  MajorityRead(
+      BackendClient client,
+      ReadOrder order,
+      WriteBack writeBack,
+      ObjectQuery query,
+      boolean mayGoOnWithout) {
+    this.client = client;
+    this.order = order;
+    this.writeBack = writeBack;
+    this.query = query;
+    this.mayGoOnWithout = mayGoOnWithout;
+    List<String> best = new ArrayList<>();
+    List<String> last = new ArrayList<>(0);
+    for (BackendNode node : order.of(query.placement().members(), BackendNode::device)) {
+      String key = node.key();
+      members.put(key, node);
+      (client.isPunctual(node) ? best : last).add(key);
+    }
+    best.addAll(last);
+    this.agreement = new Agreement(query.placement().electorate(), best, Set.copyOf(last));
+  }
+
+  /// Asks a doubtful device on the side when it has its turn, to learn that it is back.
+  private void probe() {
+    BackendNode first = members.values().iterator().next();
+    if (!client.isPunctual(first) && client.hasRoom(first) && members.size() > 2) {
+      try (Inquiry aside = new Inquiry(client, order)) {
+        aside.send(first, query.request().forState());
+      }
+    }
+  }
+
+  /// Whether it took more than one look.
+  boolean hasLookedAgain() {
+    return looks > 0;
+  }
+
+  /// @return empty if there is no majority for any state
+  Optional<Agreed> run() throws InterruptedException {
+    probe();
+    try (Inquiry inquiry = new Inquiry(client, order)) {
+      boolean goesOn = true;
+      while (goesOn) {
+        switch (agreement.next()) {
+          case Agreement.Use use -> {
+            return Optional.of(agreed(inquiry.take(use.request())));
+          }
+          case Agreement.Ask ask -> ask(inquiry, ask);
+          case Agreement.Await await -> await(inquiry, await.responses());
+          case Agreement.AwaitSlow slow -> goesOn = awaitSlow(inquiry);
+          case Agreement.Differ differ -> goesOn = lookAgain(inquiry, differ.isLasting());
+          case Agreement.NoMajority none -> goesOn = false;
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Agreed agreed(BackendAnswer answer) {
+    return new Agreed(answer, ShownState.of(answer.status(), answer.headers()), agreement.shown());
+  }
+
+  private BackendNode member(String device) {
+    return Objects.requireNonNull(members.get(device));
+  }
+
+  private void ask(Inquiry inquiry, Agreement.Ask ask) {
+    if (hasSlow) {
+      hasSlow = false;
+      query.hedging().count();
+    }
+    slowAt = inquiry.after(query.hedging().delay());
+    inquiry.send(member(ask.device()), ask.inFull() ? query.request() : query.request().forState());
+  }
+
+  private void await(Inquiry inquiry, int responses) throws InterruptedException {
+    if (!hear(inquiry.await(responses, slowAt))) {
+      hasSlow = true;
+      agreement.slow();
+      inquiry.overdue();
+    }
+  }
+
+  private boolean awaitSlow(Inquiry inquiry) throws InterruptedException {
+    hasSlow = false;
+    BackendConfig config = client.config();
+    Duration time = config.connectTimeout().plus(config.nodeTimeout());
+    if (mayGoOnWithout && members.size() > 1) {
+      boolean isLikely = inquiry.expectsReply(node -> !client.isLimited(node));
+      time = isLikely ? config.patience() : config.postQuorumTimeout();
+    }
+    return hear(inquiry.await(1, inquiry.after(time)));
+  }
+
+  /// @return whether there was any reply
+  private boolean hear(List<Inquiry.Reply> replies) {
+    for (Inquiry.Reply reply : replies) {
+      switch (reply) {
+        case Inquiry.Failed failed -> agreement.failed(failed.number());
+        case Inquiry.Shown shown -> {
+          agreement.answered(shown.number(), shown.standing(), shown.state());
+          query.hedging().observe(shown.nanos());
+        }
+      }
+    }
+    return !replies.isEmpty();
+  }
+
+  /// @return false if that is of no use
+  private boolean lookAgain(Inquiry inquiry, boolean isLasting) throws InterruptedException {
+    hasSlow = false;
+    if (followsWriteBack && isLasting) {
+      inVain++;
+      agreement.askEverybody();
+    }
+    if (copying == null) {
+      looks++;
+      if (inVain == MAX_IN_VAIN || looks == MAX_LOOKS) {
+        return false;
+      }
+      if (isLasting || looks % LOOKS_TO_WRITE_BACK == 0) {
+        copying = startWriteBack().orElse(null);
+      }
+    }
+    agreement.lookAgain();
+    inquiry.keepOnly(agreement::mayBeUsed);
+    pause();
+    return true;
+  }
+
+  private Optional<CompletableFuture<Boolean>> startWriteBack() {
+    Map<String, ShownState> shown = agreement.shown();
+    List<BackendNode> nodes =
+        members.keySet().stream().filter(shown::containsKey).map(this::member).toList();
+    return writeBack.start(query, nodes, shown.values());
+  }
+
+  private void pause() throws InterruptedException {
+    CompletableFuture<?> running = copying == null ? new CompletableFuture<>() : copying;
+    pause = copying == null ? PAUSE : Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
+    followsWriteBack = client.clock().await(running, pause);
+    if (followsWriteBack) {
+      copying = null;
+    } else if (pause.equals(LONGEST_PAUSE)) {
+      // A device that is back would spare the client the rest of a long copy.
+      agreement.askEverybody();
+    }
+  }
+}

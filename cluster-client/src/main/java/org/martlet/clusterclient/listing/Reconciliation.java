@@ -1,0 +1,117 @@
+package org.martlet.clusterclient.listing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.clusterclient.backend.Members;
+import org.martlet.clusterclient.quorum.Electorate;
+import org.martlet.common.exchange.RowExchange;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.RowSpan;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes a page that a majority has, although its replicas differ: brings the rows of its span from
+/// the others to one of them, takes the page from that one, and brings its rows to the others.
+///
+/// The first step gives the page every change that was acknowledged before the read. The last one
+/// lets every later read find what the page shows. No step waits for replicas to become equal, so
+/// constant writes do not prolong it.
+///
+/// - Bounds: those of a [RowExchange], one at a time.
+/// - Threads: one, which is blocked.
+final class Reconciliation {
+  private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
+
+  private final Members members;
+  private final Poll poll;
+  private final RowExchange.Terms terms;
+  private final Duration patience;
+
+  /// The replica that gives the page.
+  private final Reply source;
+
+  /// Those that make a majority together with it.
+  private final List<Reply> others;
+
+  /// @param poll has heard a majority
+  /// @param patience for each answer
+  Reconciliation(Members members, Poll poll, RowExchange.Terms terms, Duration patience) {
+    this.members = members;
+    this.poll = poll;
+    this.terms = terms;
+    this.patience = patience;
+    this.others = majority(members.placement().electorate(), poll.replies());
+    this.source = others.removeFirst();
+  }
+
+  /// As few as will do, the one with the latest rows first: then the fewest rows move.
+  private static List<Reply> majority(Electorate electorate, Collection<Reply> replies) {
+    List<Reply> chosen = new ArrayList<>(replies);
+    chosen.sort(Comparator.comparing(Reply::weight).reversed());
+    for (int i = chosen.size() - 1; i > 0; i--) {
+      Reply spare = chosen.remove(i);
+      if (!electorate.isHeard(Reply.standings(chosen))) {
+        chosen.add(i, spare);
+      }
+    }
+    return chosen;
+  }
+
+  /// Merged deletions make a page reach further, so its span is known only afterwards. If that
+  /// happens twice, the span is opened on that side: it cannot grow there any more.
+  ///
+  /// @param expected the span of an earlier page
+  /// @return empty if a device has failed, or the time is over
+  Optional<Reply> run(RowSpan expected) throws InterruptedException {
+    RowSpan span = expected;
+    for (int round = 0; gather(span); round++) {
+      Optional<Reply> page =
+          poll.pageFrom(source.node(), patience).filter(reply -> !reply.hasLeft());
+      if (page.isEmpty()) {
+        break;
+      }
+      RowSpan needed = page.get().proof().span().orElse(span);
+      RowSpan both = span.with(needed);
+      if (both.equals(span) || others.stream().allMatch(other -> other.isLevelWith(source))) {
+        return spread(page.get(), needed) ? page : Optional.empty();
+      }
+      span = round == 0 ? both : opened(span, both);
+    }
+    return Optional.empty();
+  }
+
+  private static RowSpan opened(RowSpan span, RowSpan grown) {
+    return new RowSpan(
+        span.after().equals(grown.after()) ? span.after() : "",
+        span.to().equals(grown.to()) ? span.to() : "");
+  }
+
+  private boolean gather(RowSpan span) {
+    return others.stream()
+        .allMatch(other -> other.isLevelWith(source) || bring(other, source, span));
+  }
+
+  private boolean spread(Reply page, RowSpan span) {
+    return others.stream().allMatch(other -> other.isLevelWith(page) || bring(source, other, span));
+  }
+
+  private boolean bring(Reply from, Reply to, RowSpan span) {
+    RowExchange exchange =
+        new RowExchange(
+            terms,
+            members.rows(from.node(), patience),
+            members.rows(to.node(), patience),
+            members.placement().hash());
+    try {
+      return exchange.thereOnly(span) == RowExchange.Outcome.SAME;
+    } catch (ReplicaFault | LocalFault e) {
+      LOG.debug("rows did not get from {} to {}", from.node().key(), to.node().key(), e);
+      return false;
+    }
+  }
+}
