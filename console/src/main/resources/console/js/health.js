@@ -94,11 +94,11 @@ function Space({ capacity }) {
 }
 
 // Shows a problem with what helps: a button, a command, or a look at other weights if a disk is full, or without it if it is out of service.
-function Problem({ warning: { level, about, problem, advice, command }, devices }) {
+function Problem({ warning: { level, about, problem, advice, command, local_command: local }, devices }) {
   const [style, icon, name] = LEVELS[level], disk = devices.find(one => `${one.node} ${one.device}` === about);
   const weigh = disk && disk.state !== 'unknown' && (disk.state !== 'online' || disk.disk?.fill >= 0.9);
   return html`<li><span class=${'level ' + style}><${Icon} name=${icon} />${name}</span><div><h2>${about}: ${problem}</h2>${advice !== command && html`<p>${advice}</p>`}
-    ${command && html`<${Terminal} lines=${[command]} />`}</div>${weigh && html`<a class="button" href=${link({ page: 'cluster', container: 'rings', path: `object/${disk.node}/${disk.device}` })}>${works(disk) ? 'Try other weights' : 'Plan without this disk'}</a>`}<${Fix} command=${command} /></li>`;
+    ${(command ?? local) && html`<${Terminal} lines=${[command ?? local]} />`}</div>${weigh && html`<a class="button" href=${link({ page: 'cluster', container: 'rings', path: `object/${disk.node}/${disk.device}` })}>${works(disk) ? 'Try other weights' : 'Plan without this disk'}</a>`}<${Fix} command=${command} /></li>`;
 }
 
 export function Health({ status, fault }) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.http.server.TrustedProxies;
 
 /// The web console: the table `[console]`.
@@ -32,9 +33,12 @@ public record ConsoleConfig(
   }
 
   static ConsoleConfig read(ConfigTable table) {
+    String host = table.text("bind_ip", NONE.host());
+    int port = table.integer("bind_port", NONE.port(), 0, 65_535);
+    HostKeys.checkListening(table, "bind_ip", host, "bind_port", port != 0);
     return new ConsoleConfig(
-        table.text("bind_ip", NONE.host()),
-        table.integer("bind_port", NONE.port(), 0, 65_535),
+        host,
+        port,
         TrustedProxies.of(table.texts("trusted_proxies", List.of())),
         table.optionalText("client_url"),
         table.optionalPath("builder_directory"));
@@ -47,7 +51,7 @@ public record ConsoleConfig(
   }
 
   /// Whether keys would cross a network without encryption, on any port.
-  boolean needsTls() {
+  public boolean needsTls() {
     return trustedProxies.isEmpty()
         && !host.equals("localhost")
         && !host.equals("::1")

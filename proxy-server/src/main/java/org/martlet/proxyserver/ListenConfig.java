@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.server.ServerTimeouts;
@@ -31,7 +32,7 @@ public record ListenConfig(
   static ListenConfig read(ConfigTable table) {
     MessageLimits limits = MessageLimits.DEFAULT;
     return new ListenConfig(
-        table.text("bind_ip", "127.0.0.1"),
+        HostKeys.listening(table, "bind_ip", "bind_port"),
         table.integer("bind_port", DEFAULT_PORT, 0, 65_535),
         table.integer("max_connections", HttpServerConfig.DEFAULT_CONNECTIONS, 1, 1_000_000),
         table.integer("max_request_line", limits.startLine(), 1024, 65_536),

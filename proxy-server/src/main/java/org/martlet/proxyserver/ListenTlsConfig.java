@@ -14,6 +14,7 @@ public record ListenTlsConfig(ServerTlsConfig server, int port) {
     if (port != 0 && server.files().isEmpty()) {
       throw new IllegalArgumentException("port needs certificate and key");
     }
+    server = port == 0 ? server : server.besidePlainPort();
   }
 
   static ListenTlsConfig read(ConfigTable table) {

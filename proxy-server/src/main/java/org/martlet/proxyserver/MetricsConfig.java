@@ -1,6 +1,7 @@
 package org.martlet.proxyserver;
 
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 
 /// The port for the proxy's metrics. It is a separate one, since clients can reach the other.
 ///
@@ -11,9 +12,9 @@ public record MetricsConfig(String host, int port, boolean tls) {
   public static final MetricsConfig NONE = new MetricsConfig("127.0.0.1", 0, false);
 
   static MetricsConfig read(ConfigTable table) {
-    return new MetricsConfig(
-        table.text("bind_ip", NONE.host()),
-        table.integer("bind_port", NONE.port(), 0, 65_535),
-        table.bool("tls", NONE.tls()));
+    String host = table.text("bind_ip", NONE.host());
+    int port = table.integer("bind_port", NONE.port(), 0, 65_535);
+    HostKeys.checkListening(table, "bind_ip", host, "bind_port", port != 0);
+    return new MetricsConfig(host, port, table.bool("tls", NONE.tls()));
   }
 }

@@ -9,13 +9,13 @@ import org.martlet.proxyserver.auth.keys.SealingKeys;
 /// The settings that all proxies of a cluster share.
 ///
 /// @param servers how to find and address the storage servers
-/// @param policies of the cluster
 /// @param secret signs clients' tokens
 /// @param sealing seals stored secrets
 /// @param eventReceivers the names of the receivers to which containers can send events
 public record ProxyClusterView(
-    ClusterView servers,
-    StoragePolicies policies,
-    ClusterSecret secret,
-    SealingKeys sealing,
-    Set<String> eventReceivers) {}
+    ClusterView servers, ClusterSecret secret, SealingKeys sealing, Set<String> eventReceivers) {
+
+  public StoragePolicies policies() {
+    return servers.policies();
+  }
+}

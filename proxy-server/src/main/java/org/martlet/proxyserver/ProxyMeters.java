@@ -3,10 +3,16 @@ package org.martlet.proxyserver;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import org.martlet.clusterclient.backend.AgreedReads;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.Hedging;
+import org.martlet.clusterclient.backend.RowMajority;
+import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.clusterclient.lease.LeasedListings;
+import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 
 /// The metrics of a proxy, apart from those of its requests: problems with storage servers, and
@@ -39,6 +45,54 @@ final class ProxyMeters {
         .description("time that changes of settings waited for the leases of other proxies")
         .baseUnit("seconds")
         .register(registry);
+  }
+
+  void register(RowMajority rows) {
+    FunctionCounter.builder("martlet.proxy.rows.sent", rows, RowMajority::sent)
+        .description(
+            "writes whose row the proxy sent itself, because the object servers had brought it to"
+                + " no majority of the container's replicas")
+        .register(registry);
+  }
+
+  void register(MajorityPages pages) {
+    FunctionCounter.builder("martlet.proxy.listing.reconciled", pages, MajorityPages::reconciled)
+        .description("pages and counts of listings whose replicas differed, and were reconciled")
+        .register(registry);
+    FunctionCounter.builder("martlet.proxy.listing.copied.rows", pages, MajorityPages::copiedRows)
+        .description("rows that the proxy brought from one replica to another while it read")
+        .register(registry);
+  }
+
+  void register(WithoutMajority cases) {
+    Gauge.builder(
+            "martlet.proxy.without.majority.last", cases, of -> of.lastContinued().getEpochSecond())
+        .description("when work last continued without a majority, since 1970; 0 for never")
+        .baseUnit("seconds")
+        .register(registry);
+    for (WithoutMajority.Work work : WithoutMajority.Work.values()) {
+      for (boolean wentOn : List.of(true, false)) {
+        FunctionCounter.builder(
+                "martlet.proxy.without.majority", cases, of -> of.count(work, wentOn))
+            .description("work without a majority of the primaries: refused with 503, or continued")
+            .tag("work", work.name().toLowerCase(Locale.ROOT))
+            .tag("result", wentOn ? "continued" : "refused")
+            .register(registry);
+      }
+    }
+  }
+
+  void register(AgreedReads reads) {
+    FunctionCounter.builder("martlet.proxy.differing.reads", reads, AgreedReads::differing)
+        .description("reads of objects whose primaries showed different states")
+        .register(registry);
+    for (boolean isWhole : new boolean[] {true, false}) {
+      FunctionCounter.builder("martlet.proxy.write.backs", reads, of -> of.writeBacks(isWhole))
+          .description(
+              "how often a read had to copy an object between devices before it could answer")
+          .tag("result", isWhole ? "done" : "failed")
+          .register(registry);
+    }
   }
 
   /// @param reads `objects` or `listings`

@@ -29,6 +29,7 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyRequests;
+import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer;
 import org.martlet.proxyserver.auth.users.StoredUsers;
@@ -45,6 +46,7 @@ import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.sign.Credentials;
 import org.martlet.proxyserver.s3.sign.SignatureRules;
 import org.martlet.proxyserver.s3.sign.Signatures;
+import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.swift.Gatekeeper;
 import org.slf4j.Logger;
@@ -61,8 +63,8 @@ public final class ProxyServer implements AutoCloseable {
 
   private final List<HttpServer> ports;
   private final ExecutorService requests;
-  private final RepairHints hints;
-  private final PreviousRings previousRings;
+  private final List<Runnable> stops;
+  private final OwnObjects own;
   private final HttpHandler api;
   private final ReloadableAuth users;
   private final Consumer<ProxyServerConfig> changes;
@@ -70,15 +72,15 @@ public final class ProxyServer implements AutoCloseable {
   private ProxyServer(
       List<HttpServer> ports,
       ExecutorService requests,
-      RepairHints hints,
-      PreviousRings previousRings,
+      List<Runnable> stops,
+      OwnObjects own,
       HttpHandler api,
       ReloadableAuth users,
       Consumer<ProxyServerConfig> changes) {
     this.ports = List.copyOf(ports);
     this.requests = requests;
-    this.hints = hints;
-    this.previousRings = previousRings;
+    this.stops = stops;
+    this.own = own;
     this.api = api;
     this.users = users;
     this.changes = changes;
@@ -103,6 +105,9 @@ public final class ProxyServer implements AutoCloseable {
         cluster
             .servers()
             .client(process.client(), config.backend(), limiter, hints, process.clock());
+    ProxyMeters meters = new ProxyMeters(process.meters());
+    meters.register(storage.withoutMajority());
+    meters.register(storage.rows());
     AccessLog accessLog = accessLog(config.clientApi(), process);
     Services services =
         Services.of(ServiceSettings.of(config), cluster, process.services(), storage);
@@ -115,7 +120,7 @@ public final class ProxyServer implements AutoCloseable {
     Reloadable reloadable = new Reloadable(accessLog, auth, rules);
     AccessKeys keys =
         new AccessKeys(config.accessKeys(), cluster.sealing(), services.own(), auth, around);
-    AccessControl access = AccessControl.of(auth, keys, cache);
+    AccessControl access = AccessControl.of(auth, keys, cache, cluster.secret(), around);
     S3Api s3 = s3(config, cluster, services, access, rules, requests);
     Filter.Next swift =
         Filter.chain(
@@ -143,8 +148,8 @@ public final class ProxyServer implements AutoCloseable {
       return new ProxyServer(
           ports,
           requests,
-          hints,
-          previousRings,
+          List.of(hints::close, previousRings::close),
+          services.own(),
           api,
           auth,
           changed -> {
@@ -229,13 +234,19 @@ public final class ProxyServer implements AutoCloseable {
     return users;
   }
 
+  /// A container for the cluster's own objects, beside those of its users and keys.
+  ///
+  /// @param maxBytes of one object
+  public SmallObjects ownObjects(String container, int maxBytes) {
+    return own.in(AccessKeys.Place.ACCOUNT, container, maxBytes);
+  }
+
   /// Stops listening, and gives running requests the drain timeout. Then cuts them off.
   @Override
   public void close() {
     ports.forEach(HttpServer::close);
     requests.shutdownNow();
-    hints.close();
-    previousRings.close();
+    stops.forEach(Runnable::run);
   }
 
   /// Applies settings that can change while the proxy serves: the access log, the error limits for
@@ -309,6 +320,8 @@ public final class ProxyServer implements AutoCloseable {
         Filter.chain(filters, new KeyRequests(keys, access.filter())),
         AccessRequests.PATH,
         Filter.chain(filters, new AccessRequests(explainer, access.users(), keys, access.filter())),
+        AccountKeys.PATH,
+        Filter.chain(filters, request -> access.filter().handle(request, access.lent()::lend)),
         UserRequests.PATH,
         Filter.chain(filters, new UserRequests(stored, keys, access.users(), access.filter())));
   }
@@ -327,7 +340,8 @@ public final class ProxyServer implements AutoCloseable {
 
   /// A port with TLS lets plain HTTP through to the paths of health checks, which can be keys.
   private static Filter httpsOnly(ProxyServerConfig config, ProxyEnvironment process) {
-    boolean needsTls = process.tls().isPresent() && config.tls().port() == 0;
+    ListenTlsConfig tls = config.tls();
+    boolean needsTls = process.tls().isPresent() && tls.port() == 0 && !tls.server().acceptPlain();
     return (request, next) ->
         needsTls && !request.isSecure()
             ? Response.text(421, "This port takes HTTPS only.\n")

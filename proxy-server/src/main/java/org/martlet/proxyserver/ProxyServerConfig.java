@@ -1,12 +1,14 @@
 package org.martlet.proxyserver;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.model.ByteSize;
+import org.martlet.proxyserver.auth.GroupNames;
 import org.martlet.proxyserver.auth.TempAuthConfig;
 import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
@@ -185,23 +187,32 @@ public record ProxyServerConfig(
   }
 
   private static TempAuthConfig tempAuth(ConfigTable table) {
-    List<TempAuthUser> users = table.tables("user", ProxyServerConfig::user);
+    Map<String, String> required = requiredGroups(table.texts("require_group", List.of()));
+    List<TempAuthUser> users = table.tables("user", one -> user(one, required.values()));
     return new TempAuthConfig(
         users,
         table.texts("reseller_prefix", List.of(TempAuthConfig.DEFAULT_RESELLER_PREFIX)),
-        requiredGroups(table.texts("require_group", List.of())),
+        required,
         table.text("auth_prefix", TempAuthConfig.DEFAULT_AUTH_PREFIX),
         table.text("storage_url_scheme", "default"),
         table.duration("token_life", TempAuthConfig.DEFAULT_TOKEN_LIFE));
   }
 
-  private static TempAuthUser user(ConfigTable table) {
-    return new TempAuthUser(
-        table.requiredText("account"),
-        table.requiredText("user"),
-        table.requiredSecret("key").reveal(),
-        table.texts("groups", List.of()),
-        table.text("url", ""));
+  /// @param required the groups that have a meaning through `require_group`
+  private static TempAuthUser user(ConfigTable table, Collection<String> required) {
+    TempAuthUser user =
+        new TempAuthUser(
+            table.requiredText("account"),
+            table.requiredText("user"),
+            table.requiredSecret("key").reveal(),
+            table.texts("groups", List.of()),
+            table.text("url", ""));
+    GroupNames.doubts(user.groups().stream().filter(group -> !required.contains(group)).toList())
+        .forEach(doubt -> table.warn("groups", "may be wrong: " + doubt));
+    if (!user.url().matches("|(\\$HOST|https?://)\\S+")) {
+      table.warn("url", "is no URL: write one such as \"https://HOST/v1/AUTH_account\"");
+    }
+    return user;
   }
 
   private static Map<String, String> requiredGroups(List<String> entries) {

@@ -8,9 +8,8 @@ import org.martlet.clusterclient.backend.ClusterListings;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.lease.LeasedListings;
-import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.proxyserver.service.AbandonedUploads;
-import org.martlet.proxyserver.service.ContainerObjects;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.OpenObjectSearch;
 import org.martlet.proxyserver.service.Uploads;
@@ -36,15 +35,20 @@ record Services(
     Uploads uploads,
     OpenPartsCache openParts,
     BucketNames names,
-    AccessKeys.Place own) {
+    OwnObjects own) {
   static Services of(
       ServiceSettings config,
       ProxyClusterView cluster,
       ServiceEnvironment process,
       StorageCluster storage) {
+    MajorityPages pages = new MajorityPages(storage);
     LeasedListings leased =
         new LeasedListings(
-            new ClusterListings(storage), UUID.randomUUID().toString(), Thread::sleep);
+            new ClusterListings(storage, pages),
+            storage.withoutMajority(),
+            storage.policies(),
+            UUID.randomUUID().toString(),
+            Thread::sleep);
     CachedInfo cache = config.cache().over(leased);
     ListingServers listingServers = new CurrentListings(leased, cache);
     Accounts accounts =
@@ -62,6 +66,7 @@ record Services(
     ObjectLayers layers =
         ObjectLayers.over(
                 storage,
+                pages,
                 access,
                 process.timestamps(),
                 config.objects(),
@@ -79,6 +84,8 @@ record Services(
             : plain;
     ProxyMeters meters = new ProxyMeters(process.meters());
     meters.register(leased);
+    meters.register(pages);
+    meters.register(storage.agreedReads());
     meters.register(layers.hedging(), "objects");
     meters.register(storage.listingHedging(), "listings");
     Uploads uploads =
@@ -88,9 +95,7 @@ record Services(
             containers,
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
-    AccessKeys.Place own =
-        (account, container) ->
-            new ContainerObjects(layers.objects(), containers, account, container, process.clock());
+    OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock());
     return new Services(
         cache, accounts, containers, access, layers, uploads, openParts, names, own);
   }

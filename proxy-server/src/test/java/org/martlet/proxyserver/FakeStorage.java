@@ -3,10 +3,13 @@ package org.martlet.proxyserver;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Bodies;
@@ -39,7 +42,14 @@ final class FakeStorage implements HttpHandler {
   /// By decoded `/a[/c[/o]]`.
   final NavigableMap<String, Stored> stored = new ConcurrentSkipListMap<>();
 
+  /// When each container was last deleted.
+  private final Map<String, String> deletions = new ConcurrentHashMap<>();
+
   final List<String> transactions = new CopyOnWriteArrayList<>();
+
+  /// Holds back the PUT of an object, by its path, until the result completes.
+  volatile Function<String, CompletableFuture<?>> delay =
+      path -> CompletableFuture.completedFuture(null);
 
   record Stored(Headers headers, byte[] body) {}
 
@@ -61,6 +71,10 @@ final class FakeStorage implements HttpHandler {
         URLDecoder.decode(
             request.rawPath().replaceFirst("^/[^/]+/[^/]+", "").replace("+", "%2B"),
             StandardCharsets.UTF_8);
+    if (request.headers().contains("X-Delete-Timestamp")) {
+      // A container's row: accounts list what is stored.
+      return CompletableFuture.completedFuture(Response.empty(201));
+    }
     return switch (request.method()) {
       case "PUT" -> put(path, request);
       case "POST" ->
@@ -69,11 +83,17 @@ final class FakeStorage implements HttpHandler {
                   ? post(path, request)
                   // It keeps no versions, and has a place for them.
                   : Response.empty(404, Headers.of("X-Backend-Timestamp", "0000000001.00000")));
-      case "DELETE" ->
-          CompletableFuture.completedFuture(
-              Response.empty(stored.remove(path) == null ? 404 : 204));
+      case "DELETE" -> CompletableFuture.completedFuture(delete(path, request));
       default -> CompletableFuture.completedFuture(read(path, request));
     };
+  }
+
+  private Response delete(String path, Request request) {
+    boolean existed = stored.remove(path) != null;
+    if (existed && !isObject(path)) {
+      deletions.put(path, request.headers().getOr("X-Timestamp", "0"));
+    }
+    return Response.empty(existed ? 204 : 404);
   }
 
   private static boolean isObject(String path) {
@@ -82,6 +102,7 @@ final class FakeStorage implements HttpHandler {
 
   private CompletableFuture<Response> put(String path, Request request) {
     return Bodies.readAll(request.body(), MAX_BODY)
+        .thenCompose(body -> delay.apply(path).thenApply(over -> body))
         .thenApply(
             body -> {
               Headers headers = request.headers().copy();
@@ -110,10 +131,13 @@ final class FakeStorage implements HttpHandler {
   private Response read(String path, Request request) {
     boolean withBody = request.method().equals("GET");
     Stored found = stored.get(path);
-    if (found == null) {
-      return Response.empty(404);
-    }
     Headers headers = new Headers();
+    if (found == null) {
+      if (deletions.containsKey(path)) {
+        headers.set(BackendHeaders.DELETE_TIMESTAMP, deletions.get(path));
+      }
+      return Response.empty(404, headers);
+    }
     found.headers.forEach(
         (name, value) -> {
           if (TOLD.matcher(name).matches()) {

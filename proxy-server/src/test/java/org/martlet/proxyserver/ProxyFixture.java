@@ -105,10 +105,10 @@ final class ProxyFixture implements AutoCloseable {
             new ProxyClusterView(
                 new ClusterView(
                     new ClusterRings(ring, ring, Map.of(0, ring)),
+                    new StoragePolicies(List.of(new StoragePolicy(0, "gold", true, false))),
                     new PathHasher("prefix", ""),
                     BackendSignature.with(SECRET.getBytes(StandardCharsets.UTF_8), clock),
                     Duration.ofDays(7)),
-                new StoragePolicies(List.of(new StoragePolicy(0, "gold", true, false))),
                 new ClusterSecret(SECRET.getBytes(StandardCharsets.UTF_8)),
                 new SealingKeys(List.of(SECRET.getBytes(StandardCharsets.UTF_8))),
                 Set.of("audit")),

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigReader;
@@ -109,5 +111,70 @@ class ProxyServerConfigTest {
         .hasMessageContaining("did you mean bind_port")
         .hasMessageContaining("99999")
         .hasMessageContaining("PREFIX:group");
+  }
+
+  @Test
+  void obviousFormsOfHostsAndOriginsAreReadAsTheyAreMeant() throws ConfigException {
+    LoadedConfig<ProxyServerConfig> read =
+        parse(
+            """
+            [s3]
+            domains = ["*.s3.example.com"]
+            public_hosts = ["http://host:8000/", "https://a.example:443", "b:443", "[::1]:80"]
+            [client_api]
+            cors_allow_origin = ["https://App.example.com/", "http://a:80", "http://a:81", "*"]
+            [listen]
+            bind_ip = "::"
+            """);
+    assertThat(read.warnings()).isEmpty();
+    assertThat(read.config().s3().domains()).containsExactly("s3.example.com");
+    assertThat(read.config().s3().publicHosts())
+        .containsExactly("host:8000", "a.example", "b:443", "[::1]:80");
+    assertThat(read.config().clientApi().cors().allowOrigin())
+        .containsExactly("https://app.example.com", "http://a", "http://a:81", "*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "s3.domains = ['s3.*.com']",
+        "s3.public_hosts = ['host/s3']",
+        "client_api.cors_allow_origin = ['app.example.com']",
+        "client_api.cors_allow_origin = ['https://*.example.com']",
+        "domain_remap.storage_domain = ['https://example.com']",
+        "console.bind_ip = '0.0.0.0:8090'"
+      })
+  void whatNeverMatchesStartsWithAWarning(String line) throws ConfigException {
+    assertThat(parse("\n" + line).warnings())
+        .singleElement()
+        .asString()
+        .startsWith("test.toml: line 2: " + line.substring(0, line.indexOf(' ')));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.0.0.0:9000", "http://10.0.0.1", "*", "", "[::]:80", "10.0.0.0/8"})
+  void anAddressAtWhichNobodyCanListenIsRefused(String address) {
+    assertThatThrownBy(() -> parse("[listen]\nbind_ip = '" + address + "'"))
+        .hasMessageContainingAll("line 2: listen.bind_ip", "the port in bind_port");
+  }
+
+  @Test
+  void groupsThatGiveNoRightsGetAWarning() throws ConfigException {
+    String file =
+        """
+        [tempauth]
+        require_group = ["AUTH:.image"]
+        [[tempauth.user]]
+        account = "a"
+        user = "u"
+        key = "k"
+        groups = ["admin", ".reseler_admin", ".Admin", ".admin", ".service", ".image", "staff"]
+        """;
+    assertThat(parse(file).warnings())
+        .allMatch(warning -> warning.contains("line 7"))
+        .satisfiesExactly(
+            first -> assertThat(first).endsWith("did you mean .admin, with the dot?"),
+            second -> assertThat(second).endsWith("did you mean .reseller_admin?"),
+            third -> assertThat(third).endsWith("did you mean .admin?"));
   }
 }

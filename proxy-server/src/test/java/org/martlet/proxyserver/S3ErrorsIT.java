@@ -3,6 +3,8 @@ package org.martlet.proxyserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,33 @@ class S3ErrorsIT {
         "CalculatedDigest",
         "XUFAKrxLKna5cZ2REBfFkg==");
     expect(400, anonymous("PUT", "/photos/b", "hello", "Content-MD5", "x"), "Content-MD5", "x");
+  }
+
+  @Test
+  void aWriteThatLosesAgainstTheDeletionOfItsBucketIsTakenBack() throws Exception {
+    expect(200, tester.ask("PUT", "/raced", ""));
+    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    CompletableFuture<Void> deleted = new CompletableFuture<>();
+    for (FakeStorage server : proxy.storage) {
+      server.delay =
+          path -> {
+            if (!path.endsWith("/raced/o")) {
+              return CompletableFuture.completedFuture(null);
+            }
+            arrived.complete(null);
+            return deleted;
+          };
+    }
+    FutureTask<HttpResponse<String>> put =
+        new FutureTask<>(() -> tester.ask("PUT", "/raced/o", "late"));
+    Thread.ofVirtual().start(put);
+    arrived.get();
+    expect(204, tester.ask("DELETE", "/raced", ""));
+    deleted.complete(null);
+
+    expect(404, put.get(), "Code", "NoSuchBucket");
+    expect(200, tester.ask("PUT", "/raced", ""));
+    expect(404, tester.ask("GET", "/raced/o", ""), "Code", "NoSuchKey");
   }
 
   @Test

@@ -75,6 +75,11 @@ public final class ReloadableAuth implements Filter, Authenticator {
     return current.serves(account);
   }
 
+  /// The name in storage URLs of the account that logins name: `AUTH_test` for `test`.
+  public String storageAccount(String account) {
+    return current.storageAccount(account);
+  }
+
   /// A user as the sender of requests.
   public Principal principal(Identity user) {
     return current.principal(user);

@@ -88,6 +88,11 @@ public final class TempAuth implements Filter, Authenticator {
     return principals.prefixOf(account).isPresent();
   }
 
+  /// The name in storage URLs of the account that logins name: `AUTH_test` for `test`.
+  String storageAccount(String account) {
+    return accountPrefixes.getFirst() + account;
+  }
+
   /// Issues the token that the user would get by logging in.
   String token(KnownUser user, Duration life) {
     return tokens.issue(user, clock.instant().plus(life));
@@ -148,7 +153,7 @@ public final class TempAuth implements Filter, Authenticator {
   /// @param login `account:user`, or the account alone
   boolean owns(Principal who, String login) {
     return who.isResellerAdmin()
-        || who.owned().contains(accountPrefixes.getFirst() + TempAuthPrincipals.tenantOf(login));
+        || who.owned().contains(storageAccount(TempAuthPrincipals.tenantOf(login)));
   }
 
   /// Whether the caller may get a key that signs requests as a user. Nobody may gain a group in

@@ -28,7 +28,7 @@ public record TempAuthUser(
   ///
   /// @throws IllegalArgumentException with a text for the operator
   public static void checkNames(String account, String user, List<String> groups) {
-    if (account.isEmpty() || account.indexOf(':') >= 0 || account.indexOf('/') >= 0) {
+    if (!isAccount(account)) {
       throw new IllegalArgumentException(
           "a user's account is empty or holds a colon or a slash: \"" + account + "\"");
     }
@@ -42,6 +42,11 @@ public record TempAuthUser(
       throw new IllegalArgumentException(
           "user " + account + ":" + user + " has a group without a name");
     }
+  }
+
+  /// Whether a text can stand before the colon of a login.
+  public static boolean isAccount(String account) {
+    return !account.isEmpty() && account.indexOf(':') < 0 && account.indexOf('/') < 0;
   }
 
   /// The name for logging in: `account:user`.

@@ -7,7 +7,8 @@ import org.martlet.common.http.Response;
 import org.martlet.common.runtime.LogFields;
 
 /// Writes one line for each request once its answer is sent, in the form of Swift's proxy; an
-/// answer that was not sent completely has the status 499.
+/// answer that was not sent completely has the status 499, or 503 if the server cut it off
+/// because it stops.
 ///
 /// - Threads: a line may be written on an event loop; its consumer must not block for long.
 public final class AccessLog implements Filter {
@@ -41,14 +42,24 @@ public final class AccessLog implements Filter {
     Response response = next.handle(request);
     AccessLogLine line = new AccessLogLine(request, revealedTokenChars);
     if (response.body().length() == 0) {
-      lines.accept(line.ended(response.status(), 0, clock.instant()));
+      lines.accept(line.ended(status(request, response, true), 0, clock.instant()));
       return response;
     }
     LoggedBody body =
         new LoggedBody(
             response.body(),
             (whole, sent) ->
-                lines.accept(line.ended(whole ? response.status() : 499, sent, clock.instant())));
+                lines.accept(line.ended(status(request, response, whole), sent, clock.instant())));
     return new Response(response.status(), response.headers(), body);
+  }
+
+  private static int status(RequestContext request, Response response, boolean whole) {
+    if (whole && response.status() < 400) {
+      return response.status();
+    }
+    if (request.wasCutOff()) {
+      return 503;
+    }
+    return whole ? response.status() : 499;
   }
 }

@@ -11,6 +11,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.common.runtime.JsonFaults;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,15 +31,7 @@ public final class JsonApi {
   /// @throws ApiException for anything else
   public static JsonNode body(RequestContext request, Set<String> fields, String allowed)
       throws IOException {
-    byte[] body;
-    try {
-      body = new BlockingBody(request.body()).readAll(MAX_BODY);
-    } catch (HttpFault e) {
-      if (e.kind() == HttpFault.Kind.TOO_LARGE) {
-        throw new ApiException(413);
-      }
-      throw e;
-    }
+    byte[] body = bytes(request);
     if (body.length == 0) {
       return JSON.createObjectNode();
     }
@@ -46,12 +39,26 @@ public final class JsonApi {
     try {
       given = JSON.readTree(body);
     } catch (JacksonException e) {
-      throw ApiException.badRequest("The body is no JSON: " + e.getOriginalMessage());
+      throw ApiException.badRequest("The body is no JSON: " + JsonFaults.inWords(e));
     }
     if (!given.isObject() || !fields.containsAll(given.propertyNames())) {
       throw ApiException.badRequest("The body must be a JSON object; it may have " + allowed + ".");
     }
     return given;
+  }
+
+  /// Reads the request's body.
+  ///
+  /// @throws ApiException if it is too long for this API
+  public static byte[] bytes(RequestContext request) throws IOException {
+    try {
+      return new BlockingBody(request.body()).readAll(MAX_BODY);
+    } catch (HttpFault e) {
+      if (e.kind() == HttpFault.Kind.TOO_LARGE) {
+        throw new ApiException(413);
+      }
+      throw e;
+    }
   }
 
   /// A text among the fields; empty if it is missing or null.

@@ -39,6 +39,7 @@ public final class Pipeline implements BlockingHandlers.Blocking {
       context.cameOverTls();
     }
     context.cameThrough(proxies);
+    context.cutOffIf(request::wasCutOff);
     Response response = first.handle(context);
     context.policy().ifPresent(request::concerns);
     return response;

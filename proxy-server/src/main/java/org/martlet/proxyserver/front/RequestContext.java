@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
@@ -75,6 +76,7 @@ public final class RequestContext {
   private Headers forwarded;
   private Comparisons comparisons = new Comparisons();
   private boolean posted;
+  private BooleanSupplier cutOff = () -> false;
 
   private @Nullable Integer policy;
 
@@ -115,6 +117,16 @@ public final class RequestContext {
   /// The request as received, which is what a signature covers. Only the body is this object's.
   public Request received() {
     return new Request(original.method(), original.target(), original.headers(), body);
+  }
+
+  /// Sets who knows whether the server has cut the request off.
+  void cutOffIf(BooleanSupplier condition) {
+    cutOff = condition;
+  }
+
+  /// Whether the server has closed the connection because it stops.
+  boolean wasCutOff() {
+    return cutOff.getAsBoolean();
   }
 
   /// Records that the client speaks TLS to this server.

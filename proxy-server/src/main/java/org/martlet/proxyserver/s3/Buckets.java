@@ -11,10 +11,12 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.s3.acl.Access;
 import org.martlet.proxyserver.s3.acl.AclFields;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.settings.OwnershipSetting;
@@ -36,11 +38,8 @@ import org.martlet.proxyserver.service.policy.Action;
 /// account that the request was signed for.
 final class Buckets {
   /// Each part between dots begins and ends as the whole does: names may become host names.
-  private static final Pattern NAME =
-      Pattern.compile(
-          "(?=.{3,63}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
-  private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
   private static final Pattern REGION_NAME = Pattern.compile("[A-Za-z0-9-]{1,64}");
+  private static final String STORAGE_POLICY = "X-Storage-Policy";
   private static final String LOCATION = "LocationConstraint";
   private static final String REGION = "x-amz-bucket-region";
 
@@ -78,11 +77,8 @@ final class Buckets {
     ObjectPath bucket = request.bucket();
     String name = String.valueOf(bucket.container());
 
-    if (!NAME.matcher(name).matches() || ADDRESS.matcher(name).matches()) {
-      throw new S3Exception(
-              ErrorCode.INVALID_BUCKET_NAME,
-              "A bucket's name has 3 to 63 lower-case letters, digits, hyphens and dots. It begins and"
-                  + " ends with a letter or digit, as does each part between dots.")
+    if (!BucketName.isValid(name)) {
+      throw new S3Exception(ErrorCode.INVALID_BUCKET_NAME, BucketName.RULE)
           .with("BucketName", name);
     }
     ContainerInfo before = containers.current(request.caller(), bucket);
@@ -106,22 +102,42 @@ final class Buckets {
     if (!tags.isEmpty()) {
       settings.addAll(ContainerTags.attributes(tags));
     }
+    Optional<StoragePolicy> policy = policy(request);
     Headers attributes = access.map(Access::attributes).orElseGet(Headers::new);
     if (before.exists()) {
       mustMatch(request, before, settings, access);
+      if (policy.filter(named -> named.index() != before.policy()).isPresent()) {
+        throw differs(request, "it has another storage policy. Nothing changes that");
+      }
       containers.putAgain(request.caller(), bucket, attributes);
     } else {
       if (wantsLock(request)) {
-        locks.begin(request.caller(), bucket, attributes);
+        int index = policy.map(StoragePolicy::index).orElseGet(containers::usualPolicy);
+        locks.begin(request.caller(), bucket, index, attributes);
       }
       attributes.addAll(settings);
       claim(request, bucket);
-      boolean isNew = containers.put(request.caller(), bucket, attributes, Optional.empty());
+      boolean isNew = containers.put(request.caller(), bucket, attributes, policy);
       if (!isNew && !region.equals(FORGIVING)) {
         throw notNew(bucket);
       }
     }
     return Response.empty(200, Headers.of("Location", "/" + name));
+  }
+
+  /// The storage policy that the request names, as in Swift's API.
+  private Optional<StoragePolicy> policy(S3Request request) {
+    return Optional.ofNullable(request.headers().get(STORAGE_POLICY))
+        .map(
+            name ->
+                containers
+                    .offeredPolicy(name)
+                    .orElseThrow(
+                        () ->
+                            S3Errors.invalidArgument(
+                                STORAGE_POLICY,
+                                name,
+                                "New buckets cannot have this storage policy.")));
   }
 
   private static boolean hasAcl(ContainerInfo bucket) {

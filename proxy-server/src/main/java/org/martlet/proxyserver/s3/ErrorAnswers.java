@@ -14,6 +14,7 @@ import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.container.ConditionFailure;
+import org.martlet.proxyserver.service.container.DeletedContainerFailure;
 import org.martlet.proxyserver.service.container.DigestFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
@@ -60,6 +61,7 @@ final class ErrorAnswers {
           new S3Exception(
               ErrorCode.INVALID_REQUEST,
               "A segment of this large object is gone, has changed, or you may not read it.");
+      case DeletedContainerFailure deleted -> byKind(failure, about, false);
       default -> byKind(failure, about, bucketExists);
     };
   }

@@ -17,6 +17,7 @@ import org.martlet.proxyserver.s3.lock.LockFields;
 import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.VersionIds;
+import org.martlet.proxyserver.service.container.DeletedContainerFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
@@ -219,6 +220,8 @@ final class ObjectWrites {
       }
       Optional<VersionId> marker = objects.delete(caller, path, condition).marker();
       return new Deleted(Optional.empty(), marker.map(VersionId::toString));
+    } catch (DeletedContainerFailure lost) {
+      throw lost;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING && condition.isEmpty()) {
         // A bucket with versions now has a delete marker, although there was nothing to delete.

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
+import org.martlet.proxyserver.s3.sign.SignatureRules;
 
 /// How the S3 API is reached.
 ///
@@ -35,6 +37,10 @@ public record S3Config(
             "a domain of the S3 API is a host's name without port: \"" + domain + "\"");
       }
     }
+    if (publicHosts.size() > SignatureRules.MAX_HOSTS) {
+      throw new IllegalArgumentException(
+          "public_hosts has more than " + SignatureRules.MAX_HOSTS + " hosts");
+    }
     if (!region.matches("[a-z0-9-]{1,64}")) {
       throw new IllegalArgumentException("the region is no name of one: \"" + region + "\"");
     }
@@ -43,9 +49,9 @@ public record S3Config(
   public static S3Config read(ConfigTable table) {
     return new S3Config(
         table.bool("enabled", DEFAULT.enabled),
-        table.texts("domains", DEFAULT.domains),
+        HostKeys.domains(table, "domains"),
         table.text("region", DEFAULT.region),
-        table.texts("public_hosts", DEFAULT.publicHosts),
+        HostKeys.hostHeaders(table, "public_hosts"),
         port(table.integer("port", 0, 0, 65_535)),
         table.bool("unique_bucket_names", DEFAULT.uniqueNames),
         table.bool("encrypted_disks", DEFAULT.encryptedDisks));

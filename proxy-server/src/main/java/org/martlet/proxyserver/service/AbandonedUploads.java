@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerListener;
@@ -18,7 +17,7 @@ import org.martlet.proxyserver.service.object.Objects;
 /// Aborts the open uploads of a deleted container, so that a new container of that name has none.
 ///
 /// It does so after the deletion, and again before the name is used anew: a deletion can be cut
-/// off, and other proxies begin uploads until they notice it.
+/// off, and an upload may begin while it runs.
 ///
 /// - Errors: none; containers can be created and deleted while their uploads cannot be reached.
 /// - Threads: any; blocks.
@@ -41,12 +40,8 @@ public final class AbandonedUploads implements ContainerListener {
   public void changing(Caller caller, ObjectPath container, Headers attributes)
       throws InterruptedException {
     try {
-      Caller inner = new FollowUp(caller);
-      // An abort cannot be undone, so neither the cache nor a single replica decides.
-      if (!containers.info(container).exists()
-          && !page(inner, UploadNames.uploads(container), "").isEmpty()
-          && !containers.current(inner, container).exists()) {
-        abortAll(inner, container);
+      if (!containers.info(container).exists()) {
+        abortAll(new FollowUp(caller), container);
       }
     } catch (Failure unreachable) {
       // They stay open, and their owner can list and abort them.
@@ -62,23 +57,15 @@ public final class AbandonedUploads implements ContainerListener {
     }
   }
 
-  /// Leaves uploads that are younger than the request: another request may have created the
-  /// container meanwhile.
+  /// Another request may create the container meanwhile, and clocks may differ. So an upload is
+  /// aborted only if the container was missing after the upload was listed.
   private void abortAll(Caller caller, ObjectPath container) throws InterruptedException {
     ObjectPath records = UploadNames.uploads(container);
-    Timestamp start = Timestamp.of(caller.at());
     for (List<String> page = page(caller, records, "");
-        !page.isEmpty();
+        !page.isEmpty() && !containers.current(caller, container).exists();
         page = page(caller, records, page.getLast())) {
-      List<String> earlier =
-          page.stream()
-              .filter(
-                  name ->
-                      UploadNames.open(name)
-                          .filter(open -> !open.begun().isAfter(start))
-                          .isPresent())
-              .toList();
-      FewAtOnce.each(earlier, AT_ONCE, name -> abort(caller, records, name));
+      List<String> open = page.stream().filter(name -> UploadNames.open(name).isPresent()).toList();
+      FewAtOnce.each(open, AT_ONCE, name -> abort(caller, records, name));
     }
   }
 
@@ -93,7 +80,7 @@ public final class AbandonedUploads implements ContainerListener {
       objects.delete(
           caller, ObjectPath.object(records.account(), String.valueOf(records.container()), name));
     } catch (Failure failure) {
-      // Listings lag behind.
+      // Somebody else has ended it.
       if (failure.kind() != Failure.Kind.MISSING) {
         throw failure;
       }

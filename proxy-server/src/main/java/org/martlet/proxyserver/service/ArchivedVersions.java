@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
-import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
@@ -23,7 +23,7 @@ final class ArchivedVersions {
   private static final int PAGE = 10;
   private static final int MAX_BYTES = 1 << 20;
 
-  private final StorageCluster cluster;
+  private final ListingPages pages;
   private final String transactionId;
   private final ObjectPath container;
   private final String prefix;
@@ -34,8 +34,8 @@ final class ArchivedVersions {
   /// @param isDeletion whether this is only a marker of a deletion
   record Version(ObjectPath path, boolean isDeletion) {}
 
-  ArchivedVersions(StorageCluster cluster, Caller caller, Archive archive, ObjectPath object) {
-    this.cluster = cluster;
+  ArchivedVersions(ListingPages pages, Caller caller, Archive archive, ObjectPath object) {
+    this.pages = pages;
     this.transactionId = caller.transactionId();
     this.container = archive.container(object);
     this.prefix = Archive.prefix(object);
@@ -54,7 +54,7 @@ final class ArchivedVersions {
   private void readPage() throws InterruptedException {
     ListingPart part = new ListingPart(PAGE, marker, "", prefix, "", Optional.empty(), true);
     BackendAnswer answer =
-        cluster.read(
+        pages.read(
             BackendRequest.of("GET", container, new Headers(), transactionId)
                 .withQuery(part.query()),
             false);

@@ -11,6 +11,11 @@ public interface ChangeMarks {
   /// The present mark of a name; this usually takes no request.
   String mark(String name);
 
+  /// Whether content must not be used unless it is known to be current.
+  default boolean isStrong() {
+    return false;
+  }
+
   /// Replaces the marks of these names, and returns when no proxy has the old ones any more.
   void changeMarks(Collection<String> names) throws InterruptedException;
 }

@@ -45,14 +45,17 @@ public final class ContainerObjects implements SmallObjects {
   private final UploadStore listings;
   private final ObjectPath container;
   private final InstantSource clock;
+  private final int maxBytes;
 
   /// @param account begins with a dot; clients cannot reach such accounts
+  /// @param maxBytes of one object
   public ContainerObjects(
       Objects objects,
       Containers containers,
       String account,
       String container,
-      InstantSource clock) {
+      InstantSource clock,
+      int maxBytes) {
     if (!account.startsWith(".")) {
       throw new IllegalArgumentException("clients may reach the account " + account);
     }
@@ -61,6 +64,7 @@ public final class ContainerObjects implements SmallObjects {
     this.listings = new ContainerUploads(containers);
     this.container = ObjectPath.container(account, container);
     this.clock = clock;
+    this.maxBytes = maxBytes;
   }
 
   private ObjectPath path(String name) {
@@ -83,7 +87,7 @@ public final class ContainerObjects implements SmallObjects {
       throw failure;
     }
     try {
-      return Optional.of(new BlockingBody(found.body()).readAll(MAX_BYTES));
+      return Optional.of(new BlockingBody(found.body()).readAll(maxBytes));
     } catch (HttpFault e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
@@ -121,7 +125,7 @@ public final class ContainerObjects implements SmallObjects {
       Optional<Instant> until,
       Optional<WriteCondition> condition)
       throws InterruptedException {
-    if (content.length > MAX_BYTES) {
+    if (content.length > maxBytes) {
       throw new Failure(Failure.Kind.TOO_LARGE);
     }
     if (!containers.info(container).exists()) {
@@ -159,6 +163,11 @@ public final class ContainerObjects implements SmallObjects {
   @Override
   public String mark(String name) {
     return Strings.nullToEmpty(containers.info(container).header(markOf(name)));
+  }
+
+  @Override
+  public boolean isStrong() {
+    return containers.areOwnStrong();
   }
 
   @Override

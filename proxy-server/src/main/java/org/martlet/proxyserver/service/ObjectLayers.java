@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service;
 
 import org.martlet.clusterclient.backend.Hedging;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.ExclusiveWriter;
@@ -22,6 +23,7 @@ import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.ObjectWriter;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.PlainObjects;
+import org.martlet.proxyserver.service.object.RacingWrites;
 import org.martlet.proxyserver.service.object.RetentionAndLegalHold;
 import org.martlet.proxyserver.service.object.VersionLocks;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
@@ -55,6 +57,7 @@ public record ObjectLayers(
   /// @param listingLimit entries that one listing of a container has at most
   public static ObjectLayers over(
       StorageCluster cluster,
+      ListingPages pages,
       ObjectAccess access,
       TimestampSource timestamps,
       ObjectConfig config,
@@ -64,20 +67,17 @@ public record ObjectLayers(
     Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
-    ObjectWriter writer = new ObjectWriter(cluster, exclusive, timestamps, config, maxSize, heap);
+    ObjectWriter writer =
+        new ObjectWriter(cluster, reader, exclusive, timestamps, config, maxSize, heap);
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
-    PlainObjects plain = new PlainObjects(access, reader, writer, locks);
+    RacingWrites racing = new RacingWrites(access, cluster, writer, locks);
+    PlainObjects plain = new PlainObjects(access, reader, writer, locks, racing);
     Objects linked = new SymlinkObjects(plain);
-    Objects archiving = new VersionedWrites(linked, cluster, access);
+    Objects archiving = new VersionedWrites(linked, pages, access);
     Objects dynamic =
         new DynamicLargeObjects(
-            archiving,
-            new StaticLargeObjects(archiving, heap),
-            cluster,
-            access,
-            listingLimit,
-            heap);
+            archiving, new StaticLargeObjects(archiving, heap), pages, access, listingLimit, heap);
     StaticLargeObjects joined = new StaticLargeObjects(dynamic, heap);
     Objects uppermost = new MarkedEtags(joined, access);
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);

@@ -10,7 +10,7 @@ import java.util.Optional;
 ///   answer.
 /// - Threads: any; blocks.
 public interface SmallObjects extends ChangeMarks {
-  /// The largest size of one object.
+  /// The largest size of one object, unless its container was opened for more.
   int MAX_BYTES = 64 << 10;
 
   /// The newest content under a name. It includes all writes and deletions that ended before this

@@ -96,6 +96,13 @@ final class UploadParts {
       Optional<String> md5,
       Supplier<Headers> facts)
       throws InterruptedException {
+    Optional<UploadToken> before;
+    try {
+      before = counting(caller, upload, number);
+    } catch (RuntimeException | InterruptedException e) {
+      body.close();
+      throw e;
+    }
     UploadToken attempt = UploadToken.next(clock.next(), random);
     AtomicLong size = new AtomicLong();
     Body counted =
@@ -117,8 +124,11 @@ final class UploadParts {
     UploadedPart part =
         new UploadedPart(
             number, stored.etag(), size.get(), stored.at().secondsRoundedUp(), facts.get().copy());
-    Optional<Recorded> other = find(caller, upload, number, Consistency.NEWEST);
-    if (other.filter(found -> found.attempt().isAfter(attempt)).isEmpty()) {
+    Optional<UploadToken> other = counting(caller, upload, number);
+    // One that had ended before is replaced whatever its token says: clocks differ.
+    boolean overtaken =
+        !other.equals(before) && other.filter(found -> found.isAfter(attempt)).isPresent();
+    if (!overtaken || !isListed(caller, upload, number)) {
       Headers attributes =
           Headers.of("Content-Type", TYPE)
               .set(Attributes.UPLOAD + "Try", attempt.text())
@@ -128,6 +138,20 @@ final class UploadParts {
       objects.write(caller, record(upload, number), object(attributes), Body.empty());
     }
     return part;
+  }
+
+  /// The attempt that counts now.
+  private Optional<UploadToken> counting(Caller caller, OpenUpload upload, int number)
+      throws InterruptedException {
+    return find(caller, upload, number, Consistency.MAJORITY).map(Recorded::attempt);
+  }
+
+  /// A record can be read before it is listed. Until then its attempt is not acknowledged, and
+  /// cannot stand in for another.
+  private boolean isListed(Caller caller, OpenUpload upload, int number)
+      throws InterruptedException {
+    ListingPart row = ListingPart.first(1).withPrefix(upload.token() + RECORD + digits(number));
+    return !store.list(caller, upload.parts(), row).isEmpty();
   }
 
   private static NewObject object(Headers attributes) {
@@ -170,8 +194,8 @@ final class UploadParts {
   /// Reads the records of parts, several at once, up to the first part that is missing or not
   /// wanted. That one decides, so those after it may be absent from the result.
   ///
-  /// @param etags the expected ETag for each number, in ascending order; if a replica of the record
-  ///     has another one, the newest replica decides
+  /// @param etags the expected ETag for each number, in ascending order; if a majority shows
+  ///     another one, the handoffs are asked too
   /// @return only parts with the expected ETag
   Map<Integer, Recorded> find(
       Caller caller, OpenUpload upload, Map<Integer, String> etags, Predicate<UploadedPart> wanted)
@@ -187,7 +211,8 @@ final class UploadParts {
             return;
           }
           Predicate<Recorded> matches = part -> part.part().etag().equals(listed.getValue());
-          Optional<Recorded> any = find(caller, upload, number, Consistency.ANY).filter(matches);
+          Optional<Recorded> any =
+              find(caller, upload, number, Consistency.MAJORITY).filter(matches);
           if (any.isEmpty()) {
             any = find(caller, upload, number, Consistency.NEWEST).filter(matches);
           }

@@ -281,13 +281,15 @@ public final class Uploads {
         Optional.ofNullable(part.facts().get(Attributes.CHECKSUM)));
   }
 
-  /// Deletes the record of a completed upload. If that fails, the upload stays open until the
-  /// client repeats the request or aborts it.
+  /// Deletes the record of a completed upload. If that fails, the upload is still listed, so the
+  /// client must repeat the request. A rival may have deleted it first.
   private void forget(Caller inner, OpenUpload upload) throws InterruptedException {
     try {
       objects.delete(inner, UploadKeys.record(upload.path(), upload.token()));
-    } catch (Failure stays) {
-      // The client could not do anything about this.
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.MISSING) {
+        throw new Failure(Failure.Kind.UNAVAILABLE);
+      }
     }
   }
 

@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.service;
 
 import java.util.Optional;
-import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
@@ -26,12 +26,12 @@ import org.martlet.proxyserver.service.object.WriteCondition;
 /// Copies have exactly the stored form, also for links and manifests. The right to change the
 /// object is enough: none to the archive is needed.
 final class VersionedWrites extends ObjectLayer {
-  private final StorageCluster cluster;
+  private final ListingPages pages;
   private final ObjectAccess access;
 
-  VersionedWrites(Objects below, StorageCluster cluster, ObjectAccess access) {
+  VersionedWrites(Objects below, ListingPages pages, ObjectAccess access) {
     super(below);
-    this.cluster = cluster;
+    this.pages = pages;
     this.access = access;
   }
 
@@ -112,7 +112,7 @@ final class VersionedWrites extends ObjectLayer {
       Caller caller, ObjectPath path, Archive archive, Optional<WriteCondition> condition)
       throws InterruptedException {
     FollowUp inner = new FollowUp(caller);
-    ArchivedVersions versions = new ArchivedVersions(cluster, caller, archive, path);
+    ArchivedVersions versions = new ArchivedVersions(pages, caller, archive, path);
     Optional<Version> newest = versions.next();
     while (newest.isPresent()) {
       ObjectPath version = newest.get().path();

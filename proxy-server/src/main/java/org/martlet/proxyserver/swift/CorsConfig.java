@@ -2,6 +2,7 @@ package org.martlet.proxyserver.swift;
 
 import java.util.List;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 
 /// The rights of web pages from other origins, besides those that containers give.
 ///
@@ -16,7 +17,7 @@ public record CorsConfig(List<String> allowOrigin, List<String> exposeHeaders, b
 
   public static CorsConfig read(ConfigTable table) {
     return new CorsConfig(
-        table.texts("cors_allow_origin", List.of()),
+        HostKeys.origins(table, "cors_allow_origin"),
         table.texts("cors_expose_headers", List.of()),
         table.bool("strict_cors_mode", true));
   }

@@ -77,7 +77,7 @@ public final class ObjectController implements Controller {
     return Reading.content()
         .withBody(!request.method().equals("HEAD"))
         .with(Selection.of(request.version(), RangeRequest.in(headers), Conditions.in(headers)))
-        .with(RequestFlags.isTrue(headers, "X-Newest") ? Consistency.NEWEST : Consistency.ANY)
+        .with(RequestFlags.isTrue(headers, "X-Newest") ? Consistency.NEWEST : Consistency.MAJORITY)
         .resolving(Reference.MANIFEST, !wantsManifest(request))
         .resolving(Reference.SYMLINK, !SymlinkHeaders.wantsLink(request))
         .withPart(part(request));

@@ -44,16 +44,24 @@ enum Selector {
 
   /// The first of its headers that a request has.
   Optional<String> header(RequestContext request) {
-    return headers.stream().filter(request.headers()::contains).findFirst();
+    for (String name : headers) {
+      if (request.headers().contains(name)) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
   }
 
   /// The first of its parameters that a request has. The value `get` of a manifest or link does not
   /// count: it means the object itself, to which a change applies anyway.
   Optional<String> parameter(RequestContext request) {
     boolean mayBeItself = this == MANIFEST || this == SYMLINK;
-    return parameters.stream()
-        .filter(request.query()::contains)
-        .filter(name -> !mayBeItself || !request.query().get(name).orElse("").equals("get"))
-        .findFirst();
+    for (String name : parameters) {
+      if (request.query().contains(name)
+          && !(mayBeItself && request.query().get(name).orElse("").equals("get"))) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -39,7 +39,8 @@ class ContainerObjectsTest {
         new Containers(servers, accounts, info, policies, new AccountLimits(0, Set.of())),
         account,
         "things",
-        () -> NOW);
+        () -> NOW,
+        SmallObjects.MAX_BYTES);
   }
 
   private static byte[] bytes(String text) {

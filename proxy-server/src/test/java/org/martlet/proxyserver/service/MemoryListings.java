@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.FieldName;
@@ -28,6 +29,9 @@ public final class MemoryListings implements ListingServers {
 
   /// An account or a container; an attribute without a name tells whether it is there.
   private final List<Map<ObjectPath, Map<String, Value>>> servers = new ArrayList<>();
+
+  /// Gives the JSON for a GET of something that exists.
+  Function<Ask, String> page = ask -> "[]";
 
   private final Step step;
 
@@ -58,7 +62,8 @@ public final class MemoryListings implements ListingServers {
     step.before(ask.transactionId());
     Response head = head(servers.getFirst(), ask.path());
     return ask.method().equals("GET") && head.isSuccess()
-        ? new Response(200, head.headers(), Body.of("[]".getBytes(StandardCharsets.UTF_8)))
+        ? new Response(
+            200, head.headers(), Body.of(page.apply(ask).getBytes(StandardCharsets.UTF_8)))
         : head;
   }
 
@@ -106,8 +111,8 @@ public final class MemoryListings implements ListingServers {
         });
   }
 
-  /// Whether any server has it.
+  /// Whether it exists when the servers have merged: each change reaches the first one first.
   public boolean has(ObjectPath path) {
-    return servers.stream().anyMatch(server -> head(server, path).isSuccess());
+    return head(servers.getFirst(), path).isSuccess();
   }
 }

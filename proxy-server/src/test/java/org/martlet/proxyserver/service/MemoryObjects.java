@@ -118,6 +118,9 @@ public final class MemoryObjects implements Objects {
   public Deleted delete(Caller caller, ObjectPath path, Optional<WriteCondition> condition) {
     caller.must(Effect.of(Action.DELETE_OBJECT, path), ContainerInfo.missing());
     at(path);
+    if (refused.containsKey(path)) {
+      throw new Failure(refused.get(path));
+    }
     all.remove(path);
     return Deleted.WITHOUT_MARKER;
   }

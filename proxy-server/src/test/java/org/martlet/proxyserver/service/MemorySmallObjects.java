@@ -28,7 +28,7 @@ public final class MemorySmallObjects implements SmallObjects {
   @Override
   public String mark(String name) {
     check();
-    return mark.toString();
+    return mark.get() == 0 ? "" : mark.toString();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,9 @@ public final class MemoryUploads {
   /// What the clock says.
   public Instant now = Instant.ofEpochSecond(1_000_000_000);
 
+  /// Whether listings show rows. A row is listed later than its object can be read.
+  boolean lists = true;
+
   final MemoryObjects memory = new MemoryObjects();
   private final StaticLargeObjects objects;
   private final Uploads uploads;
@@ -49,16 +53,20 @@ public final class MemoryUploads {
 
   MemoryUploads(Between between) {
     this.objects = new StaticLargeObjects(between.over(memory), new SharedMemory(1 << 30));
+    this.uploads = uploads(Duration.ZERO);
+  }
+
+  /// The same uploads through a proxy whose clock is so far ahead.
+  Uploads uploads(Duration ahead) {
     FixedInfo info = new FixedInfo().account("a").container("a", "photos");
-    this.uploads =
-        new Uploads(
-            objects,
-            new LargeObjects(objects, (caller, path, version) -> {}, new SharedMemory(1 << 30)),
-            new ObjectAccess(info),
-            new Store(),
-            new TimestampSource(() -> now),
-            new SplittableRandom(1),
-            1);
+    return new Uploads(
+        objects,
+        new LargeObjects(objects, (caller, path, version) -> {}, new SharedMemory(1 << 30)),
+        new ObjectAccess(info),
+        new Store(),
+        new TimestampSource(() -> now.plus(ahead)),
+        new SplittableRandom(1),
+        1);
   }
 
   public Uploads uploads() {
@@ -106,7 +114,7 @@ public final class MemoryUploads {
     public List<Row> list(Caller caller, ObjectPath container, ListingPart part) {
       List<Row> rows = new ArrayList<>();
       memory.all.keySet().stream()
-          .filter(path -> path.account().equals(container.account()))
+          .filter(path -> lists && path.account().equals(container.account()))
           .filter(path -> String.valueOf(path.container()).equals(container.container()))
           .map(path -> String.valueOf(path.object()))
           .filter(name -> name.startsWith(part.prefix()))

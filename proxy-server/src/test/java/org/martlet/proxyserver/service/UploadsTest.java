@@ -29,6 +29,7 @@ import org.martlet.proxyserver.service.Uploads.Wanted;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Effect;
+import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.object.Found;
@@ -116,6 +117,25 @@ class UploadsTest {
   }
 
   @Test
+  void aCompletionIsNotAcknowledgedWhileItsUploadStaysOpen() throws Exception {
+    OpenUpload upload = begin("a");
+    put(upload, 1, "part");
+    memory.memory.refused.put(
+        UploadKeys.record(photo("a"), upload.token()), Failure.Kind.UNAVAILABLE);
+
+    assertThatThrownBy(() -> complete(upload, parts(1, "part")))
+        .isInstanceOfSatisfying(
+            Failure.class,
+            failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.UNAVAILABLE));
+
+    memory.memory.refused.clear();
+    assertThat(complete(upload, parts(1, "part"))).isInstanceOf(Completion.Done.class);
+    assertThat(memory.content(photo("a"))).isEqualTo("part");
+    assertThat(uploads.find(caller, Action.PUT_OBJECT, photo("a"), upload.token().text()))
+        .isEmpty();
+  }
+
+  @Test
   @Timeout(120)
   void tenThousandPartsBecomeOneObject() throws Exception {
     OpenUpload upload = begin("a");
@@ -142,9 +162,8 @@ class UploadsTest {
     assertThat(memory.content(photo("a"))).isEqualTo("new");
   }
 
-  @Test
-  void aTryThatBeganEarlierAndEndsLaterReplacesNothing() throws Exception {
-    OpenUpload upload = begin("a");
+  /// Sends "slow" as part 1, and "quick" as the same part while that body is under way.
+  private void putOvertaken(OpenUpload upload) throws InterruptedException {
     Body slow =
         Bodies.pulling(
             -1,
@@ -168,9 +187,38 @@ class UploadsTest {
             () -> {});
     assertThat(uploads.put(caller, upload, 1, slow, Optional.empty(), Headers::new).etag())
         .isEqualTo(md5("slow"));
+  }
+
+  @Test
+  void aTryThatBeganEarlierAndEndsLaterReplacesNothing() throws Exception {
+    OpenUpload upload = begin("a");
+    putOvertaken(upload);
     assertThat(uploads.parts(caller, upload, 0, 10))
         .extracting(UploadedPart::etag)
         .containsExactly(md5("quick"));
+  }
+
+  @Test
+  void aTryDoesNotRelyOnALaterOneThatIsNotListedYet() throws Exception {
+    OpenUpload upload = begin("a");
+    memory.lists = false;
+    putOvertaken(upload);
+    memory.lists = true;
+    assertThat(uploads.parts(caller, upload, 0, 10))
+        .extracting(UploadedPart::etag)
+        .containsExactly(md5("slow"));
+  }
+
+  @Test
+  void aTryReplacesOneThatHasEndedThroughAProxyWithALaterClock() throws Exception {
+    OpenUpload upload = begin("a");
+    memory
+        .uploads(Duration.ofMinutes(1))
+        .put(caller, upload, 1, body("first"), Optional.empty(), Headers::new);
+    put(upload, 1, "second");
+    assertThat(uploads.parts(caller, upload, 0, 10))
+        .extracting(UploadedPart::etag)
+        .containsExactly(md5("second"));
   }
 
   @Test

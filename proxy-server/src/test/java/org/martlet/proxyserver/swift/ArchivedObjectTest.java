@@ -65,6 +65,16 @@ class ArchivedObjectTest {
     return new ArrayList<>(found.values());
   }
 
+  /// One replica may lack the newest version: an older one would come back, or none.
+  @Test
+  void theArchiveIsListedByAMajority() throws Exception {
+    put("one");
+    put("two");
+    fixture.listingsLackMajority = true;
+    assertThat(delete()).isEqualTo(503);
+    assertThat(current()).isEqualTo("two");
+  }
+
   @Test
   void deletionsBringBackWhatWasThereBefore() throws Exception {
     put("one", "X-Object-Meta-N", "1", "Content-Type", "text/first");

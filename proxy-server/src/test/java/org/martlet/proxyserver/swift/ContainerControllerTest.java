@@ -323,56 +323,10 @@ class ContainerControllerTest {
   }
 
   @Test
-  void deletingAsksEveryReplicaWhetherItIsEmpty() {
+  void aContainerThatServersDoNotDeleteIsAConflict() {
     accountExists();
-    servers.answer("HEAD", CONTAINER, 204, "", "X-Container-Object-Count", "0");
-    servers.answer("HEAD", CONTAINER, 204, "", "X-Container-Object-Count", "1");
-    servers.answer("DELETE", CONTAINER, 204);
-    assertThat(ask("DELETE", "").status()).isEqualTo(409);
-    assertThat(servers.methodsAsked()).doesNotContain("DELETE " + CONTAINER);
-  }
-
-  /// The two that are silent may list objects that this one has missed.
-  @Test
-  void nothingIsDeletedWhereTooFewReplicasSayThatItIsEmpty() {
-    accountExists();
-    servers.answer("HEAD", CONTAINER, 204, "", "X-Container-Object-Count", "0");
-    servers.answer("HEAD", CONTAINER, 503).answer("HEAD", CONTAINER, 503);
     servers.answer("DELETE", CONTAINER, 409);
-    assertThat(ask("DELETE", "").status()).isEqualTo(503);
-    assertThat(servers.methodsAsked()).doesNotContain("DELETE " + CONTAINER);
-  }
-
-  /// Else it would end, with its settings, when the last object goes.
-  @Test
-  void whatOneReplicaDeletedAndOthersDidNotIsPutBack() {
-    accountExists();
-    servers.answer(
-        "HEAD",
-        CONTAINER,
-        204,
-        "",
-        "X-Backend-PUT-Timestamp",
-        "0000000001.00000",
-        "X-Container-Read",
-        "old");
-    servers.answer(
-        "HEAD",
-        CONTAINER,
-        204,
-        "",
-        "X-Backend-PUT-Timestamp",
-        "0000000002.00000",
-        "X-Container-Read",
-        "new");
-    servers.answer("DELETE", CONTAINER, 409);
-    servers.answer("PUT", CONTAINER, 202);
     assertThat(ask("DELETE", "").status()).isEqualTo(409);
-    assertThat(servers.asked)
-        .filteredOn(ask -> ask.method().equals("PUT"))
-        .singleElement()
-        .extracting(ask -> ask.headers().get("X-Container-Read"))
-        .isEqualTo("new");
   }
 
   @Test

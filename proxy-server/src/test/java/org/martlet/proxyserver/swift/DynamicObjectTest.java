@@ -48,6 +48,12 @@ class DynamicObjectTest {
   }
 
   @Test
+  void theSegmentsAreThoseOfAMajority() throws Exception {
+    fixture.listingsLackMajority = true;
+    assertThat(get().status()).isEqualTo(503);
+  }
+
+  @Test
   void headTellsTheLengthOfAll() throws Exception {
     Response answer = fixture.call("HEAD", "d/large", Body.empty());
     assertThat(answer.headers().get("Content-Length")).isEqualTo("14");

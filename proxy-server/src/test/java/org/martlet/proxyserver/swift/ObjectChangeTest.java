@@ -124,9 +124,10 @@ class ObjectChangeTest {
   }
 
   @Test
-  void postFindsAnObjectThatIsOnHandoffs() throws Exception {
+  void postFindsAnObjectThatIsOnHandoffsWhileMostPrimariesAreAway() throws Exception {
     fixture.primaries().get(0).keep(PATH, 5, "x");
     fixture.handoffs().get(0).keep(PATH, 5, "x");
+    fixture.primaries().subList(1, 3).forEach(FakeDevice::dead);
     assertThat(fixture.call("POST", "X-Object-Meta-A", "b").status()).isEqualTo(202);
   }
 

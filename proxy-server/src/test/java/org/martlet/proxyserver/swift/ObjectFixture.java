@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.FakeCluster;
 import org.martlet.clusterclient.backend.FakeDevice;
 import org.martlet.common.http.BlockingHandlers;
@@ -48,6 +49,8 @@ final class ObjectFixture {
 
   /// Attributes of containers.
   final Map<String, SortedMap<String, String>> containers = new ConcurrentHashMap<>();
+
+  volatile boolean listingsLackMajority;
 
   ObjectFixture() {
     this(new FakeCluster());
@@ -92,6 +95,10 @@ final class ObjectFixture {
     ObjectLayers layers =
         ObjectLayers.over(
             fake.cluster,
+            (request, newest) ->
+                listingsLackMajority
+                    ? BackendAnswer.withoutBody(503, null)
+                    : fake.cluster.read(request, newest),
             access,
             new TimestampSource(fake.clock()),
             config,

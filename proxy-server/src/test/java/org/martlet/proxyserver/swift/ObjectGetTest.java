@@ -32,7 +32,7 @@ class ObjectGetTest {
   private final ObjectFixture fixture = new ObjectFixture();
 
   @Test
-  void givesTheObjectFromOneDevice() throws Exception {
+  void givesTheObjectFromOneDeviceAndAsksASecondForItsState() throws Exception {
     byte[] body = pattern(10_000);
     fixture.put(body, "Content-Type", "text/css", "X-Object-Meta-Color", "red");
 
@@ -46,6 +46,7 @@ class ObjectGetTest {
     assertThat(answer.headers().get("Accept-Ranges")).isEqualTo("bytes");
     assertThat(answer.headers().get("X-Timestamp")).isEqualTo("0000001000.00000");
     assertThat(asked("GET")).isEqualTo(1);
+    assertThat(asked("HEAD")).isEqualTo(1);
   }
 
   @Test
@@ -90,14 +91,13 @@ class ObjectGetTest {
   }
 
   @Test
-  void newerDataBeatsATombstone() throws Exception {
+  void newerDataThatNoMajorityHasBeatsATombstoneOnDemand() throws Exception {
     fixture.primaries().get(0).bury(PATH, 50);
     fixture.primaries().get(1).bury(PATH, 50);
     fixture.primaries().get(2).keep(PATH, 60, "new");
 
-    for (int i = 0; i < 5; i++) {
-      assertThat(text(fixture.call("GET"))).isEqualTo("new");
-    }
+    assertThat(fixture.call("GET").status()).isEqualTo(404);
+    assertThat(text(fixture.call("GET", "X-Newest", "true"))).isEqualTo("new");
   }
 
   @Test
@@ -227,7 +227,9 @@ class ObjectGetTest {
   @Test
   void theNewestIsUnavailableWhereItsBodyIsNotToBeHad() throws Exception {
     splitInTwo();
+    fixture.primaries().get(1).once(BUSY);
     FakeDevice newest = fixture.primaries().get(0);
+    newest.once(BUSY);
     for (int i = 0; i < 3; i++) {
       newest.once(new Trick.CutBody(100));
       newest.once(BUSY);
@@ -272,11 +274,22 @@ class ObjectGetTest {
   }
 
   @Test
-  void whatOnlyASlowDeviceHasIsFound() throws Exception {
+  void aPausedHandoffDelaysOnlyTheFirst404AndOnlyForAShortGrace() throws Exception {
+    ObjectFixture hasty = ObjectFixture.hasty(FakeCluster.simulated(Duration.ofMillis(480)));
+    hasty.handoffs().getFirst().always(new Trick.Hang());
+    for (int i = 0; i < 5; i++) {
+      assertThat(hasty.call("GET").status()).isEqualTo(404);
+    }
+    assertThat(hasty.fake.waits.elapsed()).isEqualTo(Duration.ofMillis(30));
+  }
+
+  @Test
+  void whatOnlySlowDevicesHaveAcknowledgedIsFound() throws Exception {
     ObjectFixture hasty = ObjectFixture.hasty(FakeCluster.simulated(Duration.ofMillis(20)));
-    FakeDevice slow = hasty.primaries().get(1);
-    slow.keep(PATH, 50, "late");
-    slow.once(new Trick.Delay(hasty.fake.waits.after(Duration.ofMillis(400))));
+    for (FakeDevice slow : List.of(hasty.primaries().get(1), hasty.handoffs().getFirst())) {
+      slow.keep(PATH, 50, "late");
+      slow.always(new Trick.Delay(hasty.fake.waits.after(Duration.ofMillis(400))));
+    }
 
     assertThat(text(hasty.call("GET"))).isEqualTo("late");
   }
@@ -326,7 +339,7 @@ class ObjectGetTest {
     fixture.primaries().get(0).keep(PATH, 50, "x".repeat(4000));
     fixture.primaries().get(1).keep(PATH, 60, "y".repeat(4000));
     fixture.primaries().get(2).keep(PATH, 70, "z".repeat(4000));
-    fixture.primaries().forEach(device -> device.once(new Trick.CutBody(1500)));
+    fixture.primaries().forEach(device -> device.always(new Trick.CutBody(1500)));
 
     Response answer = fixture.call("GET");
 
@@ -383,6 +396,30 @@ class ObjectGetTest {
     lastAsked(hasty).once(new Trick.Hang());
 
     assertThat(bytes(hasty.call("GET"))).isEqualTo(pattern(100));
+  }
+
+  @Test
+  void aPausedDeviceDelaysOnlyTheFirstReadAndOnlyUntilTheHedge() throws Exception {
+    ObjectFixture hasty = ObjectFixture.hasty(FakeCluster.simulated());
+    hasty.put(pattern(100));
+    hasty.call("GET");
+    lastAsked(hasty).always(new Trick.Hang());
+    Duration before = hasty.fake.waits.elapsed();
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(bytes(hasty.call("GET"))).isEqualTo(pattern(100));
+    }
+
+    assertThat(hasty.fake.waits.elapsed().minus(before)).isEqualTo(Duration.ofMillis(50));
+  }
+
+  @Test
+  void aPrimaryThatMissedAWriteIsNotBelieved() throws Exception {
+    for (FakeDevice stale : fixture.primaries()) {
+      fixture.primaries().forEach(device -> device.keep(PATH, 60, "new"));
+      stale.keep(PATH, 50, "old");
+      assertThat(text(fixture.call("GET"))).isEqualTo("new");
+    }
   }
 
   @Test

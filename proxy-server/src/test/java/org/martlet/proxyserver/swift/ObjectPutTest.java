@@ -112,13 +112,15 @@ class ObjectPutTest {
     byte[] body = pattern(size);
     long ahead = Timestamp.of(fixture.fake.clock().instant()).ticks() + 5_000_000;
     fixture.primaries().get(0).keep(PATH, ahead, "older, but from the future");
+    // Acknowledged, so on a majority: the proxy goes on when any two devices have answered.
     fixture.primaries().get(1).keep(PATH, ahead + 7, "newer, from the future");
+    fixture.primaries().get(2).keep(PATH, ahead + 7, "newer, from the future");
 
     assertThat(fixture.put(body).status()).isEqualTo(201);
 
     assertThat(fixture.copies(body)).isEqualTo(3);
     for (FakeDevice device : fixture.primaries()) {
-      assertThat(device.kept(PATH).orElseThrow().clock()).isEqualTo(Timestamp.ofTicks(ahead + 8));
+      assertThat(device.kept(PATH).orElseThrow().clock().ticks()).isEqualTo(ahead + 8);
       assertThat(device.requests().getLast().headers().get(BackendHeaders.POLICY_INDEX))
           .isEqualTo("0");
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The public part of an access key.
 ///
-/// @param id 20 characters
+/// @param id 20 characters, unless the key was imported
 /// @param user the user whose rights it has, `account:user`
 /// @param description its purpose; may be empty
 /// @param created in whole seconds
@@ -24,11 +24,17 @@ public record AccessKey(
     if (id.isEmpty() || user.indexOf(':') <= 0) {
       throw new IllegalArgumentException("an access key has no id or no user");
     }
+    checkedDescription(description);
+  }
+
+  /// @throws IllegalArgumentException with a text for the user
+  public static String checkedDescription(String description) {
     if (description.length() > MAX_DESCRIPTION
         || description.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException(
           "the description must be one line of at most " + MAX_DESCRIPTION + " characters");
     }
+    return description;
   }
 
   boolean isValid(Instant now) {

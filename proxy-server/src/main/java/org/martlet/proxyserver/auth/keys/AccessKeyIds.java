@@ -31,11 +31,6 @@ final class AccessKeyIds {
     return PREFIX + encoded(all);
   }
 
-  /// Whether a text has the form of an id.
-  static boolean isOne(String id) {
-    return decoded(id).isPresent();
-  }
-
   /// Whether this cluster made an id. A random id passes once in sixteen million times.
   boolean isGenuine(String id) {
     return decoded(id)

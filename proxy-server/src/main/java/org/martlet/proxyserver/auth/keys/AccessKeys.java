@@ -18,8 +18,8 @@ import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 
-/// Makes, lists and revokes access keys, and finds the key that signed a request. A key has the
-/// rights that its user has now, and none once the user is removed.
+/// Makes, imports, lists and revokes access keys, and finds the key that signed a request. A key
+/// has the rights that its user has now, and none once the user is removed.
 ///
 /// - Errors: an [ApiException] if the caller lacks a right, a [Failure] if the cluster does not
 ///   answer.
@@ -29,6 +29,10 @@ public final class AccessKeys implements Authenticator {
 
   private final KeyStore store;
   private final KnownEntries<Opened> known;
+
+  /// Anybody can make up ids that look imported: they must not push the others out.
+  private final KnownEntries<Opened> knownImported;
+
   private final AccessKeyIds ids;
   private final ReloadableAuth users;
   private final int maxPerUser;
@@ -61,6 +65,8 @@ public final class AccessKeys implements Authenticator {
     SmallObjects objects = place.in(Place.ACCOUNT, KeyStore.CONTAINER);
     this.store = new KeyStore(objects, sealing);
     this.known =
+        new KnownEntries<>(store::find, objects, config, around.executor(), around.ticker());
+    this.knownImported =
         new KnownEntries<>(store::find, objects, config, around.executor(), around.ticker());
     this.ids = new AccessKeyIds(sealing);
     this.users = users;
@@ -96,31 +102,109 @@ public final class AccessKeys implements Authenticator {
       throw new ApiException(
           403, wanted.user() + " has rights that you lack: only that user can make such keys.");
     }
-    Instant now = around.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    AccessKey key = key(wanted, now);
-    if (store.count(key.user(), maxPerUser) >= maxPerUser) {
-      throw new ApiException(
-          409, key.user() + " has " + maxPerUser + " access keys: revoke one that is not used.");
-    }
+    AccessKey key = key(ids.next(around.random()), wanted);
+    mustHaveRoom(key.user());
     String secret = Secrets.next(around.random());
     store.add(key, secret, around.random());
     known.forget(key.id());
     return new Made(key, secret);
   }
 
-  private AccessKey key(Wanted wanted, Instant now) {
+  private void mustHaveRoom(String user) throws InterruptedException {
+    if (store.count(user, maxPerUser) >= maxPerUser) {
+      throw new ApiException(
+          409, user + " has " + maxPerUser + " access keys: revoke one that is not used.");
+    }
+  }
+
+  /// How to import a key.
+  ///
+  /// @param replace whether the user's key with that id may get another secret or other properties
+  /// @param dryRun whether only to tell what would change
+  public record Import(KeyPair pair, Wanted wanted, boolean replace, boolean dryRun) {}
+
+  /// What an import does.
+  public enum Change {
+    CREATED,
+    REPLACED,
+    UNCHANGED
+  }
+
+  /// The key after an import.
+  public record Imported(AccessKey key, Change change) {}
+
+  /// Stores a key that programs have already. Only operators may: ids are the same for all
+  /// accounts, so a tenant could take the id of a key that another one has yet to bring.
+  public Imported importKey(Principal by, Import given) throws InterruptedException {
+    if (!by.isResellerAdmin()) {
+      throw new ApiException(403, "Only operators, members of .reseller_admin, may import keys.");
+    }
+    AccessKey key = key(given.pair().id(), given.wanted());
+    Optional<Opened> found = store.find(key.id());
+    Change change = found.map(old -> change(old, key, given)).orElse(Change.CREATED);
+    if (change == Change.UNCHANGED) {
+      return new Imported(found.orElseThrow().key(), change);
+    }
+    if (users.user(key.user()).isEmpty()) {
+      throw new ApiException(404, "There is no user " + key.user() + ": create the user first.");
+    }
+    if (change == Change.CREATED) {
+      mustHaveRoom(key.user());
+    }
+    if (!given.dryRun()) {
+      put(key, given.pair().secret(), found);
+    }
+    return new Imported(key, change);
+  }
+
+  private static Change change(Opened found, AccessKey key, Import given) {
+    AccessKey old = found.key();
+    if (!old.user().equals(key.user())) {
+      throw new ApiException(
+          409, "The access key " + key.id() + " belongs to " + old.user() + ": revoke it first.");
+    }
+    boolean hasSecret = found.secret().equals(Optional.of(given.pair().secret()));
+    if (hasSecret
+        && old.description().equals(key.description())
+        && old.expires().equals(key.expires())
+        && old.readOnly() == key.readOnly()) {
+      return Change.UNCHANGED;
+    }
+    if (!given.replace()) {
+      throw new ApiException(
+          409,
+          "%s has the access key %s already, with %s: say that it is to be replaced (replace)."
+              .formatted(old.user(), key.id(), hasSecret ? "other properties" : "another secret"));
+    }
+    return Change.REPLACED;
+  }
+
+  private void put(AccessKey key, String secret, Optional<Opened> found)
+      throws InterruptedException {
+    try {
+      if (!store.put(key, secret, found, around.random())) {
+        throw new ApiException(
+            409, "Somebody else has changed the access key " + key.id() + " just now: try again.");
+      }
+    } finally {
+      forgetEverywhere(List.of(key.id()));
+    }
+  }
+
+  private void forgetEverywhere(List<String> changed) throws InterruptedException {
+    changed.forEach(knownImported::forget);
+    known.forgetEverywhere(changed);
+  }
+
+  private AccessKey key(String id, Wanted wanted) {
+    Instant now = around.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Optional<Instant> expires = wanted.expires().map(end -> end.truncatedTo(ChronoUnit.SECONDS));
     if (expires.filter(end -> !end.isAfter(now)).isPresent()) {
       throw ApiException.badRequest("The key would have expired already.");
     }
     try {
       return new AccessKey(
-          ids.next(around.random()),
-          wanted.user(),
-          wanted.description(),
-          now,
-          expires,
-          wanted.readOnly());
+          id, wanted.user(), wanted.description(), now, expires, wanted.readOnly());
     } catch (IllegalArgumentException e) {
       throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
@@ -135,7 +219,7 @@ public final class AccessKeys implements Authenticator {
   /// @param next the position of the next page; empty at the end
   public record Page(List<AccessKey> keys, Optional<String> next) {}
 
-  /// @param whose `account:user`, or an account for the keys of all its users
+  /// @param whose `account:user`, an account for the keys of all its users, or nothing for all
   /// @param after the position from the previous page; empty for the first
   public Page list(Principal by, String whose, String after, int limit)
       throws InterruptedException {
@@ -151,8 +235,7 @@ public final class AccessKeys implements Authenticator {
 
   /// Revokes a key, and returns when no proxy accepts it any more.
   public void revoke(Principal by, String id) throws InterruptedException {
-    Optional<AccessKey> key =
-        AccessKeyIds.isOne(id) ? store.find(id).map(Opened::key) : Optional.empty();
+    Optional<AccessKey> key = KeyPair.isId(id) ? store.find(id).map(Opened::key) : Optional.empty();
     AccessKey mine =
         key.filter(found -> by.id().equals(found.user()) || users.owns(by, found.user()))
             .orElseThrow(() -> new ApiException(404, "You have no such access key."));
@@ -166,7 +249,7 @@ public final class AccessKeys implements Authenticator {
         store.remove(key);
       }
     } finally {
-      known.forgetEverywhere(keys.stream().map(AccessKey::id).toList());
+      forgetEverywhere(keys.stream().map(AccessKey::id).toList());
     }
   }
 
@@ -239,12 +322,14 @@ public final class AccessKeys implements Authenticator {
   ///
   /// @param id as a client sent it: any text
   public Optional<Signing> find(String id) {
-    if (!ids.isGenuine(id)) {
+    boolean isMadeHere = ids.isGenuine(id);
+    if (!isMadeHere && !(KeyPair.isId(id) && store.mayBeImported(id))) {
       return Optional.empty();
     }
     try {
-      return known
+      return (isMadeHere ? known : knownImported)
           .find(id)
+          .filter(found -> isMadeHere || found.secret().isPresent())
           .filter(found -> found.key().isValid(around.clock().instant()))
           .flatMap(
               found ->

@@ -1,13 +1,17 @@
 package org.martlet.proxyserver.auth.keys;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
@@ -21,7 +25,11 @@ import tools.jackson.databind.JsonNode;
 /// The HTTP API of access keys, below `/api/v1/keys`: JSON, for every user with a token.
 public final class KeyRequests implements Filter.Next {
   public static final String PATH = "/api/v1/keys";
-  private static final Set<String> FIELDS = Set.of("user", "description", "expires", "read_only");
+  private static final String ID = "access_key_id";
+  private static final String SECRET = "secret_access_key";
+  private static final Set<String> OF_IMPORT = Set.of(ID, SECRET, "replace", "dry_run");
+  private static final Set<String> FIELDS =
+      Sets.union(Set.of("user", "description", "expires", "read_only"), OF_IMPORT);
 
   private final AccessKeys keys;
   private final Filter authentication;
@@ -44,6 +52,9 @@ public final class KeyRequests implements Filter.Next {
     try {
       return id.length() > 1 ? one(request, by, id.substring(1)) : all(request, by);
     } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.OLD_FORMAT) {
+        throw new ApiException(501, failure.text(), new Headers());
+      }
       throw new ApiException(
           failure.kind() == Failure.Kind.FULL ? 507 : 503,
           "The access keys cannot be reached now: try again.");
@@ -55,7 +66,7 @@ public final class KeyRequests implements Filter.Next {
     if (!request.method().equals("DELETE")) {
       throw JsonApi.notAllowed("DELETE");
     }
-    keys.revoke(by, id);
+    keys.revoke(by, PercentCoding.decodeLeniently(id));
     return Response.empty(204);
   }
 
@@ -80,15 +91,43 @@ public final class KeyRequests implements Filter.Next {
 
   private Response create(RequestContext request, Principal by)
       throws IOException, InterruptedException {
-    AccessKeys.Made made = keys.create(by, wanted(request, by));
+    JsonNode fields =
+        JsonApi.body(
+            request,
+            FIELDS,
+            "user, description, expires and read_only; for an import also access_key_id,"
+                + " secret_access_key, replace and dry_run");
+    if (OF_IMPORT.stream().anyMatch(fields::has)) {
+      return importKey(fields, by);
+    }
+    AccessKeys.Made made = keys.create(by, wanted(fields, by));
     Map<String, @Nullable Object> answer = shown(made.key());
-    answer.put("secret_access_key", made.secret());
+    answer.put(SECRET, made.secret());
     return JsonApi.answer(201, answer);
   }
 
+  private Response importKey(JsonNode fields, Principal by) throws InterruptedException {
+    KeyPair pair;
+    try {
+      pair =
+          new KeyPair(JsonApi.text(fields, ID).orElse(""), JsonApi.text(fields, SECRET).orElse(""));
+    } catch (IllegalArgumentException e) {
+      throw ApiException.badRequest(String.valueOf(e.getMessage()));
+    }
+    boolean dryRun = JsonApi.isTrue(fields, "dry_run");
+    AccessKeys.Imported done =
+        keys.importKey(
+            by,
+            new AccessKeys.Import(
+                pair, wanted(fields, by), JsonApi.isTrue(fields, "replace"), dryRun));
+    Map<String, @Nullable Object> answer = shown(done.key());
+    answer.put("change", done.change().name().toLowerCase(Locale.ROOT));
+    boolean isNew = done.change() == AccessKeys.Change.CREATED && !dryRun;
+    return JsonApi.answer(isNew ? 201 : 200, answer);
+  }
+
   /// Reads the properties of a new key. All are optional, and so is the body.
-  private static AccessKeys.Wanted wanted(RequestContext request, Principal by) throws IOException {
-    JsonNode fields = JsonApi.body(request, FIELDS, "user, description, expires and read_only");
+  private static AccessKeys.Wanted wanted(JsonNode fields, Principal by) {
     return new AccessKeys.Wanted(
         JsonApi.text(fields, "user").orElse(by.id()),
         JsonApi.text(fields, "description").orElse(""),
@@ -106,7 +145,7 @@ public final class KeyRequests implements Filter.Next {
 
   private static Map<String, @Nullable Object> shown(AccessKey key) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("access_key_id", key.id());
+    fields.put(ID, key.id());
     fields.put("user", key.user());
     fields.put("description", key.description());
     fields.put("created", key.created().toString());

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /// signatures, and an empty one named by its user, for listing the keys of a user or an account.
 ///
 /// The second is written before the first and deleted after it, so every valid key can be listed.
-/// If only the second is left, lists skip it.
+/// If only the second is left, lists skip it, also if another user has imported that id since.
 ///
 /// - Errors: a [Failure].
 /// - Threads: any; blocks.
@@ -40,8 +40,42 @@ final class KeyStore {
     objects.write(BY_ID + key.id(), document.write(key, secret, random), key.expires());
   }
 
+  /// Stores a key whose id somebody chose.
+  ///
+  /// @param known the key that the caller has found under that id
+  /// @return false if another one is there now
+  boolean put(AccessKey key, String secret, Optional<Opened> known, RandomGenerator random)
+      throws InterruptedException {
+    Optional<byte[]> stored = objects.read(BY_ID + key.id());
+    if (!opened(key.id(), stored).equals(known)) {
+      return false;
+    }
+    objects.changeMarks(List.of(key.id()));
+    objects.write(byUser(key), new byte[0], key.expires());
+    byte[] content = document.write(key, secret, random);
+    if (objects.replace(BY_ID + key.id(), stored, content, key.expires())) {
+      return true;
+    }
+    if (find(key.id()).filter(winner -> !winner.key().user().equals(key.user())).isPresent()) {
+      objects.delete(byUser(key));
+    }
+    return false;
+  }
+
+  /// False if no key with this id was ever imported: [#put] sets the id's mark first.
+  boolean mayBeImported(String id) {
+    try {
+      return !objects.mark(id).isEmpty();
+    } catch (Failure unknown) {
+      return true;
+    }
+  }
+
   Optional<Opened> find(String id) throws InterruptedException {
-    Optional<byte[]> stored = objects.read(BY_ID + id);
+    return opened(id, objects.read(BY_ID + id));
+  }
+
+  private Optional<Opened> opened(String id, Optional<byte[]> stored) {
     Optional<Opened> key = stored.flatMap(bytes -> read(id, bytes));
     if (stored.isPresent() && key.isEmpty()) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
@@ -84,7 +118,7 @@ final class KeyStore {
   /// @param last the name after which the next page begins; empty at the end
   record Page(List<Opened> keys, Optional<String> last) {}
 
-  /// @param whose `account:user`, or an account for the keys of all its users
+  /// @param whose `account:user`, an account for the keys of all its users, or nothing for all
   /// @param after the last name of the previous page; empty for the first
   Page list(String whose, String after, int limit) throws InterruptedException {
     List<String> names = objects.list(ofUser(whose), after.isEmpty() ? "" : BY_USER + after, limit);
@@ -94,7 +128,10 @@ final class KeyStore {
             AT_ONCE,
             name -> {
               String id = name.substring(name.lastIndexOf('/') + 1);
-              return objects.read(BY_ID + id).flatMap(stored -> read(id, stored));
+              return objects
+                  .read(BY_ID + id)
+                  .flatMap(stored -> read(id, stored))
+                  .filter(found -> byUser(found.key()).equals(name));
             });
     return new Page(
         keys,
@@ -109,6 +146,9 @@ final class KeyStore {
 
   /// The prefix of the names for a user's keys, or for an account's.
   private static String ofUser(String whose) {
+    if (whose.isEmpty()) {
+      return BY_USER;
+    }
     int colon = whose.indexOf(':');
     return colon < 0
         ? BY_USER + PercentCoding.encode(whose) + "/"

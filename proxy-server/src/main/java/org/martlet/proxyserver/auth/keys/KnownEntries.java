@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// A lookup stays valid until a proxy changes the name's mark, and no longer than `recheck`. In the
 /// second half of that time, a request with the key starts a new lookup in the background.
-/// While the cluster does not answer, the last result stays valid for longer.
+/// While the cluster does not answer, the last result stays valid for longer, unless the default
+/// policy is `strong`.
 ///
 /// - Bound: a fixed number of names, of which the least used are dropped first; names that were not
 ///   used for as long as an outage may last are dropped, too.
@@ -100,7 +101,7 @@ public final class KnownEntries<T> {
     return find(name, recheck);
   }
 
-  /// Asks the cluster now, whatever is cached. Only if it does not answer, the last result counts.
+  /// Asks the cluster now, whatever is cached. The last result counts only as in [#find].
   public Optional<T> latest(String name) throws InterruptedException {
     return find(name, 0);
   }
@@ -109,6 +110,10 @@ public final class KnownEntries<T> {
   private Optional<T> find(String name, long valid) throws InterruptedException {
     Entry<T> entry = entries.asMap().computeIfAbsent(name, key -> new Entry<>());
     Optional<String> present = mark(name);
+    boolean isStrong = marks.isStrong();
+    if (isStrong && present.isEmpty()) {
+      return source.find(name);
+    }
     Answer<T> last;
     CompletableFuture<Answer<T>> next;
     String mark;
@@ -124,12 +129,12 @@ public final class KnownEntries<T> {
         return last.content();
       }
       next = next(name, entry, now, mark);
-      boolean isAway = entry.failing && now - entry.failed < recheck;
+      boolean isAway = !isStrong && entry.failing && now - entry.failed < recheck;
       if (last != null && (isAway || (isCurrent && now - last.asked() < valid))) {
         return last.content();
       }
     }
-    if (last == null) {
+    if (last == null || isStrong) {
       return await(next);
     }
     return await(next, entry, last, mark);

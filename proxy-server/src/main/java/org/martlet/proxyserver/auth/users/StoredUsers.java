@@ -171,7 +171,7 @@ public final class StoredUsers implements ClusterUsers {
   }
 
   /// Refuses keys that can be guessed at once, and those that no header can carry.
-  private static String checkedKey(String key) {
+  public static String checkedKey(String key) {
     if (key.length() < MIN_KEY
         || key.length() > MAX_KEY
         || !key.equals(key.strip())

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.proxyserver.auth.GroupNames;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
@@ -47,7 +48,10 @@ public final class UserRequests implements Filter.Next {
   private Response answer(RequestContext request) throws IOException, InterruptedException {
     Principal by = request.principal().orElseThrow(() -> RequestContext.unauthorized("users"));
     if (!by.isResellerAdmin()) {
-      throw new ApiException(403, "Only members of .reseller_admin may manage users.");
+      throw new ApiException(
+          403,
+          "Only members of .reseller_admin may manage users. On a machine of the cluster, root"
+              + " needs no log-in: run martlet without ST_USER.");
     }
     String path = request.rawPath().substring(PATH.length());
     try {
@@ -91,7 +95,7 @@ public final class UserRequests implements Filter.Next {
         switch (what) {
           case "" -> "DELETE";
           case "groups" -> "PUT";
-          case "key" -> "POST";
+          case "key", "check-key" -> "POST";
           default -> throw new ApiException(404);
         };
     if (!request.method().equals(method)) {
@@ -105,8 +109,14 @@ public final class UserRequests implements Filter.Next {
     return switch (what) {
       case "groups" -> changeGroups(login, request);
       case "key" -> JsonApi.answer(200, shown(users.changeKey(login, key(request))));
+      case "check-key" -> checkKey(login, key(request).orElse(""));
       default -> remove(login);
     };
+  }
+
+  /// Tells whether a user has this key, so that a repeated declaration ends no session.
+  private Response checkKey(String login, String key) {
+    return JsonApi.answer(200, Map.of("matches", users.check(login, key).isPresent()));
   }
 
   private void mustNotBeConfigured(String login) {
@@ -149,7 +159,8 @@ public final class UserRequests implements Filter.Next {
               + login
               + ": revoke them, or say that they are to work again (keep_access_keys).");
     }
-    return JsonApi.answer(201, shown(users.add(login, groups, JsonApi.text(fields, "key"))));
+    return JsonApi.answer(
+        201, warned(shown(users.add(login, groups, JsonApi.text(fields, "key"))), groups));
   }
 
   private Response changeGroups(String login, RequestContext request)
@@ -163,7 +174,15 @@ public final class UserRequests implements Filter.Next {
               + " has access keys, which would get the rights of the new groups, whoever holds them:"
               + " revoke them, or say that they are to work on (keep_access_keys).");
     }
-    return JsonApi.answer(200, shown(users.changeGroups(login, groups)));
+    return JsonApi.answer(200, warned(shown(users.changeGroups(login, groups)), groups));
+  }
+
+  private static Map<String, Object> warned(Map<String, Object> answer, List<String> groups) {
+    List<String> doubts = GroupNames.doubts(groups);
+    if (!doubts.isEmpty()) {
+      answer.put("warnings", doubts);
+    }
+    return answer;
   }
 
   private static List<String> groups(JsonNode fields) {

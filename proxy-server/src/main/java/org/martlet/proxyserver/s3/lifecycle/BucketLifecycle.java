@@ -56,6 +56,13 @@ public final class BucketLifecycle {
           ErrorCode.NOT_IMPLEMENTED,
           LEAST + " must be " + USUAL_LEAST + ": there is one storage class only.");
     }
+    String stored = stored(document);
+    VersioningSetting.mustHaveNoArchive(containers.fresh(caller, bucket));
+    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, stored));
+    return Response.empty(200, Headers.of(LEAST, USUAL_LEAST));
+  }
+
+  private static String stored(byte[] document) {
     String stored = RuleReader.read(document).stored();
     if (stored.length() > Rules.MAX_BYTES) {
       throw new S3Exception(
@@ -66,9 +73,12 @@ public final class BucketLifecycle {
               + Rules.MAX_BYTES
               + " are possible. Use fewer rules, or shorter names and prefixes.");
     }
-    VersioningSetting.mustHaveNoArchive(containers.fresh(caller, bucket));
-    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, stored));
-    return Response.empty(200, Headers.of(LEAST, USUAL_LEAST));
+    return stored;
+  }
+
+  /// Checks a configuration, and gives it the form in which it would be read back.
+  public static byte[] asShown(byte[] document) {
+    return RuleWriter.write(Rules.parse(stored(document)));
   }
 
   /// DeleteBucketLifecycle.

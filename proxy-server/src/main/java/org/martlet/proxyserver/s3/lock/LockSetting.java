@@ -46,10 +46,11 @@ public final class LockSetting {
 
   /// Lets a new bucket begin with object lock, and so with versions.
   ///
+  /// @param policy the index of its storage policy
   /// @param attributes of the bucket
-  public void begin(Caller caller, ObjectPath bucket, Headers attributes)
+  public void begin(Caller caller, ObjectPath bucket, int policy, Headers attributes)
       throws InterruptedException {
-    versions.mustBeKept(caller, bucket, containers.usualPolicy());
+    versions.mustBeKept(caller, bucket, policy);
     ContainerVersioning.addTo(Versioning.ON, attributes);
     new ObjectLockConfiguration(Optional.empty()).addTo(attributes);
   }

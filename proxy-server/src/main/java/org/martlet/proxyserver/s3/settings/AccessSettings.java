@@ -30,7 +30,8 @@ import org.martlet.proxyserver.service.policy.PublicAccessBlock;
 /// - Threads: any; blocks.
 public final class AccessSettings {
   private static final String BLOCK = "PublicAccessBlockConfiguration";
-  private static final List<String> BLOCKED =
+  /// The four switches of a public access block.
+  public static final List<String> BLOCKED =
       List.of("BlockPublicAcls", "IgnorePublicAcls", "BlockPublicPolicy", "RestrictPublicBuckets");
 
   private static final XmlShape SHAPE =

@@ -56,6 +56,15 @@ public final class CorsSetting {
     if (rules.isEmpty()) {
       throw Settings.missing(ErrorCode.NO_SUCH_CORS_CONFIGURATION, bucket);
     }
+    return Settings.xml(written(rules));
+  }
+
+  /// Checks a configuration, and gives it the form in which it would be read back.
+  public static byte[] asShown(byte[] document) {
+    return written(rules(document)).bytes();
+  }
+
+  private static XmlWriter written(List<CorsRule> rules) {
     XmlWriter out = XmlWriter.answer(ROOT);
     for (CorsRule rule : rules) {
       out.start(RULE);
@@ -71,12 +80,17 @@ public final class CorsSetting {
       rule.exposed().forEach(name -> out.element(EXPOSED, name));
       out.end();
     }
-    return Settings.xml(out);
+    return out;
   }
 
   /// PutBucketCors.
   public Response put(Caller caller, ObjectPath bucket, byte[] document)
       throws InterruptedException {
+    containers.update(caller, bucket, CorsRule.fields(rules(document)));
+    return Response.empty(200);
+  }
+
+  private static List<CorsRule> rules(byte[] document) {
     List<CorsRule> rules =
         new XmlReader().read(document, SHAPE).all(RULE).stream().map(CorsSetting::rule).toList();
     if (rules.isEmpty()) {
@@ -87,8 +101,7 @@ public final class CorsSetting {
           ErrorCode.INVALID_REQUEST,
           "The number of CORS rules should not exceed allowed limit of " + MAX_RULES + " rules.");
     }
-    containers.update(caller, bucket, CorsRule.fields(rules));
-    return Response.empty(200);
+    return rules;
   }
 
   private static CorsRule rule(XmlElement rule) {

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import tools.jackson.core.JacksonException;
@@ -92,7 +93,7 @@ final class PostPolicyReader {
     } catch (IllegalArgumentException e) {
       throw invalid("it is not Base64.");
     } catch (JacksonException e) {
-      throw invalid("it is not JSON, or an object has a name twice.");
+      throw invalid("it is not JSON, or an object has a name twice: " + JsonFaults.inWords(e));
     }
   }
 

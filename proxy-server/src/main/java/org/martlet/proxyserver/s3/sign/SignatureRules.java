@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param publicHosts the names by which clients reach this service, if a proxy in front replaces
 ///     the `Host` that they signed; with the port, unless it is the scheme's default
 public record SignatureRules(Optional<String> region, List<String> publicHosts) {
-  private static final int MAX_HOSTS = 8;
+  public static final int MAX_HOSTS = 8;
 
   public SignatureRules {
     publicHosts = List.copyOf(publicHosts);

@@ -81,6 +81,11 @@ public final class TagRules {
     return read(new XmlReader().read(document, SHAPE).required("TagSet"), most);
   }
 
+  /// The tags of a bucket, from a `Tagging` document.
+  public static Tags ofBucket(byte[] document) {
+    return read(document, MAX_OF_BUCKET);
+  }
+
   /// The tags of a new bucket, from the element `Tags` of a `CreateBucketConfiguration`.
   public static Tags ofNewBucket(XmlElement tags) {
     return read(tags, MAX_OF_BUCKET);

@@ -78,7 +78,7 @@ public final class Tagging {
   /// PutBucketTagging.
   public Response setOfBucket(Caller caller, ObjectPath bucket, byte[] document)
       throws InterruptedException {
-    buckets.replace(caller, bucket, TagRules.read(document, TagRules.MAX_OF_BUCKET));
+    buckets.replace(caller, bucket, TagRules.ofBucket(document));
     return Response.empty(204);
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -20,6 +21,9 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 public final class XmlReader {
   /// The list of 10,000 parts that completes an upload has 40,000 elements if each has a checksum.
   private static final int MAX_ELEMENTS = 100_000;
+
+  /// The parser's messages repeat names of the document.
+  private static final int MAX_SAID = 200;
 
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
 
@@ -41,13 +45,39 @@ public final class XmlReader {
       XMLStreamReader in = factory.createXMLStreamReader(new ByteArrayInputStream(document));
       try {
         return new Reading(in).root(root);
+      } catch (S3Exception e) {
+        throw withLine(e, in.getLocation());
       } finally {
         in.close();
       }
-    } catch (XMLStreamException | RuntimeException e) {
+    } catch (XMLStreamException e) {
+      throw broken(e);
+    } catch (RuntimeException e) {
       // The JDK's parser throws other kinds of exceptions, too, for some broken documents.
       throw e instanceof S3Exception known ? known : new S3Exception(ErrorCode.MALFORMED_XML);
     }
+  }
+
+  /// Programs send one line; people write several.
+  private static S3Exception withLine(S3Exception fault, Location at) {
+    return at.getLineNumber() <= 1
+        ? fault
+        : new S3Exception(fault.code(), fault.text() + " See line " + at.getLineNumber() + ".");
+  }
+
+  private static S3Exception broken(XMLStreamException e) {
+    Location at = e.getLocation();
+    String said = String.valueOf(e.getMessage()).replaceFirst("(?s)^ParseError.*?Message: ", "");
+    if (at == null || at.getLineNumber() < 1) {
+      return new S3Exception(ErrorCode.MALFORMED_XML);
+    }
+    String why =
+        said.contains("[xX][mM][lL]")
+            ? "nothing may stand before <?xml, not even an empty line."
+            : said.substring(0, Math.min(said.length(), MAX_SAID)).replaceAll("\\p{C}", "?");
+    return malformed(
+        "The XML is not well-formed in line %d, column %d: %s"
+            .formatted(at.getLineNumber(), at.getColumnNumber(), why));
   }
 
   private static S3Exception malformed(String text) {

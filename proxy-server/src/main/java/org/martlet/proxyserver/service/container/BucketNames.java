@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.rights.Principal;
@@ -24,8 +23,8 @@ import org.martlet.proxyserver.rights.Principal;
 ///
 /// Where names are unique, each belongs to the account that claimed it, until that deletes the
 /// container. If two accounts claim a name at the same time, at most one gets it: a claim is valid
-/// once most servers show it and none of them shows another. This is not guaranteed while the ring
-/// changes. Swift's API creates containers without a claim; they get one with their first audience,
+/// once a majority has it, and a later read of a majority shows no other.
+/// Swift's API creates containers without a claim; they get one with their first audience,
 /// if the name is free.
 ///
 /// - Source: docs/adr/0022-bucket-names.md.
@@ -145,7 +144,7 @@ public final class BucketNames implements ContainerListener {
   }
 
   private List<NameClaim> claims(String name) {
-    return NameClaim.in(List.of(containers.info(place(name))));
+    return NameClaim.in(containers.info(place(name)));
   }
 
   private ContainerInfo info(NameClaim claim, String name) {
@@ -237,7 +236,7 @@ public final class BucketNames implements ContainerListener {
 
   private List<NameClaim> currentClaims(Caller caller, ObjectPath container)
       throws InterruptedException {
-    return NameClaim.in(List.of(containers.current(caller, place(nameOf(container)))));
+    return NameClaim.in(containers.current(caller, place(nameOf(container))));
   }
 
   private static Optional<NameClaim> own(List<NameClaim> claims, ObjectPath container) {
@@ -285,29 +284,24 @@ public final class BucketNames implements ContainerListener {
   }
 
   private Claimed reserve(Caller caller, ObjectPath container) throws InterruptedException {
-    Claimed before = rival(caller, container, said(caller, container));
+    Claimed before = rival(container, confirmedClaims(container));
     if (before != Claimed.YES) {
       return before;
     }
     String name = nameOf(container);
     NameClaim own = new NameClaim(container.account(), containers.nextClock());
     store(caller, name, own.attributes());
-    List<ContainerInfo> after = said(caller, container);
-    Claimed result = rival(caller, container, after);
+    List<NameClaim> after = confirmedClaims(container);
+    Claimed result = rival(container, after);
     if (result != Claimed.YES) {
       store(caller, name, own.removal());
       return result;
     }
-    long shown =
-        after.stream()
-            .flatMap(info -> own(NameClaim.in(List.of(info)), container).stream())
-            .filter(claim -> claim.at().equals(own.at()))
-            .count();
-    if (2 * shown <= after.size()) {
+    if (own(after, container).isEmpty()) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
     // Outdated claims are older than this one: with a container of Swift's API they would win.
-    for (NameClaim outdated : NameClaim.in(after)) {
+    for (NameClaim outdated : after) {
       if (!outdated.account().equals(own.account())) {
         store(caller, name, outdated.removal());
       }
@@ -315,30 +309,20 @@ public final class BucketNames implements ContainerListener {
     return Claimed.YES;
   }
 
-  /// The servers' facts about the container for a name. A server that does not answer counts as one
-  /// without claims.
-  private List<ContainerInfo> said(Caller caller, ObjectPath container)
-      throws InterruptedException {
-    List<Response> heads = containers.heads(caller, place(nameOf(container)));
-    if (2 * heads.stream().filter(head -> head.status() < 500).count() <= heads.size()) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-    return heads.stream()
-        .map(head -> head.isSuccess() ? ContainerInfo.of(head.headers()) : ContainerInfo.missing())
-        .toList();
+  private List<NameClaim> confirmedClaims(ObjectPath container) throws InterruptedException {
+    return NameClaim.in(containers.confirmed(place(nameOf(container))));
   }
 
   /// Whether another account prevents the claim.
-  private Claimed rival(Caller caller, ObjectPath container, List<ContainerInfo> said)
-      throws InterruptedException {
+  private Claimed rival(ObjectPath container, List<NameClaim> claims) throws InterruptedException {
     Timestamp forgotten = Timestamp.of(containers.nextClock().toInstant().minus(PENDING));
     Claimed result = Claimed.YES;
-    for (NameClaim claim : NameClaim.in(said)) {
+    for (NameClaim claim : claims) {
       if (claim.account().equals(container.account())) {
         continue;
       }
       ObjectPath theirs = ObjectPath.container(claim.account(), nameOf(container));
-      if (containers.heads(caller, theirs).stream().anyMatch(Response::isSuccess)) {
+      if (containers.confirmed(theirs).exists()) {
         return Claimed.TAKEN;
       }
       if (claim.at().isAfter(forgotten)) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
+import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 
@@ -58,7 +59,9 @@ public final class CachedInfo implements InfoCache {
   }
 
   private static ContainerInfo container(Settings settings) {
-    return settings.exists() ? ContainerInfo.of(settings.headers()) : ContainerInfo.missing();
+    return settings.exists()
+        ? ContainerInfo.of(settings.headers())
+        : ContainerInfo.deleted(ListingHead.of(settings).deleted());
   }
 
   @Override

@@ -8,28 +8,33 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.service.policy.BucketRules;
 
 /// The facts about a container that a proxy caches under a lease.
 ///
-/// @param exists whether it exists; if not, all other fields mean nothing
+/// @param exists whether it exists; if not, only `life` means something
 /// @param policy the storage policy's index
 /// @param objects the number of objects, as last counted
 /// @param bytes the sum of their sizes
 /// @param headers its `X-Container-Meta-*`, `X-Container-Sysmeta-*`, `X-Container-Read`, `-Write`,
 ///     `-Sync-Key`, `-Sync-To` and `X-Versions-Location` fields, names in lower case
 /// @param rules the owner's rules in these fields, parsed
+/// @param life when the last container of this name was deleted; zero for the first one
 public record ContainerInfo(
     boolean exists,
     int policy,
     long objects,
     long bytes,
     SortedMap<String, String> headers,
-    BucketRules rules) {
+    BucketRules rules,
+    Timestamp life) {
 
   /// The word for a container without ACLs.
   public static final String NO_ACLS = "BucketOwnerEnforced";
@@ -39,7 +44,7 @@ public record ContainerInfo(
 
   public ContainerInfo(
       boolean exists, int policy, long objects, long bytes, SortedMap<String, String> headers) {
-    this(exists, policy, objects, bytes, headers, BucketRules.of(headers));
+    this(exists, policy, objects, bytes, headers, BucketRules.of(headers), Timestamp.ZERO);
   }
 
   /// Stands for a container that does not exist.
@@ -47,13 +52,14 @@ public record ContainerInfo(
     return MISSING;
   }
 
+  /// The same if servers remember its deletion.
+  static ContainerInfo deleted(Timestamp at) {
+    return new ContainerInfo(false, 0, 0, 0, MISSING.headers, MISSING.rules, at);
+  }
+
   /// Reads the answer of a container server to HEAD.
   public static ContainerInfo of(Headers answer) {
-    return new ContainerInfo(
-        true,
-        (int) Math.min(Integer.MAX_VALUE, number(answer, BackendHeaders.POLICY_INDEX)),
-        number(answer, "X-Container-Object-Count"),
-        number(answer, "X-Container-Bytes-Used"),
+    SortedMap<String, String> headers =
         select(
             answer,
             "x-container-meta-",
@@ -61,7 +67,28 @@ public record ContainerInfo(
             "x-container-read",
             "x-container-write",
             "x-container-sync-",
-            "x-versions-location"));
+            "x-versions-location");
+    return new ContainerInfo(
+        true,
+        (int) Math.min(Integer.MAX_VALUE, number(answer, BackendHeaders.POLICY_INDEX)),
+        number(answer, "X-Container-Object-Count"),
+        number(answer, "X-Container-Bytes-Used"),
+        headers,
+        BucketRules.of(headers),
+        new ListingHead(204, answer).deleted());
+  }
+
+  /// Whether the container with those earlier facts has been deleted since.
+  public boolean isAfterDeletionOf(ContainerInfo earlier) {
+    return !exists || life.isAfter(earlier.life);
+  }
+
+  /// Whether a write that was stored under those earlier facts stays. If the container has been
+  /// created again, it may have replaced an object of the new one, and cannot be taken back. If it
+  /// is missing, only a final deletion proves that the write has replaced no acknowledged object.
+  public boolean keepsWriteTo(ContainerInfo earlier) {
+    return !life.isAfter(earlier.life)
+        || (exists ? policy == earlier.policy : !FinalDeletion.is(life));
   }
 
   /// The ACL for reading, as a parameter of [RequestContext#authorize].
@@ -89,20 +116,21 @@ public record ContainerInfo(
             .filter(element -> !element.isEmpty())
             .collect(Collectors.joining(","));
     changed.put("x-container-read", all);
-    return new ContainerInfo(exists, policy, objects, bytes, changed, rules);
+    return new ContainerInfo(exists, policy, objects, bytes, changed, rules, life);
   }
 
   /// The same facts for an object with these tags, which the owner's rules may compare.
   public ContainerInfo forObject(Tags tags) {
     return rules.needTags()
-        ? new ContainerInfo(exists, policy, objects, bytes, headers, rules.withTags(tags.values()))
+        ? new ContainerInfo(
+            exists, policy, objects, bytes, headers, rules.withTags(tags.values()), life)
         : this;
   }
 
   /// The same container as if it had no bucket policy.
   public ContainerInfo withoutBucketPolicy() {
     BucketRules others = new BucketRules(Optional.empty(), rules.block());
-    return new ContainerInfo(exists, policy, objects, bytes, headers, others);
+    return new ContainerInfo(exists, policy, objects, bytes, headers, others, life);
   }
 
   /// Whether neither the container nor its objects can have ACLs. Those that objects had before do

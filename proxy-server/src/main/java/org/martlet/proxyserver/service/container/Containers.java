@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.service.container;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +99,15 @@ public final class Containers {
     }
   }
 
+  /// The facts about a container that a majority confirms, whatever its storage policy allows.
+  ContainerInfo confirmed(ObjectPath container) throws InterruptedException {
+    Settings found = servers.settings(container, false);
+    if (!found.isConfirmed()) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+    return found.exists() ? ContainerInfo.of(found.headers()) : ContainerInfo.missing();
+  }
+
   /// The same as [#info], but asks no server about a container whose account is missing.
   public ContainerInfo known(ObjectPath container) {
     return cache.accountInfo(container.account()).exists()
@@ -185,6 +193,11 @@ public final class Containers {
     return policies.byDefault().index();
   }
 
+  /// The storage policy with that name, if new containers can have it.
+  public Optional<StoragePolicy> offeredPolicy(String name) {
+    return policies.find(name).filter(policy -> !policy.deprecated());
+  }
+
   /// Creates or changes a container. Creates its account, too, if accounts are created
   /// automatically.
   ///
@@ -211,16 +224,18 @@ public final class Containers {
     return isNew;
   }
 
-  /// Repeats the creation of a container that exists. This writes nothing, unless the attributes
-  /// differ, or the first creation has reached too few replicas.
+  /// Repeats the creation of a container that exists. This changes nothing, unless the attributes
+  /// differ, or the first creation was cut off.
   public void putAgain(Caller caller, ObjectPath path, Headers attributes)
       throws InterruptedException {
     Settings stored = servers.settings(path, false);
     boolean isSame =
         attributes.names().stream()
             .allMatch(name -> attributes.getOr(name, "").equals(stored.headers().getOr(name, "")));
-    if (!isSame || !stored.exists() || stored.basis() == Settings.Basis.STRAY) {
+    if (!isSame || !stored.exists()) {
       put(caller, path, attributes, Optional.empty());
+    } else {
+      servers.list(path, stored);
     }
   }
 
@@ -238,6 +253,11 @@ public final class Containers {
       headers.set(BackendHeaders.POLICY_DEFAULT, policies.byDefault().index());
     }
     change(caller, path, "PUT", headers);
+  }
+
+  /// Whether the cluster's own containers may not be used without a majority.
+  public boolean areOwnStrong() {
+    return servers.isStrong(usualPolicy());
   }
 
   Timestamp nextClock() {
@@ -324,31 +344,20 @@ public final class Containers {
     }
   }
 
-  /// Deletes an empty container.
-  ///
-  /// A replica that missed the last changes may consider a full container empty and delete its
-  /// copy. Its deletion would later spread to all replicas, once the container is empty. So most
-  /// replicas must answer first, and none of them may list an object. If a replica deletes its copy
-  /// nevertheless, it is created again.
+  /// Deletes an empty container. Of this and a write to it, at most one succeeds.
   ///
   /// @throws Failure `CONFLICT` if it is not empty, `UNAVAILABLE` if too few replicas answer
   public void delete(Caller caller, ObjectPath path) throws InterruptedException {
     accounts.require(caller, path.account(), false);
-    List<Response> heads = heads(caller, path);
-    if (heads.stream().anyMatch(Containers::holdsObjects)) {
-      throw new Failure(Failure.Kind.CONFLICT);
-    }
-    long answered = heads.stream().filter(head -> head.status() < 500).count();
-    if (2 * answered < heads.size()) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-    try {
-      change(caller, path, "DELETE", new Headers());
-    } catch (Failure failure) {
-      if (failure.kind() == Failure.Kind.CONFLICT) {
-        putBack(caller, path, heads);
-      }
-      throw failure;
+    Runnable forget = () -> cache.forgetContainer(path.account(), String.valueOf(path.container()));
+    Headers headers = Headers.of(BackendHeaders.TIMESTAMP, nextClock().internal());
+    Response answer =
+        servers.delete(
+            new ListingServers.Ask("DELETE", path, "", headers, caller.transactionId()),
+            new ListingServers.Deleter(forget, this::nextClock));
+    forget.run();
+    if (!answer.isSuccess()) {
+      throw Failure.ofStatus(answer.status());
     }
     for (ContainerListener listener : listeners) {
       listener.deleted(caller, path);
@@ -362,29 +371,8 @@ public final class Containers {
         .anyMatch(deleted -> deleted.isAfter(Timestamp.ZERO));
   }
 
-  private static boolean holdsObjects(Response head) {
-    return head.isSuccess() && ContainerInfo.of(head.headers()).objects() > 0;
-  }
-
-  /// Creates a container again that only some replicas have deleted.
-  private void putBack(Caller caller, ObjectPath path, List<Response> heads)
-      throws InterruptedException {
-    Optional<ContainerInfo> newest =
-        heads.stream()
-            .filter(Response::isSuccess)
-            .map(Response::headers)
-            .max(Comparator.comparing(head -> clock(head.get(BackendHeaders.PUT_TIMESTAMP))))
-            .map(ContainerInfo::of);
-    if (newest.isPresent()) {
-      Headers attributes = new Headers();
-      newest.get().headers().forEach(attributes::set);
-      attributes.set(BackendHeaders.POLICY_DEFAULT, newest.get().policy());
-      change(caller, path, "PUT", attributes);
-    }
-  }
-
-  /// The answers of all servers to a HEAD of the container.
-  List<Response> heads(Caller caller, ObjectPath path) throws InterruptedException {
+  /// The answers of most servers to a HEAD of the container.
+  private List<Response> heads(Caller caller, ObjectPath path) throws InterruptedException {
     return servers.readAll(
         new ListingServers.Ask("HEAD", path, "", new Headers(), caller.transactionId()));
   }

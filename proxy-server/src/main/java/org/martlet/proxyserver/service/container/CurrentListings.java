@@ -7,9 +7,8 @@ import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 
-/// Listing servers whose reads show the current settings. The rows come from one replica, which may
-/// have missed a change or the deletion: so the lease tells whether the listing exists, and by
-/// which rules it may be read.
+/// Listing servers whose reads show the current settings: the lease tells whether a listing exists,
+/// and by which rules it may be read.
 public final class CurrentListings implements ListingServers {
   private final LeasedListings servers;
   private final CachedInfo cache;
@@ -33,6 +32,21 @@ public final class CurrentListings implements ListingServers {
   @Override
   public Settings settings(ObjectPath path, boolean lease) throws InterruptedException {
     return servers.settings(path, lease);
+  }
+
+  @Override
+  public Response delete(Ask ask, Deleter deleter) throws InterruptedException {
+    return servers.delete(ask, deleter);
+  }
+
+  @Override
+  public void list(ObjectPath container, Settings known) throws InterruptedException {
+    servers.list(container, known);
+  }
+
+  @Override
+  public boolean isStrong(int policy) {
+    return servers.isStrong(policy);
   }
 
   @Override

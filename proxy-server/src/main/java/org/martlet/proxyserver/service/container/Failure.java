@@ -9,7 +9,12 @@ import org.martlet.common.model.ObjectPath;
 ///
 /// It has no stack trace: the cause is the request or the servers, not a bug.
 public sealed class Failure extends RuntimeException
-    permits ConditionFailure, DigestFailure, SegmentFailure, SizeFailure, SymlinkFailure {
+    permits DeletedContainerFailure,
+        ConditionFailure,
+        DigestFailure,
+        SegmentFailure,
+        SizeFailure,
+        SymlinkFailure {
   private static final long serialVersionUID = 1;
 
   private final Kind kind;

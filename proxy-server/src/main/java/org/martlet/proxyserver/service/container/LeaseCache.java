@@ -18,7 +18,8 @@ import org.martlet.common.model.ObjectPath;
 /// missing is never cached.
 ///
 /// - Bounds: the memory that all entries take, estimated from their headers.
-/// - Errors: a [Failure] if no server tells the settings, and the last ones are too old.
+/// - Errors: a [Failure] without a majority under `strong`; else if no server tells the
+///   settings, and the last ones are too old.
 /// - Threads: any; blocks without a lease.
 ///
 /// @param <T> the settings, parsed
@@ -172,16 +173,21 @@ final class LeaseCache<T> {
     return null;
   }
 
-  /// Without a majority there is no lease to keep to. The best state that can be had then counts
-  /// from now on, so that requests do not wait for silent servers all the time.
+  /// Without a majority there is no lease to keep to. If the policy allows it, the best state that
+  /// can be had then counts from now on, so that requests do not wait for silent servers all the
+  /// time.
   private Lease<T> load(ObjectPath path, long sent) throws InterruptedException {
-    Settings found = servers.settings(path, true);
+    @Nullable Lease<T> last = leases.getIfPresent(path);
+    Settings found =
+        last == null ? servers.settings(path, true) : servers.renew(path, last.settings);
     boolean isTold = found.exists() || found.isMissing();
-    if (isTold && found.basis() != Settings.Basis.MINORITY) {
+    if (isTold && found.isConfirmed()) {
       return new Lease<>(found, parser.apply(found), sent, sent, true);
     }
+    if (found.basis() == Settings.Basis.REFUSED) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
     long now = timing.ticker().read();
-    @Nullable Lease<T> last = leases.getIfPresent(path);
     if (last != null
         && now - last.read < timing.outage().toNanos()
         && (!isTold || ListingHead.of(found).isBehind(ListingHead.of(last.settings)))) {

@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.service.container;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -37,25 +37,17 @@ record NameClaim(String account, Timestamp at, Map<Audience, Timestamp> since) {
     this(account, at, Map.of());
   }
 
-  /// The claims in the servers' responses, one for each account, the oldest first.
-  static List<NameClaim> in(Collection<ContainerInfo> responses) {
-    Map<String, NameClaim> newest = new HashMap<>();
-    for (ContainerInfo place : responses) {
-      for (String name : place.headers().keySet()) {
-        if (name.startsWith(CLAIM)) {
-          String audiences = place.header(AUDIENCES + name.substring(CLAIM.length()));
-          parse(String.valueOf(place.header(name)), audiences)
-              .ifPresent(claim -> newest.merge(claim.account, claim, NameClaim::newer));
-        }
+  /// The claims in the container for a name, one for each account, the oldest first.
+  static List<NameClaim> in(ContainerInfo place) {
+    List<NameClaim> claims = new ArrayList<>();
+    for (String name : place.headers().keySet()) {
+      if (name.startsWith(CLAIM)) {
+        String audiences = place.header(AUDIENCES + name.substring(CLAIM.length()));
+        parse(String.valueOf(place.header(name)), audiences).ifPresent(claims::add);
       }
     }
-    return newest.values().stream()
-        .sorted(Comparator.comparing(NameClaim::at).thenComparing(NameClaim::account))
-        .toList();
-  }
-
-  private static NameClaim newer(NameClaim one, NameClaim other) {
-    return one.at.isAfter(other.at) ? one : other;
+    claims.sort(Comparator.comparing(NameClaim::at).thenComparing(NameClaim::account));
+    return claims;
   }
 
   private static Optional<NameClaim> parse(String claim, @Nullable String audiences) {

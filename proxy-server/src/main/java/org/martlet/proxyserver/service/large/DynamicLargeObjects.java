@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
-import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Conditions;
@@ -43,7 +43,7 @@ public final class DynamicLargeObjects extends ObjectLayer {
   private static final int MAX_PARSING = 8;
 
   private final Objects segments;
-  private final StorageCluster cluster;
+  private final ListingPages pages;
   private final ObjectAccess access;
   private final int listingLimit;
   private final SharedPlaces parsing = new SharedPlaces(MAX_PARSING, MAX_PARSING / 2);
@@ -54,14 +54,14 @@ public final class DynamicLargeObjects extends ObjectLayer {
   public DynamicLargeObjects(
       Objects below,
       Objects segments,
-      StorageCluster cluster,
+      ListingPages pages,
       ObjectAccess access,
       int listingLimit,
       SharedMemory heap) {
     super(below);
     this.memory = heap.pool(64 << 20);
     this.segments = segments;
-    this.cluster = cluster;
+    this.pages = pages;
     this.access = access;
     this.listingLimit = listingLimit;
   }
@@ -108,7 +108,7 @@ public final class DynamicLargeObjects extends ObjectLayer {
         ObjectPath.container(manifest.path().account(), decoded.substring(0, slash));
     mustBeThere(caller, container, prefix);
     SegmentListing listing =
-        new SegmentListing(cluster, container, prefix, listingLimit, caller, parsing);
+        new SegmentListing(pages, container, prefix, listingLimit, caller, parsing);
     return answer(caller, manifest, how, listing, whole(listing));
   }
 

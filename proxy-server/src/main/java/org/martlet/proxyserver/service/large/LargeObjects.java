@@ -145,7 +145,7 @@ public final class LargeObjects {
   /// not match, the newest copy is read.
   private Looked look(Caller caller, ObjectPath path, List<WantedPiece.Segment> wanted)
       throws InterruptedException {
-    Looked any = look(caller, path, Consistency.ANY);
+    Looked any = look(caller, path, Consistency.MAJORITY);
     return any instanceof Looked.There there && !wanted.stream().allMatch(there::is)
         ? look(caller, path, Consistency.NEWEST)
         : any;

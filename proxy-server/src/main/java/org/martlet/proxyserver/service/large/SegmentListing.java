@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
-import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
@@ -34,7 +34,7 @@ final class SegmentListing {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final ObjectReader ROWS = new JsonMapper().readerFor(ObjectNode.class);
 
-  private final StorageCluster cluster;
+  private final ListingPages pages;
   private final ObjectPath container;
   private final String prefix;
   private final int limit;
@@ -44,13 +44,13 @@ final class SegmentListing {
   /// @param limit the most entries that container servers list at once; pages may be smaller
   /// @param parsing places to hold a page's JSON in memory
   SegmentListing(
-      StorageCluster cluster,
+      ListingPages pages,
       ObjectPath container,
       String prefix,
       int limit,
       Caller caller,
       SharedPlaces parsing) {
-    this.cluster = cluster;
+    this.pages = pages;
     this.container = container;
     this.prefix = prefix;
     this.limit = Math.min(limit, MAX_PAGE);
@@ -79,7 +79,7 @@ final class SegmentListing {
             .add("marker", marker)
             .toString();
     BackendAnswer answer =
-        cluster.read(
+        pages.read(
             BackendRequest.of("GET", container, new Headers(), caller.transactionId())
                 .withQuery(query),
             false);

@@ -8,7 +8,7 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Selection;
 
-/// Reads the newest state of an object (`X-Newest`).
+/// Reads the newest state of an object (`X-Newest`) where no majority decides.
 ///
 /// The newest state is merged from the answers of all devices. No single device may have it: one
 /// missed a POST, and another the PUT before it. So expiry and conditions are checked here against

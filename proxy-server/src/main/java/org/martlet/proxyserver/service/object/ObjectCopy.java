@@ -14,7 +14,7 @@ import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Objects.Stored;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 
-/// One copy within the cluster: opens the newest replica of the source, decides which of its
+/// One copy within the cluster: opens the newest state of the source, decides which of its
 /// attributes the copy gets, and stores the copy. Close it in any case.
 ///
 /// - Errors: see [Objects]. The client sends no content, so a source that breaks off or is damaged

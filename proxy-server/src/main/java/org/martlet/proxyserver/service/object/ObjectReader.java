@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.Hedging;
+import org.martlet.clusterclient.backend.ObjectQuery;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.Conditions;
@@ -23,18 +24,26 @@ public final class ObjectReader {
     this.hedging = hedging;
   }
 
-  /// Reads a stored object. With [Reading.Consistency#ANY], a single device evaluates range,
-  /// conditions and expiry.
+  /// Reads a stored object. A device that has the state of a majority evaluates range, conditions
+  /// and expiry.
   ///
   /// @param now decides whether the object has expired
   BackendAnswer read(ObjectTarget target, Reading how, Timestamp now) throws InterruptedException {
     BackendRequest request = target.request(how.withBody(), how.selection(), now);
     Placement placement = cluster.place(target.path(), target.policy());
-    BackendAnswer answer =
-        switch (how.consistency()) {
-          case ANY -> cluster.read(placement, request, false, hedging);
-          case NEWEST -> NewestRead.of(cluster, placement, target, how, now);
-        };
+    boolean newest = how.consistency() == Reading.Consistency.NEWEST;
+    Optional<BackendAnswer> agreed =
+        cluster
+            .agreedReads()
+            .read(new ObjectQuery(placement, target.policy(), request, hedging), newest);
+    BackendAnswer answer;
+    if (agreed.isPresent()) {
+      answer = agreed.get();
+    } else if (newest) {
+      answer = NewestRead.of(cluster, placement, target, how, now);
+    } else {
+      answer = cluster.read(placement, request, false, hedging);
+    }
     if (!allowsPart(how.conditions(), answer, now)) {
       answer.discard();
       return read(target, how.with(how.selection().withRange(Optional.empty())), now);
@@ -42,6 +51,16 @@ public final class ObjectReader {
     return how.withBody() && answer.isSuccess()
         ? ResumingBody.protect(cluster, placement, request, answer)
         : answer;
+  }
+
+  /// See [org.martlet.clusterclient.backend.AgreedReads#level].
+  void level(ObjectTarget target, Reading how, BackendAnswer read, Timestamp now)
+      throws InterruptedException {
+    BackendRequest request = target.request(false, how.selection(), now);
+    Placement placement = cluster.place(target.path(), target.policy());
+    cluster
+        .agreedReads()
+        .level(new ObjectQuery(placement, target.policy(), request, hedging), read);
   }
 
   /// Whether the client may get a part of this version. This is decided here, so that it does not

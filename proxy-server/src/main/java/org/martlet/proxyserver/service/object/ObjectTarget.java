@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.object.Target;
 import org.martlet.common.event.EventKind;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
@@ -59,12 +60,6 @@ record ObjectTarget(
     return events.text(EventKind.REMOVED, path);
   }
 
-  /// The timestamp of a new body or a deletion. Each version gets an offset of its own, so that two
-  /// from the same moment stay distinct.
-  Timestamp stamp(Timestamp at) {
-    return versioning == Versioning.ON ? unique(at) : at;
-  }
-
   @Override
   public Timestamp unique(Timestamp at) {
     return new Timestamp(at.ticks(), LockableVersion.offset(transactionId.hashCode(), isLockable));
@@ -84,7 +79,7 @@ record ObjectTarget(
   ///
   /// @param now decides whether the object has expired
   BackendRequest request(boolean withBody, Selection selection, Timestamp now) {
-    return BackendRequest.read(
-        withBody, selection.encode(now, opensExpired), path, policy, transactionId);
+    Headers headers = selection.encode(now, opensExpired, versioning);
+    return BackendRequest.read(withBody, headers, path, policy, transactionId);
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.service.object;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
@@ -8,15 +9,13 @@ import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
-import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
+import org.martlet.clusterclient.object.PlainWriter;
+import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
-import org.martlet.clusterclient.quorum.WriteRules;
-import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
-import org.martlet.clusterclient.quorum.WriteRules.Missing;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -25,7 +24,6 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CommandCodec;
-import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
@@ -52,7 +50,7 @@ import org.martlet.proxyserver.service.object.Objects.Stored;
 /// A short body is read completely and sent from memory, repeatedly if necessary. A longer one
 /// streams to devices that have agreed to take it, and cannot be repeated if that fails.
 ///
-/// - Durability: a success means what [org.martlet.clusterclient.quorum.DurabilityRule] says.
+/// - Durability: a success means what [org.martlet.clusterclient.quorum.WriteDecision] says.
 /// - Threads: any; blocks.
 public final class ObjectWriter {
   /// The name of a version that is older than all others.
@@ -63,7 +61,12 @@ public final class ObjectWriter {
   /// sent again.
   private static final ByteSize REPEATABLE = ByteSize.ofMiB(4);
 
+  /// How often a change of metadata or registers reads the object again.
+  private static final int AMENDS_AGAIN = 4;
+
   private final StorageCluster cluster;
+  private final ObjectReader reader;
+  private final PlainWriter plain;
   private final ExclusiveWriter exclusive;
   private final TimestampSource timestamps;
   private final ObjectConfig config;
@@ -75,6 +78,7 @@ public final class ObjectWriter {
 
   public ObjectWriter(
       StorageCluster cluster,
+      ObjectReader reader,
       ExclusiveWriter exclusive,
       TimestampSource timestamps,
       ObjectConfig config,
@@ -82,45 +86,29 @@ public final class ObjectWriter {
       SharedMemory heap) {
     this.repeatable = heap.pool(64 << 20);
     this.cluster = cluster;
+    this.reader = reader;
+    this.plain = new PlainWriter(cluster, timestamps, config.rounds());
     this.exclusive = exclusive;
     this.timestamps = timestamps;
     this.config = config;
     this.maxSize = maxSize;
   }
 
-  /// The rounds of one change, each with a timestamp that is later than those on the devices.
-  private final class Attempts {
-    private final ObjectTarget target;
-    private final boolean isVersion;
-    private volatile DeviceChange change;
-
-    Attempts(ObjectTarget target, DeviceCommand command, Optional<String> event) {
-      this.target = target;
-      this.isVersion = command.addsVersion();
-      this.change = command.at(stamp(timestamps.next())).withEvent(event);
+  private Write begin(ObjectTarget target, DeviceCommand command, Optional<String> event)
+      throws InterruptedException {
+    try {
+      return plain.begin(target, command, event);
+    } catch (Refusal refusal) {
+      throw Failure.of(refusal);
     }
+  }
 
-    BackendRequest request() {
-      return target.request(change);
+  /// @throws Failure if the devices have not stored the body
+  private static Stored stored(Put put, Write write, BackendAnswer answer, BodyDigest.Result body) {
+    if (answer.status() != write.done()) {
+      throw Failure.ofStatus(answer.status());
     }
-
-    Headers above(Timestamp stored) {
-      DeviceChange next = change.withClock(stamp(timestamps.nextAfter(stored)));
-      change = next;
-      return target.request(next).headers();
-    }
-
-    private Timestamp stamp(Timestamp next) {
-      return isVersion ? target.stamp(next) : next;
-    }
-
-    /// @throws Failure if the devices have not stored the body
-    Stored stored(BackendAnswer answer, BodyDigest.Result body) {
-      if (answer.status() != 201) {
-        throw Failure.ofStatus(answer.status());
-      }
-      return new Stored(body.etag(), change.at(), isVersion);
-    }
+    return new Stored(body.etag(), write.at(), put.addsVersion());
   }
 
   /// Stores a body.
@@ -143,11 +131,8 @@ public final class ObjectWriter {
   private Stored putWhole(ObjectTarget target, NewObject wanted, BodyPrefix body)
       throws InterruptedException {
     Whole whole = whole(target, wanted, body);
-    Placement placement = cluster.place(target.path(), target.policy());
-    Attempts attempts = new Attempts(target, whole.command, target.creationEvent());
-    BackendRequest request = attempts.request().withBody(() -> Body.of(body.bytes()));
-    BackendAnswer answer = cluster.change(placement, request, putRules(placement), attempts::above);
-    return attempts.stored(answer, whole.result);
+    Write write = begin(target, whole.command, target.creationEvent());
+    return stored(whole.command, write, write.send(() -> Body.of(body.bytes())), whole.result);
   }
 
   /// The command and the digests of a body that was read completely.
@@ -229,7 +214,8 @@ public final class ObjectWriter {
     }
     try {
       Post none = new Post(Optional.of(NO_MOMENT), new Headers());
-      change(target, none, Optional.empty(), Missing.ANSWER, 202);
+      Write write = plain.above(Timestamp.ZERO, target, none);
+      succeeded(write, write.send(Body::empty));
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.MISSING) {
         throw failure;
@@ -249,16 +235,13 @@ public final class ObjectWriter {
       // Devices would report this only after they have received the whole body.
       requireFormat2(target);
     }
-    Placement placement = cluster.place(target.path(), target.policy());
     Put put =
         command(target, wanted.attributes(), Transfer.streamed(length), wanted.creationOnly());
-    Attempts attempts = new Attempts(target, put, target.creationEvent());
-    BackendRequest request = attempts.request();
-    try (UploadFanout upload =
-        cluster.upload(placement, request, putRules(placement), attempts::above, limits())) {
+    Write write = begin(target, put, target.creationEvent());
+    try (UploadFanout upload = write.upload(limits())) {
       BodyDigest digest = new BodyDigest();
       BackendAnswer answer = send(upload, wanted, beginning, source, digest);
-      return attempts.stored(answer, digest.result());
+      return stored(put, write, answer, digest.result());
     }
   }
 
@@ -282,8 +265,7 @@ public final class ObjectWriter {
   }
 
   private UploadFanout.UploadLimits limits() {
-    return new UploadFanout.UploadLimits(
-        config.replicaQueue().bytes(), config.stallTimeout(), cluster.config().postQuorumTimeout());
+    return new UploadFanout.UploadLimits(config.replicaQueue().bytes(), config.stallTimeout());
   }
 
   private BackendAnswer send(
@@ -361,22 +343,75 @@ public final class ObjectWriter {
     }
   }
 
-  private WriteRules putRules(Placement placement) {
-    return new WriteRules(
-        cluster.durability(placement), Conflicts.OUTBID, Missing.ANSWER, 201, config.rounds());
-  }
-
   /// Replaces an object's metadata.
   ///
-  /// @return the attributes that belong to the body and stay
-  Headers post(ObjectTarget target, Post post) throws InterruptedException {
-    return change(target, post, Optional.empty(), Missing.ASK_ANOTHER, 202);
+  /// @param seen the version to change, if the caller has just read it
+  /// @return attributes, among them those that belong to the body and stay
+  Headers post(ObjectTarget target, Post post, Optional<ObjectHead> seen)
+      throws InterruptedException {
+    if (seen.isEmpty() && cluster.place(target.path(), target.policy()).members().size() == 1) {
+      return change(target, post, Optional.empty());
+    }
+    ObjectHead body = seen.isPresent() ? seen.get() : existing(target);
+    amend(target, post, post.version(), body);
+    return body.attributes();
+  }
+
+  private ObjectHead existing(ObjectTarget target) throws InterruptedException {
+    BackendAnswer found = read(target, Optional.empty());
+    if (!found.isSuccess()) {
+      throw ObjectVersions.failure(found);
+    }
+    return found.head();
   }
 
   /// Sets the tags or the ACL of one body.
-  void setRegisters(ObjectTarget target, SetRegisters set) throws InterruptedException {
+  ///
+  /// @param seen that body, as the caller has just read it
+  void setRegisters(ObjectTarget target, SetRegisters set, ObjectHead seen)
+      throws InterruptedException {
     requireFormat2(target);
-    change(target, set, Optional.empty(), Missing.ASK_ANOTHER, 202);
+    amend(target, set, set.version(), seen);
+  }
+
+  /// Changes a body that a read has shown. A device can take that only if it has the body. If one
+  /// that lacks it is needed now, another read brings the body there, and the same change is sent
+  /// again. If that read finds the body deleted, the change came before the deletion.
+  ///
+  /// Metadata outlives a tombstone with an earlier clock. A majority must get its clock then, or
+  /// the next PUT may take a lower one, and show this metadata.
+  private void amend(
+      ObjectTarget target, DeviceCommand command, Optional<VersionId> version, ObjectHead seen)
+      throws InterruptedException {
+    Timestamp latest = seen.stored();
+    for (Register register : Register.values()) {
+      latest = Timestamp.max(latest, seen.registerClock(register));
+    }
+    Write write = plain.above(latest, target, command);
+    BackendAnswer answer = write.send(Body::empty);
+    for (int again = 0; again < AMENDS_AGAIN && answer.status() == 503; again++) {
+      BackendAnswer found = read(target, version);
+      if (found.isSuccess()) {
+        BackendAnswer next = write.send(Body::empty);
+        // A 404 says nothing about the attempts before, which a client may have read.
+        answer = next.status() == 404 ? answer : next;
+      } else if (found.status() != 404 || !found.head().data().isAfter(seen.data())) {
+        break;
+      } else if (command instanceof Post && write.at().isAfter(found.head().stored())) {
+        reader.level(target, Reading.head().withVersion(version), found, timestamps.next());
+      } else {
+        return;
+      }
+    }
+    succeeded(write, answer);
+  }
+
+  private BackendAnswer read(ObjectTarget target, Optional<VersionId> version)
+      throws InterruptedException {
+    BackendAnswer found =
+        reader.read(target, Reading.head().withVersion(version), timestamps.next());
+    found.discard();
+    return found;
   }
 
   /// Deletes the current version.
@@ -384,7 +419,7 @@ public final class ObjectWriter {
       throws InterruptedException {
     Delete delete = new Delete(target.versioning());
     if (condition.isEmpty()) {
-      return deleted(change(target, delete, target.deletionEvent(), Missing.COUNTS_AS_DONE, 204));
+      return deleted(change(target, delete, target.deletionEvent()));
     }
     return exclusively(
         target,
@@ -405,7 +440,7 @@ public final class ObjectWriter {
   /// Removes one version for good.
   Deleted deleteVersion(ObjectTarget target, VersionId version) throws InterruptedException {
     DeleteVersion delete = new DeleteVersion(version);
-    return deleted(change(target, delete, target.removalEvent(), Missing.COUNTS_AS_DONE, 204));
+    return deleted(change(target, delete, target.removalEvent()));
   }
 
   private static Deleted deleted(Headers response) {
@@ -419,22 +454,19 @@ public final class ObjectWriter {
   void makeCurrent(ObjectTarget target, VersionId version, Headers attributes)
       throws InterruptedException {
     Optional<String> event = target.events().textOfChoice(target.path(), attributes);
-    change(target, new MakeCurrent(version), event, Missing.ANSWER, 201);
+    change(target, new MakeCurrent(version), event);
   }
 
   /// Sends a command without a body.
-  ///
-  /// @param done the status of success
-  private Headers change(
-      ObjectTarget target, DeviceCommand command, Optional<String> event, Missing missing, int done)
+  private Headers change(ObjectTarget target, DeviceCommand command, Optional<String> event)
       throws InterruptedException {
-    Placement placement = cluster.place(target.path(), target.policy());
-    WriteRules rules =
-        new WriteRules(
-            cluster.durability(placement), Conflicts.OUTBID, missing, done, config.rounds());
-    Attempts attempts = new Attempts(target, command, event);
-    BackendAnswer answer = cluster.change(placement, attempts.request(), rules, attempts::above);
-    if (answer.status() != done) {
+    Write write = begin(target, command, event);
+    return succeeded(write, write.send(Body::empty));
+  }
+
+  @CanIgnoreReturnValue
+  private static Headers succeeded(Write write, BackendAnswer answer) {
+    if (answer.status() != write.done()) {
       throw ObjectVersions.failure(answer);
     }
     return answer.headers();

@@ -9,6 +9,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.service.container.Caller;
@@ -26,13 +27,19 @@ public final class PlainObjects implements Objects {
   private final ObjectReader reader;
   private final ObjectWriter writer;
   private final VersionLocks locks;
+  private final RacingWrites racing;
 
   public PlainObjects(
-      ObjectAccess access, ObjectReader reader, ObjectWriter writer, VersionLocks locks) {
+      ObjectAccess access,
+      ObjectReader reader,
+      ObjectWriter writer,
+      VersionLocks locks,
+      RacingWrites racing) {
     this.access = access;
     this.reader = reader;
     this.writer = writer;
     this.locks = locks;
+    this.racing = racing;
   }
 
   @Override
@@ -127,8 +134,8 @@ public final class PlainObjects implements Objects {
     Optional<ObjectLockConfiguration> lock =
         ObjectLockConfiguration.of(container).filter(there -> target.versioning() == Versioning.ON);
     return lock.isPresent()
-        ? writer.put(target.lockable(), lock.get().locked(object, caller.at()), body)
-        : writer.put(target, object, body);
+        ? racing.put(target.lockable(), container, lock.get().locked(object, caller.at()), body)
+        : racing.put(target, container, object, body);
   }
 
   @Override
@@ -138,7 +145,7 @@ public final class PlainObjects implements Objects {
         ObjectAccess.allowed(
             caller, ObjectEffects.ofUpdate(path, attributes), access.containerOf(path));
     ObjectTarget target = target(caller, path, container);
-    Optional<VersionId> changed = Optional.empty();
+    Optional<ObjectHead> seen = Optional.empty();
     if (target.versioning() != Versioning.NEVER) {
       // Replicas may have different current versions.
       Found current =
@@ -151,16 +158,17 @@ public final class PlainObjects implements Objects {
         ObjectLockConfiguration.refuseChange(attributes);
         locks.mustBeFree(target, version);
       }
-      changed = Optional.of(version);
+      seen = Optional.of(current.head());
     }
-    return new Changed(writer.post(target, new Post(changed, attributes)));
+    return new Changed(
+        writer.post(target, new Post(seen.map(ObjectHead::version), attributes), seen));
   }
 
   @Override
   public Deleted delete(Caller caller, ObjectPath path, Optional<WriteCondition> condition)
       throws InterruptedException {
     ContainerInfo container = access.deletable(caller, path);
-    return writer.delete(target(caller, path, container), condition);
+    return racing.delete(target(caller, path, container), container, condition);
   }
 
   /// The container of an object, without a check of rights.

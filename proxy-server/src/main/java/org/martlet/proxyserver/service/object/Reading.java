@@ -27,9 +27,9 @@ public record Reading(
     Action purpose) {
   /// How many replicas decide what the reader gets.
   public enum Consistency {
-    /// The first replica that has the object; it may have missed a change.
-    ANY,
-    /// The merged state of all replicas (`X-Newest`).
+    /// A majority of the primaries: it has every write that a majority has acknowledged.
+    MAJORITY,
+    /// Also the handoffs, if the storage policy lets them acknowledge writes (`X-Newest`).
     NEWEST
   }
 
@@ -40,9 +40,9 @@ public record Reading(
     SYMLINK
   }
 
-  /// Reads the whole content, from any copy.
+  /// Reads the whole content.
   public static Reading content() {
-    return new Reading(true, Selection.ALL, Consistency.ANY, Set.of(), 0, Action.GET_OBJECT);
+    return new Reading(true, Selection.ALL, Consistency.MAJORITY, Set.of(), 0, Action.GET_OBJECT);
   }
 
   /// Reads only the attributes.

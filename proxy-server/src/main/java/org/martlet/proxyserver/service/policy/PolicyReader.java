@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.service.policy.Statement.Patterns;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -59,7 +60,7 @@ public final class PolicyReader {
     try {
       document = JSON.readTree(text);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("The policy is no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("The policy is no JSON: " + JsonFaults.inWords(e), e);
     }
     return new PolicyReader(Optional.ofNullable(bucket.container())).policy(text, document);
   }

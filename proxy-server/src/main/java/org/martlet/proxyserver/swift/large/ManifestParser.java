@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeSelection;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.service.large.WantedPiece;
 import tools.jackson.core.JacksonException;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Swift's words.
 final class ManifestParser {
   /// Reads single entries from the middle of a document.
+  private static final String NOT_JSON = "Manifest must be valid JSON.\n";
   private static final ObjectMapper MAPPER =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
@@ -66,8 +68,9 @@ final class ManifestParser {
   ///
   /// @throws ApiException 400 or 413 with the errors
   AskedManifest parse(byte[] json) {
+    boolean isList = false;
     try (JsonParser in = MAPPER.createParser(json)) {
-      boolean isList = in.nextToken() == JsonToken.START_ARRAY;
+      isList = in.nextToken() == JsonToken.START_ARRAY;
       if (!isList && in.currentToken() == null) {
         throw notJson();
       }
@@ -83,14 +86,19 @@ final class ManifestParser {
         throw html(400, "Manifest must be a list.\n");
       }
     } catch (JacksonException e) {
-      throw notJson();
+      // What does not even begin as a manifest gets Swift's answer.
+      throw isList ? html(400, NOT_JSON + inHtml(JsonFaults.inWords(e)) + "\n") : notJson();
     }
     check();
     return new AskedManifest(pieces, names);
   }
 
   private static ApiException notJson() {
-    return html(400, "Manifest must be valid JSON.\n");
+    return html(400, NOT_JSON);
+  }
+
+  private static String inHtml(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 
   /// An error whose plain text is declared as HTML, as in Swift.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
@@ -31,7 +32,7 @@ public final class DomainRemap implements Filter {
 
     public static Config read(ConfigTable table) {
       return new Config(
-          table.texts("storage_domain", List.of()),
+          HostKeys.domains(table, "storage_domain"),
           table.texts("reseller_prefixes", List.of("AUTH")),
           table.text("default_reseller_prefix", ""));
     }

@@ -7,6 +7,7 @@ import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
+import org.martlet.proxyserver.service.ChangeMarks;
 import org.martlet.proxyserver.service.MemorySmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 
@@ -30,11 +32,32 @@ class KnownEntriesTest {
   private int asked;
   private long nanos;
   private final MemorySmallObjects marks = new MemorySmallObjects();
+  private boolean isStrong;
+  private final ChangeMarks byPolicy =
+      new ChangeMarks() {
+        @Override
+        public String mark(String name) {
+          if (isStrong && isDown) {
+            throw new Failure(Failure.Kind.UNAVAILABLE);
+          }
+          return marks.mark(name);
+        }
+
+        @Override
+        public boolean isStrong() {
+          return isStrong;
+        }
+
+        @Override
+        public void changeMarks(Collection<String> names) throws InterruptedException {
+          marks.changeMarks(names);
+        }
+      };
 
   private final KnownEntries<Opened> keys =
       new KnownEntries<>(
           this::look,
-          marks,
+          byPolicy,
           new AccessKeyConfig(Duration.ofSeconds(10), Duration.ofHours(1), 100, 10),
           run(),
           new Ticker() {
@@ -69,6 +92,17 @@ class KnownEntriesTest {
 
   private void pass(Duration time) {
     nanos += time.toNanos();
+  }
+
+  @Test
+  void underStrongNoKeyIsUsedThatTheClusterDoesNotConfirm() throws Exception {
+    isStrong = true;
+    add("a");
+    keys.find("a");
+    isDown = true;
+    assertThatThrownBy(() -> keys.find("a")).isInstanceOf(Failure.class);
+    isDown = false;
+    assertThat(keys.find("a")).isPresent();
   }
 
   @Test

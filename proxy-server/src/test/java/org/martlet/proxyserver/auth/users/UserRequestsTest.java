@@ -65,6 +65,15 @@ class UserRequestsTest {
   }
 
   @Test
+  void groupsThatGiveNoRightsGetAWarning() throws Exception {
+    JsonNode made = one.json("POST", USERS, "{\"user\": \"a:b\", \"groups\": [\"admin\"]}");
+    assertThat(made.path("warnings").toString()).contains(".admin");
+    String groups = USERS + "/a:b/groups";
+    assertThat(one.json("PUT", groups, "{\"groups\": [\".Admin\"]}").path("warnings")).hasSize(1);
+    assertThat(one.json("PUT", groups, "{\"groups\": [\".admin\"]}").has("warnings")).isFalse();
+  }
+
+  @Test
   void anOperatorMayChooseTheKeyWhichIsThenNotShown() throws Exception {
     JsonNode made = one.json("POST", USERS, "{\"user\": \"a:b\", \"key\": \"correct horse\"}");
     assertThat(made.has("key")).isFalse();

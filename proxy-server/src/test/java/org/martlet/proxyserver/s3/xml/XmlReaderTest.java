@@ -2,6 +2,7 @@ package org.martlet.proxyserver.s3.xml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
 import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
@@ -128,5 +129,17 @@ class XmlReaderTest {
             new String(
                 XmlWriter.error().element("Key", "a\u0001\r").bytes(), StandardCharsets.UTF_8))
         .endsWith("<Error><Key>a&#x1;&#xd;</Key></Error>");
+  }
+
+  @Test
+  void aMistakeIsToldWithItsLineAndItsElement() {
+    assertThat(refusalOf("\n" + DELETE)).contains("line 2", "nothing may stand before <?xml");
+    assertThat(refusalOf("<Delete>\n<Quiet>\n</Delete>")).contains("line 3", "\"Quiet\"");
+    assertThat(refusalOf("<Delete>\n<Object>\n<Other/></Object></Delete>"))
+        .isEqualTo("Delete/Object[1] cannot have the element Other. See line 3.");
+  }
+
+  private String refusalOf(String text) {
+    return catchThrowableOfType(S3Exception.class, () -> read(text)).text();
   }
 }

@@ -7,24 +7,27 @@ import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.history.History;
+import org.martlet.common.history.History.Change;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Seeds;
 import org.martlet.proxyserver.service.container.LeasingReplicas.Replica;
 
 /// Three proxies with different clocks change and look up one container, while replicas miss
 /// changes, restart and lose their disks. No lookup may show a state from before a change that was
-/// acknowledged when the lookup began.
+/// acknowledged when the lookup began. Until then one proxy may know it and another not, so a
+/// setting is a register at each proxy.
 @Tag("seeded")
 class LeaseSimTest {
   private static final List<String> KEYS = List.of("x-container-read", "x-container-sysmeta-lock");
-  private static final String GONE = "gone";
+  private static final String GONE = null;
   private static final int STEPS = 300;
 
   @Test
@@ -33,16 +36,17 @@ class LeaseSimTest {
     long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(6, 25) : 1);
     int checked = 0;
     for (long seed = first; seed < first + count; seed++) {
-      checked += new World(seed).run();
+      History history = new World(seed, true).run();
+      assertThat(history.violations()).as("-Dsim.seed=%d", seed).isEmpty();
+      checked += history.size();
     }
-    assertThat(checked).isGreaterThan((int) count * STEPS / 4);
+    assertThat(checked).isGreaterThan((int) count * STEPS);
   }
 
-  /// The values that a key has had. A change that has failed may take effect at any later time.
-  private static final class History {
-    final List<String> values = new ArrayList<>(List.of(GONE));
-    final Set<String> failed = new HashSet<>();
-    int acknowledged;
+  @Test
+  void theCheckerFindsOldSettingsIfAChangeDoesNotWaitForLeases() {
+    assertThat(LongStream.rangeClosed(1, 25))
+        .anyMatch(seed -> !new World(seed, false).run().violations().isEmpty());
   }
 
   /// One thread plays all parts: others act between the requests of the proxy whose turn it is.
@@ -53,19 +57,21 @@ class LeaseSimTest {
     private final List<LeasingProxy> proxies = new ArrayList<>();
     private final List<List<Runnable>> renewals = new ArrayList<>();
     private final Set<Integer> loading = new HashSet<>();
-    private final Map<String, History> histories = new HashMap<>();
+    private final boolean waits;
+    private long moments;
+    private final History history = new History(() -> 1000 * moments++);
     private long nanos;
     private long clock = 1000;
     private int depth;
-    private int checked;
     private boolean isChanging;
     private boolean exists;
     private Replica wiped;
 
-    World(long seed) {
+    /// @param waits whether time passes while a change waits for leases
+    World(long seed, boolean waits) {
+      this.waits = waits;
       this.seed = seed;
       this.random = new Random(seed);
-      KEYS.forEach(key -> histories.put(key, new History()));
       replicas.reached = this::reached;
       replicas.changed = this::changed;
       replicas.meanwhile = () -> others(random.nextInt(3));
@@ -81,11 +87,11 @@ class LeaseSimTest {
       return nanos;
     }
 
-    int run() {
+    History run() {
       for (int i = 0; i < STEPS; i++) {
         step();
       }
-      return checked;
+      return history;
     }
 
     private List<Replica> reached() {
@@ -103,7 +109,7 @@ class LeaseSimTest {
     private void pause(Duration time) {
       long end = nanos + time.toNanos();
       others(2);
-      nanos = Math.max(nanos, end);
+      nanos = waits ? Math.max(nanos, end) : nanos;
     }
 
     private void others(int steps) {
@@ -135,19 +141,21 @@ class LeaseSimTest {
       while (!renewals.get(proxy).isEmpty()) {
         renewals.get(proxy).removeFirst().run();
       }
-      Map<String, Integer> before = new HashMap<>();
-      histories.forEach((key, history) -> before.put(key, history.acknowledged));
+      History.Read read = history.read("proxy " + proxy);
       ContainerInfo info = proxies.get(proxy).info();
       loading.remove(proxy);
-      histories.forEach(
-          (key, history) -> {
-            Set<String> allowed = new HashSet<>(history.failed);
-            allowed.addAll(history.values.subList(before.get(key), history.values.size()));
-            assertThat(info.exists() ? Strings.nullToEmpty(info.header(key)) : GONE)
-                .as("%s with -Dsim.seed=%d", key, seed)
-                .isIn(allowed);
-          });
-      checked++;
+      // Deletions here have no closing mark, for which lookups would wait.
+      if (isChanging && !exists && !info.exists()) {
+        return;
+      }
+      for (String key : KEYS) {
+        read.saw(
+            register(key, proxy), info.exists() ? Strings.nullToEmpty(info.header(key)) : GONE);
+      }
+    }
+
+    private static String register(String key, int proxy) {
+      return key + " at proxy " + proxy;
     }
 
     private void change(int proxy) {
@@ -169,21 +177,19 @@ class LeaseSimTest {
 
     private void change(
         int proxy, List<String> keys, String value, String method, long at, String... headers) {
-      keys.forEach(key -> histories.get(key).values.add(value));
+      List<Change> changes = new ArrayList<>();
+      for (String key : keys) {
+        for (int reader = 0; reader < proxies.size(); reader++) {
+          changes.add(history.write("proxy " + proxy, register(key, reader), value));
+        }
+      }
       boolean dies = method.equals("POST") && random.nextInt(8) == 0;
       if (dies) {
         reached().getFirst().answer(LeasingProxy.ask(method, at, headers));
       }
       boolean isDone = !dies && proxies.get(proxy).change(method, at, headers) < 300;
       assertThat(isDone || method.equals("POST")).as("%s, seed %d", method, seed).isTrue();
-      for (String key : keys) {
-        History history = histories.get(key);
-        if (isDone) {
-          history.acknowledged = history.values.size() - 1;
-        } else {
-          history.failed.add(value);
-        }
-      }
+      changes.forEach(isDone ? Change::done : Change::unknown);
     }
 
     private void fault(Replica replica) {
@@ -194,6 +200,7 @@ class LeaseSimTest {
         return;
       } else if (wiped != null) {
         replicas.all.forEach(wiped::replicateFrom);
+        wiped.standing = Standing.VOTER;
         wiped = null;
       } else if (dice < 6) {
         replica.replicateFrom(replicas.all.get(random.nextInt(3)));

@@ -7,17 +7,23 @@ import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.clusterclient.backend.ListingServers.Ask;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Leases;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.proxyserver.service.container.LeasingReplicas.Replica;
 
 class LeasedSettingsTest {
   private static final String ACL = "X-Container-Read";
-  private static final String COUNT = "X-Container-Object-Count";
 
   private long nanos;
   private final Ticker ticker =
@@ -113,21 +119,6 @@ class LeasedSettingsTest {
   }
 
   @Test
-  void aReplicaThatIsBlankOrHalfFilledDoesNotList() throws Exception {
-    replicas.all.forEach(replica -> replica.rows = 5);
-    x.wipe();
-    x.answer(LeasingProxy.ask("PUT", 20));
-    assertThat(b.list().headers().get(COUNT)).isEqualTo("5");
-    assertThat(b.list().headers().get(ACL)).isEqualTo("first");
-    reach(x);
-    assertThat(b.list().status()).isEqualTo(503);
-    reach(x, y, z);
-    x.replicateFrom(y);
-    x.rows = 2;
-    assertThat(proxy("c").list().headers().get(COUNT)).isEqualTo("5");
-  }
-
-  @Test
   void aReplicaThatMissedAChangeListsByTheNewRulesAndNotAtAllAfterADeletion() throws Exception {
     reach(y, z);
     a.change("POST", 20, ACL, "");
@@ -137,6 +128,148 @@ class LeasedSettingsTest {
     a.change("DELETE", 30);
     reach(x, y, z);
     assertThat(b.list().status()).isEqualTo(404);
+  }
+
+  @Test
+  void aReplacedDiskHasNoVoteUntilItIsFilled() {
+    reach(x, z);
+    a.change("POST", 20, ACL, "second");
+    x.wipe();
+    x.replicateFrom(y);
+    reach(x, y, z);
+    assertThat(b.info().readAcl()).isEqualTo("second");
+  }
+
+  @Test
+  void primariesThatHaveHandedTheContainerToANewRingDoNotSpeakForIt() {
+    replicas.policy = LeasingProxy.STRONG;
+    x.standing = Standing.LEFT;
+    y.standing = Standing.LEFT;
+    assertThatThrownBy(b::info).isInstanceOf(Failure.class);
+  }
+
+  @Test
+  void aNewPrimaryIsAskedAgainIfTheFormerOneHasLeftSince() {
+    reach(x);
+    a.change("POST", 20, ACL, "second");
+    replicas.rings = List.of(Set.of("y"), Set.of("x"));
+    reach(y, x);
+    replicas.meanwhile =
+        () -> {
+          y.replicateFrom(x);
+          x.wipe();
+          x.standing = Standing.LEFT;
+        };
+    assertThat(b.info().readAcl()).isEqualTo("second");
+  }
+
+  @Test
+  void underStrongNothingIsDoneWithoutAMajority() {
+    replicas.policy = LeasingProxy.STRONG;
+    b.info();
+    pass(Duration.ofSeconds(5));
+    reach(x);
+    assertThatThrownBy(b::info).isInstanceOf(Failure.class);
+    assertThat(a.change("PUT", 20, ACL, "second")).isEqualTo(503);
+    reach();
+    assertThatThrownBy(b::info).as("by the policy that it knew").isInstanceOf(Failure.class);
+    reach(x, y);
+    assertThat(b.info().readAcl()).isEqualTo("first");
+  }
+
+  @Test
+  void aReplicaThatHasMissedTheCreationMakesAMajorityWithAnother() {
+    replicas.policy = LeasingProxy.STRONG;
+    x.wipe();
+    x.standing = Standing.VOTER;
+    reach(x, y);
+    assertThat(b.info().readAcl()).isEqualTo("first");
+    assertThat(x.answer(LeasingProxy.ask("HEAD", 0)).headers().get(ACL)).isEqualTo("first");
+  }
+
+  @Test
+  void theAccountListsEachCreationAndDeletionWhateverTheClocks() throws Exception {
+    assertThat(replicas.isListed()).isTrue();
+    a.change("POST", 9_000_000, ACL, "ahead");
+    reach(y, z);
+    assertThat(b.delete(20)).isEqualTo(204);
+    assertThat(replicas.isListed()).isFalse();
+    reach(y, x);
+    assertThat(b.change("POST", 99_000_000, ACL, "too late")).isEqualTo(404);
+    assertThat(b.change("PUT", 30, "X-Container-Write", "new")).isEqualTo(201);
+    assertThat(replicas.isListed()).isTrue();
+    assertThat(a.info().readAcl()).isNull();
+    assertThat(a.info().writeAcl()).isEqualTo("new");
+  }
+
+  @Test
+  void anAccountIsDeletedThroughAProxyWhoseClockIsBehind() throws Exception {
+    Headers early = Headers.of(BackendHeaders.TIMESTAMP, Timestamp.ofTicks(5).internal());
+    b.servers.change(new Ask("DELETE", ObjectPath.account("a"), "", early, "-"));
+    assertThat(replicas.all).noneMatch(Replica::exists);
+  }
+
+  @Test
+  void aWriteIsTakenBackAfterAFinalDeletion() throws Exception {
+    ContainerInfo before = a.info();
+    assertThat(b.delete(20)).isEqualTo(204);
+    assertThat(a.info().keepsWriteTo(before)).isFalse();
+  }
+
+  @Test
+  void aWriteStaysIfItsContainerIsMerelyNotFound() {
+    ContainerInfo before = a.info();
+    replicas.all.forEach(Replica::wipe);
+    assertThat(b.info().exists()).isFalse();
+    assertThat(b.info().keepsWriteTo(before)).isTrue();
+  }
+
+  @Test
+  void aWriteStaysAfterADeletionThatItsRowUndoes() {
+    ContainerInfo before = a.info();
+    x.answer(LeasingProxy.ask("DELETE", 20));
+    reach(x, y);
+    assertThat(b.info().exists()).isFalse();
+    assertThat(b.info().keepsWriteTo(before)).isTrue();
+  }
+
+  @Test
+  void aCreationFailsWithoutItsAccount() throws Exception {
+    a.delete(20);
+    replicas.accountStatus = 404;
+    assertThat(a.change("PUT", 30)).isEqualTo(404);
+  }
+
+  @Test
+  void aContainerThatAMajorityListsAsFullIsNotEvenMarked() throws Exception {
+    y.row("o", true);
+    z.row("o", true);
+    b.info();
+    assertThat(a.delete(20)).isEqualTo(409);
+    assertThat(a.servers.waited()).isZero();
+    assertThat(a.info().header(ListingAttributes.CLOSING)).isNull();
+  }
+
+  @Test
+  void nothingIsDeletedWhereTooFewReplicasSayThatItIsEmpty() throws Exception {
+    reach(x);
+    assertThat(a.delete(20)).isEqualTo(503);
+    assertThat(x.exists()).isTrue();
+  }
+
+  @Test
+  void whatServersOfAnEarlierReleaseRefuseToDeleteIsPutBack() throws Exception {
+    y.isOld = true;
+    z.isOld = true;
+    replicas.meanwhile =
+        () -> {
+          if (!x.exists()) {
+            List.of(y, z).forEach(replica -> replica.row("late", true));
+          }
+        };
+    assertThat(a.delete(20)).isEqualTo(409);
+    replicas.all.forEach(replica -> replica.replicateFrom(x));
+    assertThat(b.info().readAcl()).isEqualTo("first");
   }
 
   @Test

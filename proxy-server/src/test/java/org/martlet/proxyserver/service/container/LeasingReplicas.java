@@ -2,6 +2,7 @@ package org.martlet.proxyserver.service.container;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Ticker;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +18,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.martlet.clusterclient.backend.ListingReplicas;
+import org.martlet.clusterclient.quorum.Electorate;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -24,6 +27,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.LeaseTable;
 import org.martlet.common.protocol.Leases;
+import org.martlet.common.protocol.Standing;
 
 /// Three replicas of one container in memory, which grant leases as container servers do.
 final class LeasingReplicas implements ListingReplicas {
@@ -36,6 +40,11 @@ final class LeasingReplicas implements ListingReplicas {
     final String name;
     long rows;
     boolean isOld;
+    Standing standing = Standing.VOTER;
+
+    /// Whether each object is live; a deletion is never undone.
+    final Map<String, Boolean> objects = new HashMap<>();
+
     private Timestamp created = Timestamp.ZERO;
     private Timestamp put = Timestamp.ZERO;
     private Timestamp deleted = Timestamp.ZERO;
@@ -60,6 +69,8 @@ final class LeasingReplicas implements ListingReplicas {
       deleted = Timestamp.ZERO;
       rows = 0;
       entries.clear();
+      objects.clear();
+      standing = Standing.FILLING;
       restart();
     }
 
@@ -68,7 +79,12 @@ final class LeasingReplicas implements ListingReplicas {
       put = Timestamp.max(put, other.put);
       deleted = Timestamp.max(deleted, other.deleted);
       rows = Math.max(rows, other.rows);
+      other.objects.forEach(this::row);
       other.entries.forEach((key, value) -> entries.merge(key, value, LATER));
+    }
+
+    void row(String object, boolean isLive) {
+      objects.merge(object, isLive, Boolean::logicalAnd);
     }
 
     private void create(Timestamp at) {
@@ -80,6 +96,7 @@ final class LeasingReplicas implements ListingReplicas {
     Response answer(Ask ask) {
       Response response =
           Set.of("HEAD", "GET").contains(ask.method()) ? head(ask.headers()) : change(ask);
+      standing.write(response.headers());
       if (isOld) {
         List.of(BackendHeaders.LEASE_WAIT, BackendHeaders.CLOCKS, BackendHeaders.ROWS_WEIGHT)
             .forEach(response.headers()::remove);
@@ -96,7 +113,7 @@ final class LeasingReplicas implements ListingReplicas {
       if (request.contains(BackendHeaders.LEASE_HOLDER)) {
         leases.grant("c", request.getOr(BackendHeaders.LEASE_HOLDER, ""));
       }
-      head.set(BackendHeaders.TIMESTAMP, created.normal());
+      head.set(BackendHeaders.TIMESTAMP, created.normal()).set(BackendHeaders.POLICY_INDEX, policy);
       head.set("X-Container-Object-Count", rows).set(BackendHeaders.ROWS_WEIGHT, rows);
       Map<String, Timestamp> clocks = new HashMap<>();
       entries.forEach(
@@ -122,11 +139,17 @@ final class LeasingReplicas implements ListingReplicas {
       Headers told = new Headers();
       if (ask.method().equals("PUT")) {
         create(at);
+        if (!existed) {
+          told.set(BackendHeaders.CREATED, "true");
+        }
       } else if (created.equals(Timestamp.ZERO) || (!existed && ask.method().equals("POST"))) {
         return Response.empty(404);
       }
       if (ask.method().equals("DELETE")) {
-        deleted = at;
+        if (isOld && objects.containsValue(true)) {
+          return Response.empty(409);
+        }
+        deleted = Timestamp.max(deleted, at);
         entries.replaceAll((key, value) -> LATER.apply(value, new Value(at, "")));
       } else if (!ask.headers().contains(BackendHeaders.NO_TIMESTAMP_UPDATE)) {
         put = Timestamp.max(put, at);
@@ -151,6 +174,9 @@ final class LeasingReplicas implements ListingReplicas {
 
   final List<Replica> all = new ArrayList<>();
 
+  /// The primaries by the ring in force, then by earlier ones.
+  List<Set<String>> rings = List.of(Set.of("x", "y", "z"));
+
   /// The replicas that the next request reaches, in this order.
   Supplier<List<Replica>> reached = () -> all;
 
@@ -160,7 +186,15 @@ final class LeasingReplicas implements ListingReplicas {
   /// Runs between the requests to single replicas.
   Runnable meanwhile = () -> {};
 
+  /// The index of the container's storage policy.
+  int policy;
+
+  /// What a majority of the account's replicas answers to a row.
+  int accountStatus = 201;
+
   private final Ticker ticker;
+  private Timestamp listedPut = Timestamp.ZERO;
+  private Timestamp listedDeletion = Timestamp.ZERO;
 
   LeasingReplicas(Ticker ticker) {
     this.ticker = ticker;
@@ -168,13 +202,24 @@ final class LeasingReplicas implements ListingReplicas {
   }
 
   @Override
-  public List<Set<String>> primaries(ObjectPath path) {
-    return List.of(Set.of("x", "y", "z"));
+  public Electorate electorate(ObjectPath path) {
+    return new Electorate(rings);
   }
 
   @Override
-  public boolean hasHandoffs(ObjectPath path) {
-    return false;
+  public Response changeInAccount(Ask row) {
+    Timestamp put = Timestamp.parse(row.headers().getOr("X-Put-Timestamp", ""));
+    Timestamp deleted = Timestamp.parse(row.headers().getOr("X-Delete-Timestamp", ""));
+    meanwhile.run();
+    if (accountStatus < 300) {
+      listedPut = Timestamp.max(listedPut, put);
+      listedDeletion = Timestamp.max(listedDeletion, deleted);
+    }
+    return Response.empty(accountStatus);
+  }
+
+  boolean isListed() {
+    return listedPut.isAfter(listedDeletion);
   }
 
   /// The replicas that are not needed are always too slow.
@@ -202,7 +247,9 @@ final class LeasingReplicas implements ListingReplicas {
     Map<String, Headers> headers = new HashMap<>();
     responses.forEach((device, response) -> headers.put(device, response.headers()));
     List<Response> done = responses.values().stream().filter(Response::isSuccess).toList();
-    return new Changed(done.size() >= 2 ? done.getFirst() : Response.empty(503), headers);
+    long refused = responses.values().stream().filter(one -> one.status() == 409).count();
+    Response failure = Response.empty(refused >= 2 ? 409 : 503);
+    return new Changed(done.size() >= 2 ? done.getLast() : failure, headers);
   }
 
   @Override
@@ -212,6 +259,9 @@ final class LeasingReplicas implements ListingReplicas {
 
   @Override
   public Response read(Ask ask, boolean newest) {
+    if (ask.query().contains("versions")) {
+      return firstRow();
+    }
     return reached.get().stream()
         .map(replica -> replica.answer(ask))
         .filter(Response::isSuccess)
@@ -219,13 +269,23 @@ final class LeasingReplicas implements ListingReplicas {
         .orElseGet(() -> Response.empty(503));
   }
 
-  @Override
-  public Response readFrom(String device, Ask ask) {
-    return all.stream().filter(one -> one.name.equals(device)).findAny().orElseThrow().answer(ask);
+  /// From the merged rows of a majority.
+  private Response firstRow() {
+    Map<String, Boolean> merged = new HashMap<>();
+    List<Replica> some = reached.get();
+    if (some.size() < 2) {
+      return Response.empty(503);
+    }
+    for (Replica replica : some.subList(0, 2)) {
+      replica.objects.forEach((name, isLive) -> merged.merge(name, isLive, Boolean::logicalAnd));
+      meanwhile.run();
+    }
+    String page = merged.containsValue(true) ? "[{}]" : "[]";
+    return new Response(200, new Headers(), Body.of(page.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override
-  public List<Response> readAll(Ask ask) {
-    return List.copyOf(survey(ask, some -> false).values());
+  public Response readAny(Ask ask) {
+    return read(ask, false);
   }
 }

@@ -31,6 +31,7 @@ class ObjectAclsTest {
   private final ObjectLayers layers =
       ObjectLayers.over(
           fake.cluster,
+          fake.cluster::read,
           new ObjectAccess(info),
           new TimestampSource(fake.clock()),
           ObjectConfig.defaults(),

@@ -23,15 +23,9 @@ class ObjectTargetTest {
     Set<Timestamp> names = new HashSet<>();
     for (int i = 0; i < 1_000; i++) {
       String transaction = String.format("tx%016x00000-0069000000", random.nextLong());
-      Timestamp name = target(transaction, Versioning.ON).stamp(AT);
+      Timestamp name = target(transaction, Versioning.ON).unique(AT);
       assertThat(name.ticks()).isEqualTo(AT.ticks());
       assertThat(names.add(name)).as("%s is new", name).isTrue();
     }
-  }
-
-  @Test
-  void withoutVersionsTheClockIsAsItWasIssued() {
-    assertThat(target("tx1", Versioning.NEVER).stamp(AT)).isEqualTo(AT);
-    assertThat(target("tx1", Versioning.SUSPENDED).stamp(AT)).isEqualTo(AT);
   }
 }

@@ -1,9 +1,12 @@
 package org.martlet.proxyserver.service.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.clusterclient.backend.FakeCluster;
 import org.martlet.clusterclient.backend.FakeDevice;
+import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.common.http.Bodies;
@@ -21,6 +25,10 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.DeviceCommand.Post;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Failure;
@@ -28,6 +36,8 @@ import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.container.Tags;
 
 class ObjectWriterTest {
+  private static final String COLOR = "X-Object-Meta-Color";
+  private static final Post BLUE = new Post(Optional.empty(), Headers.of(COLOR, "blue"));
   private static final String LATE = "X-Object-Sysmeta-Late";
 
   private final FakeCluster fake = new FakeCluster();
@@ -36,6 +46,7 @@ class ObjectWriterTest {
   private final ObjectWriter writer =
       new ObjectWriter(
           fake.cluster,
+          new ObjectReader(fake.cluster, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1))),
           new ExclusiveWriter(fake.cluster, timestamps, new Backoff()),
           timestamps,
           ObjectConfig.defaults(),
@@ -83,6 +94,53 @@ class ObjectWriterTest {
     assertThatThrownBy(() -> writer.put(target, wanted, Body.of(new byte[5 << 20])))
         .isInstanceOf(Failure.class);
     assertThat(freeAtLastTimestamp).isEqualTo(heap.left());
+  }
+
+  @Test
+  void aPostIsSentAgainWithTheSameClockIfAPrimaryThatIsNeededLackedTheBody() throws Exception {
+    List<FakeDevice> primaries = fake.primaries("a", "c", "o");
+    ObjectHead seen = keepFromTheFuture(primaries);
+    primaries.get(1).once(new FakeDevice.Trick.Answer(404, new Headers()));
+    primaries.get(2).dead();
+
+    writer.post(target, BLUE, Optional.of(seen));
+
+    assertThat(primaries.get(1).kept("/a/c/o").orElseThrow().headers().get(COLOR))
+        .isEqualTo("blue");
+    assertThat(primaries.get(1).requests())
+        .filteredOn(request -> request.method().equals("POST"))
+        .extracting(request -> Timestamp.parse(request.headers().get("X-Timestamp")))
+        .hasSize(2)
+        .allMatch(clock -> clock.isAfter(seen.stored()))
+        .satisfies(clocks -> assertThat(clocks.getFirst()).isEqualTo(clocks.getLast()));
+  }
+
+  @Test
+  void aPostThatADeletionOvertakesHalfWayCameBeforeIt() throws Exception {
+    List<FakeDevice> primaries = fake.primaries("a", "c", "o");
+    ObjectHead seen = keepFromTheFuture(primaries);
+    Headers deleted =
+        Headers.of(
+            BackendHeaders.DATA_TIMESTAMP,
+            "3000.00000",
+            BackendHeaders.STORED_TIMESTAMP,
+            "3000.00000");
+    primaries.forEach(device -> device.always(new FakeDevice.Trick.Answer(404, deleted)));
+    primaries.getFirst().once(new FakeDevice.Trick.Answer(202, new Headers()));
+
+    assertThatNoException().isThrownBy(() -> writer.post(target, BLUE, Optional.of(seen)));
+  }
+
+  private static ObjectHead keepFromTheFuture(List<FakeDevice> devices) {
+    Timestamp at = Timestamp.parse("2000.00000");
+    devices.forEach(device -> device.keep("/a/c/o", at.ticks(), "body"));
+    return ObjectHead.of(
+        200,
+        Headers.of(
+            BackendHeaders.STORED_TIMESTAMP,
+            at.internal(),
+            BackendHeaders.DATA_TIMESTAMP,
+            at.internal()));
   }
 
   @Test

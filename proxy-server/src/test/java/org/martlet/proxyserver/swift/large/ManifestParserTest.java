@@ -70,6 +70,7 @@ class ManifestParserTest {
       delimiter = '|',
       value = {
         "nothing | 400 | Manifest must be valid JSON.",
+        "[{\"path\": \"c/1\",}] | 400 | line 1, column 17, at /0/path: a value is missing",
         "[] [] | 400 | Manifest must be valid JSON.",
         "{\"path\": 1} | 400 | Manifest must be a list.",
         "[{\"data\": \"eA==\"}] | 400 | Inline data segments require",

@@ -1,0 +1,102 @@
+package org.martlet.proxyserver.auth.operator;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ClusterSecret;
+import org.martlet.proxyserver.auth.Authenticator;
+import org.martlet.proxyserver.auth.ReloadableAuth;
+import org.martlet.proxyserver.auth.TempAuthPrincipals;
+import org.martlet.proxyserver.auth.TempAuthUser;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.front.JsonApi;
+import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.Principal;
+
+/// Lends operators an S3 key with the rights of an account's owner, for ten minutes: in the S3 API,
+/// the key decides whose buckets a request means.
+///
+/// - Shape: the id is a dot, the expiry in seconds, a dot, and the account in hexadecimal. The
+///   secret is the id's HMAC with the cluster's secret, so nothing is stored.
+/// - Threads: any.
+public final class AccountKeys implements Authenticator {
+  public static final String PATH = "/api/v1/account-keys";
+
+  private static final Duration LIFE = Duration.ofMinutes(10);
+  private static final String PURPOSE = "martlet account keys";
+  private static final Pattern ID = Pattern.compile("\\.([0-9]{1,12})\\.((?:[0-9a-f]{2}){1,256})");
+  private static final String USER = ".operator";
+
+  private final ClusterSecret secret;
+  private final ReloadableAuth users;
+  private final InstantSource clock;
+
+  public AccountKeys(ClusterSecret secret, ReloadableAuth users, InstantSource clock) {
+    this.secret = secret;
+    this.users = users;
+    this.clock = clock;
+  }
+
+  /// Answers a request whose sender is known.
+  public Response lend(RequestContext request) throws IOException {
+    Principal by = request.principal().orElseThrow(() -> RequestContext.unauthorized("accounts"));
+    if (!by.isResellerAdmin()) {
+      throw new ApiException(403, "Only operators, members of .reseller_admin, get account keys.");
+    }
+    if (!request.method().equals("POST")) {
+      throw JsonApi.notAllowed("POST");
+    }
+    String account =
+        JsonApi.text(JsonApi.body(request, Set.of("account"), "account"), "account").orElse("");
+    Instant expires = clock.instant().plus(LIFE).truncatedTo(ChronoUnit.SECONDS);
+    String id = "." + expires.getEpochSecond() + "." + HexFormat.of().formatHex(bytes(account));
+    if (!ID.matcher(id).matches()
+        || !TempAuthUser.isAccount(account)
+        || users.isReserved(account)) {
+      throw ApiException.badRequest(
+          "account must be what stands before the colon in the names of its users.");
+    }
+    Map<String, String> answer = new LinkedHashMap<>();
+    answer.put("access_key_id", id);
+    answer.put("secret_access_key", secretOf(id));
+    answer.put("expires", expires.toString());
+    answer.put("storage_account", users.storageAccount(account));
+    return JsonApi.answer(201, answer);
+  }
+
+  @Override
+  public Result authenticate(Proof proof) {
+    if (!(proof instanceof Proof.KeyId key)) {
+      return Result.NOT_MINE;
+    }
+    Matcher parts = ID.matcher(key.id());
+    if (!parts.matches()) {
+      return Result.NOT_MINE;
+    }
+    if (Long.parseLong(parts.group(1)) <= clock.instant().getEpochSecond()) {
+      return Result.REFUSED;
+    }
+    String account = new String(HexFormat.of().parseHex(parts.group(2)), StandardCharsets.UTF_8);
+    String storage = users.storageAccount(account);
+    return new Result.KeyPair(
+        TempAuthPrincipals.owner(account + ":" + USER, storage), storage, secretOf(key.id()));
+  }
+
+  private String secretOf(String id) {
+    return HexFormat.of().formatHex(secret.sign(PURPOSE, bytes(id)));
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}
