@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,9 @@ import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.common.tls.Trust;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.log.LogConfig;
 import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.slf4j.Logger;
@@ -60,6 +65,7 @@ public final class Cluster {
   private final ClusterSecret secret;
   private final SealingKeys sealing;
   private final ClientTls tls;
+  private final LayoutCopy layout;
 
   private Cluster(ClusterConfig config, Map<String, RingWatcher> rings, ClientTls tls) {
     this.config = config;
@@ -68,6 +74,7 @@ public final class Cluster {
     this.secret = secretOf(config.common());
     this.sealing = new SealingKeys(sealingKeys(config.common()));
     this.inbox = new RingInbox(rings, ringSeal());
+    this.layout = new LayoutCopy(new LayoutFile(ringDirectory()), inbox, ringSeal());
   }
 
   /// Reads a cluster file, all its rings, and its trusted authorities.
@@ -159,7 +166,8 @@ public final class Cluster {
   /// proxy: a proxy uses the previous ring until the whole cluster has settled.
   @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
   public void forgetSettled(ScheduledExecutorService scheduler, SettledRings settled) {
-    long period = RingWatcher.INTERVAL.toMillis();
+    // Soon: once proxies have forgotten these rings, a device that is new by them has no vote.
+    long period = 250;
     scheduler.scheduleWithFixedDelay(
         () -> forgetSettled(settled), period, period, TimeUnit.MILLISECONDS);
   }
@@ -207,9 +215,45 @@ public final class Cluster {
     return config.common().ringSources();
   }
 
-  /// The proxies, as far as the cluster's file names them.
+  /// The same as addresses, with the machines of the cluster's record.
+  public List<URI> ringUrls() {
+    String scheme = config.tls().betweenServers() ? "https://" : "http://";
+    return Stream.concat(
+            ringSources().urls().stream(),
+            members().map(member -> RingSources.url(scheme + member.endpoint() + "/rings")))
+        .distinct()
+        .toList();
+  }
+
+  /// The proxies, as far as the cluster's file or its record names them.
   public List<Endpoint> proxies() {
+    return Stream.concat(
+            separateProxies().stream(), members().flatMap(member -> member.proxy().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /// The proxies that the cluster's file names.
+  public List<Endpoint> separateProxies() {
     return config.common().proxies();
+  }
+
+  private Stream<Member> members() {
+    return layout().stream().flatMap(known -> known.living().stream());
+  }
+
+  /// This machine's copy of the cluster's record; empty if the rings are made by hand.
+  public Optional<Layout> layout() {
+    return layout.current();
+  }
+
+  LayoutCopy layoutCopy() {
+    return layout;
+  }
+
+  /// The directory of the ring files.
+  public Path ringDirectory() {
+    return Objects.requireNonNull(Objects.requireNonNull(rings.get(ACCOUNT)).file().getParent());
   }
 
   public RingHolder accountRing() {
@@ -230,6 +274,7 @@ public final class Cluster {
     policies().all().forEach(policy -> objects.put(policy.index(), objectRing(policy)));
     return new ClusterView(
         new ClusterRings(accountRing(), containerRing(), objects),
+        policies(),
         hasher(),
         signature(clock),
         reclaimAge());
@@ -307,6 +352,11 @@ public final class Cluster {
                         ConfigRole.REPLICATOR,
                         Map.of("replication.reclaim_age", age))))
         .orElse(SharedKeys.NONE);
+  }
+
+  /// The content of the cluster's file at the start.
+  public ClusterConfig config() {
+    return config;
   }
 
   /// The log settings of each process.

@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.HostKeys;
 import org.martlet.common.config.Secret;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.tls.ClientTlsConfig;
@@ -41,24 +43,27 @@ public record ClusterConfig(
   /// Reads the root of the file.
   public static ClusterConfig read(ConfigTable root) {
     Common common = root.table("cluster", Common::read);
-    List<StoragePolicy> policies = root.tables("storage_policy", ClusterConfig::policy);
+    List<StoragePolicy> policies =
+        root.tables("storage_policy", table -> policy(table, common.consistency()));
     return new ClusterConfig(
         common,
         root.table("tls", ClientTlsConfig::read),
-        new StoragePolicies(
-            policies.isEmpty() ? List.of(new StoragePolicy(0, "Policy-0", true, false)) : policies),
+        policies.isEmpty()
+            ? StoragePolicies.single(common.consistency())
+            : new StoragePolicies(policies),
         root.table("log", LogConfig::read),
         root.table("health", HealthConfig::read),
         root.table("deletions", table -> table.optionalDuration("reclaim_age")),
         EventReceiver.readAll(root));
   }
 
-  private static StoragePolicy policy(ConfigTable table) {
+  private static StoragePolicy policy(ConfigTable table, Consistency otherwise) {
     return new StoragePolicy(
         table.integer("index", 0, 0, 9999),
         table.text("name", "Policy-0"),
         table.bool("default", false),
-        table.bool("deprecated", false));
+        table.bool("deprecated", false),
+        table.choice("consistency", otherwise));
   }
 
   /// The table `[cluster]`.
@@ -76,6 +81,7 @@ public record ClusterConfig(
   /// @param ringSources the places from which newer rings are fetched
   /// @param proxies which no ring names
   /// @param format the format for new devices
+  /// @param consistency of the policies that name none
   public record Common(
       Secret hashPrefix,
       Secret hashSuffix,
@@ -88,7 +94,8 @@ public record ClusterConfig(
       Path ringDirectory,
       RingSources ringSources,
       List<Endpoint> proxies,
-      int format) {
+      int format,
+      Consistency consistency) {
     public Common {
       if (hashPrefix.reveal().isEmpty() && hashSuffix.reveal().isEmpty()) {
         throw new IllegalArgumentException(
@@ -124,7 +131,8 @@ public record ClusterConfig(
           ringDirectory,
           ringSources,
           proxies,
-          format);
+          format,
+          consistency);
     }
 
     static Common read(ConfigTable table) {
@@ -138,8 +146,11 @@ public record ClusterConfig(
             "other_secret needs digest_key: set it to the secret that the cluster began with."
                 + " Replicas are compared with this key, so it never changes");
       }
-      // Read before texts are parsed: if one is wrong, the keys after it would count as unknown.
-      List<String> proxies = table.texts("proxies", List.of());
+      List<Endpoint> proxies =
+          table.texts("proxies", List.of()).stream().map(Endpoint::parse).toList();
+      if (!proxies.stream().map(Endpoint::host).allMatch(HostKeys::isHost)) {
+        table.warn("proxies", "has an entry that is neither HOST:PORT nor http://HOST:PORT");
+      }
       int format =
           table.integer(
               "format",
@@ -157,8 +168,9 @@ public record ClusterConfig(
           table.choice("backend_auth", BackendAuth.HMAC),
           table.path("ring_directory", Path.of("rings")),
           RingSources.read(table),
-          proxies.stream().map(Endpoint::parse).toList(),
-          format);
+          proxies,
+          format,
+          table.choice("consistency", Consistency.AVAILABLE));
     }
   }
 }

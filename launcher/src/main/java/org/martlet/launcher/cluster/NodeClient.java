@@ -1,5 +1,6 @@
 package org.martlet.launcher.cluster;
 
+import com.google.common.collect.Comparators;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,24 +33,50 @@ import org.martlet.launcher.terminal.UserMistake;
 /// - Threads: one.
 public final class NodeClient implements AutoCloseable {
   private static final int MAX_ANSWER = 64 << 20;
-  private static final Duration CONNECT = Duration.ofSeconds(2);
+
+  /// A resolver repeats a lost question after 5 s, and a new JVM on a busy machine takes seconds
+  /// for its first connection. Unlike a proxy, a command has no other server to ask.
+  private static final Duration CONNECT = Duration.ofSeconds(8);
+
   private static final Duration IDLE = Duration.ofSeconds(10);
 
   private final BackendSignature signature;
   private final Timeouts timeouts;
-  private final EventLoops loops = EventLoops.start();
   private final HttpClient client;
+  private final Runnable closing;
 
   /// How many characters of a server's answer to show.
   private static final int MAX_TOLD = 300;
 
   /// @param answer how long a server may take to begin its answer
   public NodeClient(Cluster cluster, Duration answer) {
-    this.timeouts = new Timeouts(CONNECT, answer, IDLE);
+    EventLoops loops = EventLoops.start();
+    this.timeouts = timeouts(answer);
     this.signature = cluster.signature(InstantSource.system());
     this.client =
         new NettyHttpClient(
             loops, HttpClientConfig.DEFAULT, cluster.tls(), new SimpleMeterRegistry());
+    this.closing =
+        () -> {
+          client.close();
+          loops.close();
+        };
+  }
+
+  private NodeClient(HttpClient borrowed, Cluster cluster, Duration answer) {
+    this.timeouts = timeouts(answer);
+    this.signature = cluster.signature(InstantSource.system());
+    this.client = borrowed;
+    this.closing = () -> {};
+  }
+
+  private static Timeouts timeouts(Duration answer) {
+    return new Timeouts(Comparators.min(CONNECT, answer), answer, IDLE);
+  }
+
+  /// One that uses the connections of a server, and need not be closed.
+  public static NodeClient over(HttpClient borrowed, Cluster cluster, Duration answer) {
+    return new NodeClient(borrowed, cluster, answer);
   }
 
   /// Parses an address from the command line. One that begins with `http://` uses plain HTTP,
@@ -183,7 +210,6 @@ public final class NodeClient implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
-    loops.close();
+    closing.run();
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.launcher.cluster;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,7 +48,10 @@ public final class RingPuller {
   private final Taker taker;
   private final RingSeal seal;
   private final Patience patience;
-  private final HttpClient client;
+
+  /// Made at its first use: that takes a twentieth of a server's start.
+  private final Supplier<HttpClient> client;
+
   private final Map<String, String> complaints = new HashMap<>();
 
   /// How long an answer may take to its last byte.
@@ -101,7 +105,7 @@ public final class RingPuller {
     this.patience = patience;
     HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(CONNECT);
     tls.ifPresent(builder::sslContext);
-    this.client = builder.build();
+    this.client = Suppliers.memoize(builder::build);
   }
 
   /// For rings that are missing here, or cannot be read.
@@ -220,9 +224,11 @@ public final class RingPuller {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> ask(URI url, int max) {
-    return client.sendAsync(
-        HttpRequest.newBuilder(url).build(),
-        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), max));
+    return client
+        .get()
+        .sendAsync(
+            HttpRequest.newBuilder(url).build(),
+            HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), max));
   }
 
   /// Waits for a whole answer, and closes the connection if it takes too long.

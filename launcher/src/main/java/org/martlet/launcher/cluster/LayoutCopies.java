@@ -1,0 +1,114 @@
+package org.martlet.launcher.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.HttpClient;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFormat;
+import org.martlet.launcher.layout.Member;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The copies of the record on all machines. A server that takes a copy puts its rings in force.
+///
+/// - Threads: one; blocks.
+public final class LayoutCopies {
+  private static final Logger LOG = LoggerFactory.getLogger(LayoutCopies.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final Cluster cluster;
+  private final NodeClient client;
+
+  public LayoutCopies(Cluster cluster, NodeClient client) {
+    this.cluster = cluster;
+    this.client = client;
+  }
+
+  /// Gives a record to all its servers, and to this machine.
+  ///
+  /// @return the servers that do not have it, each with the reason
+  public Map<Endpoint, String> spread(Layout layout) {
+    // The oldest machine comes last. Its proxy is the likeliest to have clients, and a new primary
+    // counts as away for it until that has the ring, too.
+    List<Endpoint> oldest = layout.living().stream().limit(1).flatMap(layout::serversOf).toList();
+    List<Endpoint> others = new ArrayList<>(servers(layout));
+    others.removeAll(oldest);
+    Map<Endpoint, String> missing = put(LayoutPage.COPY, layout, others);
+    missing.putAll(put(LayoutPage.COPY, layout, oldest));
+    try {
+      cluster.layoutCopy().take(layout);
+    } catch (IOException e) {
+      LOG.debug("this machine's files stay as they are", e);
+    }
+    return missing;
+  }
+
+  /// Tells all servers that the data is where the rings of a record place it, so that they no
+  /// longer ask the devices of previous rings.
+  ///
+  /// @return the servers that have not heard it, each with the reason
+  public Map<Endpoint, String> settle(Layout layout) {
+    return put(LayoutPage.SETTLED, layout, servers(layout));
+  }
+
+  /// Gives a record to the servers of a machine that it no longer names, as far as they answer.
+  public void dismiss(Layout before, Member gone, Layout layout) {
+    put(LayoutPage.COPY, layout, before.serversOf(gone).toList());
+  }
+
+  /// The storage servers of the living machines, and proxies that run by themselves.
+  public List<Endpoint> servers(Layout layout) {
+    List<String> all = layout.members().stream().map(Member::address).toList();
+    List<String> living = layout.living().stream().map(Member::address).toList();
+    return Stream.concat(
+            layout.living().stream().flatMap(layout::serversOf),
+            cluster.separateProxies().stream()
+                .filter(proxy -> living.contains(proxy.host()) || !all.contains(proxy.host())))
+        .distinct()
+        .toList();
+  }
+
+  /// The newest copy that these servers have, if its revision is above a known one.
+  public Optional<Layout> newest(Collection<Endpoint> servers, long after) {
+    String target = LayoutPage.COPY + "?" + LayoutPage.AFTER + after;
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    return servers.stream().map(server -> client.send(server, "GET", target)).toList().stream()
+        .map(call -> NodeClient.reply(call, deadline, LayoutFormat.MAX_BYTES))
+        .filter(reply -> reply.status() == 200)
+        .flatMap(this::opened)
+        .max(Comparator.comparingLong(Layout::revision));
+  }
+
+  private Stream<Layout> opened(NodeClient.Reply reply) {
+    try {
+      return Stream.of(new SealedLayout(reply.headers(), reply.body()).open(cluster.ringSeal()));
+    } catch (IllegalArgumentException e) {
+      LOG.warn("ignored another machine's copy of the cluster's record: {}", e.getMessage());
+      return Stream.empty();
+    }
+  }
+
+  private Map<Endpoint, String> put(String path, Layout layout, List<Endpoint> servers) {
+    SealedLayout sealed = SealedLayout.of(layout, cluster.ringSeal());
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
+    for (Endpoint server : servers) {
+      calls.put(server, client.send(server, "PUT", path, sealed.headers(), sealed.content()));
+    }
+    Map<Endpoint, String> missing = new LinkedHashMap<>();
+    calls.forEach(
+        (server, call) ->
+            Optional.ofNullable(NodeClient.reply(call, deadline, 1 << 16).fault())
+                .ifPresent(fault -> missing.put(server, fault)));
+    return missing;
+  }
+}

@@ -1,0 +1,71 @@
+package org.martlet.launcher.layout;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+
+/// What the steps of a change copy, if all partitions of a ring are equally large.
+///
+/// @param bytes all that is copied
+/// @param busiest the sum, over the steps, of what the machine sends that sends most
+/// @param lost the greatest share of a ring's partitions that had all replicas on lost disks
+public record Forecast(long bytes, long busiest, double lost) {
+  /// @param data by ring, the bytes of one replica of everything
+  public static Forecast of(Layout from, List<Layout> steps, Map<String, Long> data) {
+    double bytes = 0;
+    double busiest = 0;
+    Layout before = from;
+    for (Layout after : steps) {
+      Map<String, Double> sent = new HashMap<>();
+      for (LayoutRing ring : before.rings()) {
+        Ring next = after.ring(ring.name()).orElseThrow().ring();
+        double each = (double) data.getOrDefault(ring.name(), 0L) / next.partitionCount();
+        send(ring.ring(), next, lostIn(before, ring), each, sent);
+      }
+      bytes += sent.values().stream().mapToDouble(Double::doubleValue).sum();
+      busiest += sent.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
+      before = after;
+    }
+    double lost =
+        from.rings().stream()
+            .mapToDouble(ring -> Outage.of(ring.ring(), lostIn(from, ring)).withoutReplica())
+            .max()
+            .orElse(0);
+    return new Forecast(Math.round(bytes), Math.round(busiest), lost);
+  }
+
+  /// A device that a partition leaves sends it; if there is none, the others share the work.
+  private static void send(
+      Ring before, Ring after, Set<DeviceId> lost, double each, Map<String, Double> sent) {
+    for (int part = 0; part < before.partitionCount(); part++) {
+      PartitionId partition = new PartitionId(part);
+      List<DeviceId> had = before.assigned(partition);
+      List<DeviceId> has = after.assigned(partition);
+      long copies = has.stream().filter(device -> !had.contains(device)).count();
+      List<RingDevice> living =
+          before.primaries(partition).stream().filter(one -> !lost.contains(one.id())).toList();
+      List<RingDevice> leaving = living.stream().filter(one -> !has.contains(one.id())).toList();
+      List<RingDevice> senders = leaving.isEmpty() ? living : leaving;
+      senders.forEach(
+          one -> sent.merge(one.address(), copies * each / senders.size(), Double::sum));
+    }
+  }
+
+  private static Set<DeviceId> lostIn(Layout layout, LayoutRing ring) {
+    Set<DeviceId> lost = new HashSet<>();
+    for (Member member : layout.members()) {
+      for (Disk disk : member.disks()) {
+        if (member.presenceOf(disk) == Presence.LOST) {
+          ring.deviceOf(member, disk).ifPresent(device -> lost.add(device.id()));
+        }
+      }
+    }
+    return lost;
+  }
+}

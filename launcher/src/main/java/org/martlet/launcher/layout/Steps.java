@@ -1,0 +1,137 @@
+package org.martlet.launcher.layout;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.ringbuilder.builder.RingBuilder;
+import org.martlet.ringbuilder.builder.RingBuilderException;
+
+/// The way from the rings of a record to its machines and disks, in steps.
+///
+/// A step may be taken when all data is where the present rings place it. It gives each partition
+/// at most one new primary, apart from those that replace lost ones. So a majority before the step
+/// shares a device with every majority after it, and no clock has to wait for `min_part_hours`.
+public final class Steps {
+  /// A change takes a step for each replica that a partition gains or moves, and a few more.
+  private static final int MOST = 100;
+
+  private Steps() {}
+
+  /// The record after each step; empty if nothing is pending.
+  ///
+  /// @throws IllegalArgumentException if the cluster cannot be like that
+  public static List<Layout> all(Layout from, Instant now) {
+    List<Layout> steps = new ArrayList<>();
+    for (Optional<Layout> step = next(from, now); step.isPresent(); step = next(step.get(), now)) {
+      if (steps.size() == MOST) {
+        throw new IllegalStateException("the rings do not come to rest");
+      }
+      steps.add(step.get());
+    }
+    return steps;
+  }
+
+  /// Whether the next step must not wait: no data can settle while a lost disk is in a ring.
+  /// Servers keep the rings before it until the data has settled after it.
+  public static boolean isUrgent(Layout layout) {
+    return layout.members().stream()
+        .anyMatch(
+            member ->
+                member.disks().stream()
+                    .filter(disk -> member.presenceOf(disk) == Presence.LOST)
+                    .anyMatch(disk -> layout.isInRings(member, disk)));
+  }
+
+  /// The record after one step; empty if nothing is pending. Rivals get the same rings.
+  ///
+  /// @throws IllegalArgumentException if the cluster cannot be like that
+  public static Optional<Layout> next(Layout from, Instant now) {
+    Layout next =
+        from.withMembers(remaining(from))
+            .withRings(from.rings().stream().map(ring -> next(from, ring, now)).toList());
+    boolean same = next.members().equals(from.members()) && next.rings().equals(from.rings());
+    return same ? Optional.empty() : Optional.of(next);
+  }
+
+  /// Without the machines and disks that leave, and are in no ring any more.
+  private static List<Member> remaining(Layout layout) {
+    return layout.members().stream()
+        .filter(member -> member.presence() == Presence.STAYING || layout.isInRings(member))
+        .map(
+            member ->
+                member.withDisks(
+                    member.disks().stream()
+                        .filter(
+                            disk ->
+                                disk.presence() == Presence.STAYING
+                                    || layout.isInRings(member, disk))
+                        .toList()))
+        .toList();
+  }
+
+  private static LayoutRing next(Layout layout, LayoutRing ring, Instant now) {
+    RingBuilder builder = ring.builder();
+    try {
+      boolean loses = false;
+      for (Member member : layout.members()) {
+        for (Disk disk : member.disks()) {
+          loses |= edit(builder, ring, member, disk);
+        }
+      }
+      builder.setReplicas(replicas(layout, ring, loses));
+      boolean edited =
+          builder.version() != ring.ring().version() || builder.replicas() != ring.replicas();
+      builder.pretendMinPartHoursPassed();
+      int moves = builder.rebalance(builder.version(), InstantSource.fixed(now)).changed();
+      return edited || moves > 0 ? ring.with(builder) : ring;
+    } catch (RingBuilderException e) {
+      throw new IllegalArgumentException("the ring " + ring.name() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// @return whether replicas are lost with the disk
+  private static boolean edit(RingBuilder builder, LayoutRing ring, Member member, Disk disk)
+      throws RingBuilderException {
+    Presence presence = member.presenceOf(disk);
+    double weight = ring.weightOf(member, disk);
+    RingDevice wanted = Layout.device(ring.name(), member, disk, weight);
+    RingDevice device = ring.deviceOf(member, disk).orElse(null);
+    if (device == null) {
+      if (weight > 0) {
+        builder.add(wanted);
+      }
+      return false;
+    }
+    boolean holds = ring.shareOf(member, disk) > 0;
+    if (presence == Presence.LOST || (presence == Presence.DRAINING && !holds)) {
+      builder.remove(device.id());
+      return holds;
+    }
+    builder.update(
+        new RingDevice(
+            device.id(),
+            wanted.region(),
+            wanted.zone(),
+            device.ip(),
+            device.port(),
+            device.replicationIp(),
+            device.replicationPort(),
+            device.device(),
+            weight,
+            device.meta()));
+    return false;
+  }
+
+  /// One more at a time, and none while lost ones are replaced.
+  private static double replicas(Layout layout, LayoutRing ring, boolean loses) {
+    double wanted = layout.replicasOf(ring);
+    if (wanted == 0) {
+      throw new IllegalArgumentException("no disk would be left in the ring " + ring.name());
+    }
+    double now = ring.replicas();
+    return Math.min(wanted, loses ? now : Math.floor(now) + 1);
+  }
+}
