@@ -11,6 +11,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.launcher.cluster.LayoutPage;
 import org.martlet.launcher.cluster.RingPage;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,14 +25,16 @@ final class BackgroundPage {
 
   private final BackendSignature signature;
   private final RingPage rings;
+  private final LayoutPage layout;
   private final JsonMapper json = JsonMapper.builder().build();
   private final ClientRequests clients = new ClientRequests();
   private volatile @Nullable BackgroundService service;
 
   /// @param rings answers first
-  BackgroundPage(BackendSignature signature, RingPage rings) {
+  BackgroundPage(BackendSignature signature, RingPage rings, LayoutPage layout) {
     this.signature = signature;
     this.rings = rings;
+    this.layout = layout;
   }
 
   /// Background work starts after the services that it uses.
@@ -46,7 +49,7 @@ final class BackgroundPage {
 
   /// Returns a handler that answers requests for this page, and passes on all others.
   HttpHandler before(HttpHandler handler) {
-    HttpHandler behind = clients.counted(rings.beforeService(handler));
+    HttpHandler behind = layout.beforeService(clients.counted(rings.beforeService(handler)));
     return server -> {
       Request request = server.request();
       String path = request.rawPath();

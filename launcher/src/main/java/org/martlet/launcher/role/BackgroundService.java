@@ -4,7 +4,9 @@ import com.google.common.base.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.tls.Trust;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.RingMoves;
+import org.martlet.launcher.device.DeviceWork;
 import org.martlet.launcher.report.ReportService;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
@@ -114,30 +117,20 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     CallEnvironment wire =
         new CallEnvironment(
             runtime.client(), cluster.signature(runtime.clock()), replication.timeouts(), budget);
-    Wiring wiring = new Wiring(cluster, wire);
-    if (services.objects() != null) {
-      wiring.addObjects(services.objects());
-    }
-    if (services.containers() != null) {
-      wiring.addListings(Space.CONTAINERS, services.containers(), cluster.containerRing());
-    }
-    if (services.accounts() != null) {
-      wiring.addListings(Space.ACCOUNTS, services.accounts(), cluster.accountRing());
-    }
     Replicator replicator =
-        new Replicator(
-            replication,
-            wiring.holdings,
-            wiring.repairs,
-            budget,
-            runtime.clock(),
-            runtime.metrics().registry());
-    replicator.start();
+        new Replicator(replication, budget, runtime.clock(), runtime.metrics().registry());
+    Wiring wiring = new Wiring(cluster, wire, replicator);
     ReportService reports = new ReportService(() -> ProxyService.reports(cluster, runtime), budget);
+    List<Service> made = wiring.services(config, services, runtime, reports);
+    if (services.objects() != null) {
+      wiring.followObjects(services.objects());
+    }
+    if (services.containers() != null && services.accounts() != null) {
+      wiring.followListings(services.containers(), services.accounts());
+    }
     return new BackgroundService(
         replicator,
-        ServiceLoops.start(
-            wiring.services(config, services, runtime, reports), runtime.metrics().registry()),
+        ServiceLoops.start(made, runtime.metrics().registry()),
         wiring.rings,
         budget,
         reports);
@@ -147,43 +140,76 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private static final class Wiring {
     private final Cluster cluster;
     private final CallEnvironment wire;
-    private final List<Holding> holdings = new ArrayList<>();
-    private final Map<String, RepairSource> repairs = new TreeMap<>();
+    private final Replicator replicator;
     private final Map<Space, Supplier<Ring>> rings = new TreeMap<>();
+    private final List<Sources<?>> sources = new ArrayList<>();
 
-    Wiring(Cluster cluster, CallEnvironment wire) {
+    /// The open devices of a server, as one of the background services asks them for work.
+    private record Sources<S>(
+        LocalServer server, Function<String, LocalDevice<S>> of, Map<String, LocalDevice<S>> open) {
+      void add(String device) {
+        open.put(device, of.apply(device));
+      }
+    }
+
+    Wiring(Cluster cluster, CallEnvironment wire, Replicator replicator) {
       this.cluster = cluster;
       this.wire = wire;
+      this.replicator = replicator;
     }
 
-    void addObjects(LocalServer server) {
+    void followObjects(LocalServer server) {
       for (StoragePolicy policy : cluster.policies().all()) {
-        Space space = Space.objects(policy.index());
-        rings.put(space, cluster.objectRing(policy)::current);
-        for (String device : server.devices()) {
-          holdings.add(
-              holding(
-                  space,
-                  cluster.objectRing(policy),
-                  server,
-                  device,
-                  objects(server, device, policy.index())));
-        }
+        rings.put(Space.objects(policy.index()), cluster.objectRing(policy)::current);
       }
-      for (String device : server.devices()) {
-        repairs.put(device, new HttpRepairSource(local(server, device)));
-      }
+      server
+          .devices()
+          .follow(
+              device ->
+                  begin(
+                      server,
+                      device,
+                      cluster.policies().all().stream()
+                          .map(policy -> objects(policy, server, device))
+                          .toList(),
+                      Optional.of(new HttpRepairSource(local(server, device)))));
     }
 
-    void addListings(Space space, LocalServer server, RingHolder ring) {
-      rings.put(space, ring::current);
-      for (String device : server.devices()) {
-        ListingExchange exchange =
-            new ListingExchange(
-                new HttpListingReplica(local(server, device)),
-                peer -> new HttpListingReplica(peer(peer)));
-        holdings.add(holding(space, ring, server, device, exchange));
-      }
+    /// Both services have the same devices.
+    void followListings(LocalServer containers, LocalServer accounts) {
+      rings.put(Space.CONTAINERS, cluster.containerRing()::current);
+      rings.put(Space.ACCOUNTS, cluster.accountRing()::current);
+      containers
+          .devices()
+          .follow(
+              device ->
+                  begin(
+                      containers,
+                      device,
+                      List.of(
+                          listings(Space.CONTAINERS, cluster.containerRing(), containers, device),
+                          listings(Space.ACCOUNTS, cluster.accountRing(), accounts, device)),
+                      Optional.empty()));
+    }
+
+    private DeviceWork.Begun begin(
+        LocalServer server, String device, List<Holding> holdings, Optional<RepairSource> repairs) {
+      List<Sources<?>> asking =
+          sources.stream().filter(of -> of.server().devices().equals(server.devices())).toList();
+      asking.forEach(of -> of.add(device));
+      Replicator.Work work = replicator.add(device, holdings, repairs);
+      return () -> {
+        asking.forEach(of -> of.open().remove(device));
+        return work.stop();
+      };
+    }
+
+    private Holding listings(Space space, RingHolder ring, LocalServer server, String device) {
+      ListingExchange exchange =
+          new ListingExchange(
+              new HttpListingReplica(local(server, device)),
+              peer -> new HttpListingReplica(peer(peer)));
+      return holding(space, ring, server, device, exchange);
     }
 
     private static Holding holding(
@@ -192,10 +218,13 @@ final class BackgroundService implements AutoCloseable, RingMoves {
           space, device, ring::current, ring::previous, server.named(device), exchange);
     }
 
-    private ObjectExchange objects(LocalServer server, String device, int policy) {
-      return new ObjectExchange(
-          new HttpObjectReplica(local(server, device), policy),
-          peer -> new HttpObjectReplica(peer(peer), policy));
+    private Holding objects(StoragePolicy policy, LocalServer server, String device) {
+      int index = policy.index();
+      ObjectExchange exchange =
+          new ObjectExchange(
+              new HttpObjectReplica(local(server, device), index),
+              peer -> new HttpObjectReplica(peer(peer), index));
+      return holding(Space.objects(index), cluster.objectRing(policy), server, device, exchange);
     }
 
     List<Service> services(
@@ -208,7 +237,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       List<Service> made = new ArrayList<>();
       LocalServer objects = services.objects();
       if (objects != null) {
-        List<LocalDevice<ExpiringSource>> devices = devices(objects, HttpExpiringSource::new);
+        Iterable<LocalDevice<ExpiringSource>> devices = devices(objects, HttpExpiringSource::new);
         made.add(new Expirer(config.expirer(), backends, notes, devices, runtime.clock()));
         made.addAll(
             EventServices.of(
@@ -223,33 +252,39 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       }
       LocalServer accounts = services.accounts();
       if (accounts != null) {
-        List<LocalDevice<DeletedAccounts>> devices = devices(accounts, HttpDeletedAccounts::new);
+        Iterable<LocalDevice<DeletedAccounts>> devices =
+            devices(accounts, HttpDeletedAccounts::new);
         made.add(new AccountReaper(config.reaper(), backends, devices, runtime.clock()));
       }
       LocalServer containers = services.containers();
       if (containers != null) {
-        List<LocalDevice<MisplacedSource>> devices = devices(containers, HttpMisplacedSource::new);
+        Iterable<LocalDevice<MisplacedSource>> devices =
+            devices(containers, HttpMisplacedSource::new);
         made.add(new Reconciler(config.reconciler(), backends, devices, runtime.clock()));
-        List<LocalDevice<ClearedContainers>> cleared =
+        Iterable<LocalDevice<ClearedContainers>> cleared =
             devices(containers, HttpClearedContainers::new);
         made.add(new SegmentRemover(config.segments(), backends, cleared, runtime.clock()));
-        List<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
+        Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
         made.add(new LifecycleExpirer(config.lifecycle(), backends, notes, aged, runtime.clock()));
-        List<LocalDevice<InventorySource>> inventories = devices(containers, InventorySource::over);
+        Iterable<LocalDevice<InventorySource>> inventories =
+            devices(containers, InventorySource::over);
         made.add(
             new Inventories(config.inventory(), backends, reports, inventories, runtime.clock()));
       }
       return made;
     }
 
-    private <S> List<LocalDevice<S>> devices(LocalServer server, Function<DeviceCalls, S> source) {
-      return server.devices().stream()
-          .sorted()
-          .map(
+    private <S> Iterable<LocalDevice<S>> devices(
+        LocalServer server, Function<DeviceCalls, S> source) {
+      Sources<S> made =
+          new Sources<>(
+              server,
               device ->
                   new LocalDevice<S>(
-                      device, server.named(device), source.apply(local(server, device))))
-          .toList();
+                      device, server.named(device), source.apply(local(server, device))),
+              new ConcurrentSkipListMap<>());
+      sources.add(made);
+      return made.open().values();
     }
 
     private DeviceCalls local(LocalServer server, String device) {

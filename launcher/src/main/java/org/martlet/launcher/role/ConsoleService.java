@@ -41,7 +41,7 @@ public final class ConsoleService {
   private final Surveys surveys;
   private final Console console;
 
-  /// @param tls the certificate for clients, if the port uses TLS
+  /// @param tls the certificate for browsers, if the console uses TLS
   /// @param samples users whose keys everybody knows
   public ConsoleService(
       ProxyServerConfig file,
@@ -71,7 +71,7 @@ public final class ConsoleService {
             new ConsoleSettings(
                 config.trustedProxies(),
                 config.clientUrl(),
-                tls.isPresent() && file.tls().port() == 0,
+                file.tls().server().files().isPresent() && file.tls().port() == 0,
                 proxy.port(),
                 samples.stream().filter(sample -> isUnchanged(proxy.users(), sample)).toList()),
             proxy.api(),

@@ -3,11 +3,8 @@ package org.martlet.launcher.role;
 import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
@@ -25,6 +22,8 @@ import org.martlet.containerserver.server.RingListings;
 import org.martlet.containerserver.server.report.RingAccountTargets;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceDirectories;
+import org.martlet.launcher.device.DevicePage;
+import org.martlet.launcher.device.DeviceWatch;
 import org.martlet.launcher.log.StorageAccessLog;
 import org.martlet.launcher.recon.DiskUses;
 import org.martlet.launcher.recon.ReconContext;
@@ -69,19 +68,20 @@ final class ContainerService implements AutoCloseable {
       BackgroundPage background,
       ReconContext context)
       throws IOException {
-    DeviceDirectories.Found directories =
-        DeviceDirectories.in(
-            config.devices().root(), config.devices().names(), config.devices().mountCheck());
-    DiskUses disks =
-        DeviceDirectories.uses(
-            config.devices().root(), directories, config.devices().mountCheck(), runtime.disk());
+    DeviceDirectories.check(config.devices());
     LocalDevices containersHere =
         new LocalDevices(config.containers().host(), config.containers().port());
     LocalDevices accountsHere =
         new LocalDevices(config.accounts().host(), config.accounts().port());
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
-    ContainerServer server =
-        server(config, cluster, runtime, directories.devices(), containersHere, accountsHere);
+    ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere);
+    DeviceWatch watch = new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server);
+    DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
+    HttpHandler ofContainers =
+        new DevicePage(watch, cluster.signature(runtime.clock()))
+            .before(new ReconPage(context, "container", disks).before(server.containerHandler()));
+    HttpHandler ofAccounts =
+        new ReconPage(context, "account", disks).before(server.accountHandler());
     @Nullable HttpServer containers = null;
     try {
       containers =
@@ -90,10 +90,7 @@ final class ContainerService implements AutoCloseable {
               config.containers(),
               tls,
               addressee(containersHere, cluster.containerRing(), runtime)
-                  .before(
-                      background.before(
-                          new ReconPage(context, "container", disks)
-                              .before(server.containerHandler()))),
+                  .before(background.before(ofContainers)),
               runtime);
       HttpServer accounts =
           listen(
@@ -101,25 +98,23 @@ final class ContainerService implements AutoCloseable {
               config.accounts(),
               tls,
               addressee(accountsHere, cluster.accountRing(), runtime)
-                  .before(
-                      background.before(
-                          new ReconPage(context, "account", disks)
-                              .before(server.accountHandler()))),
+                  .before(background.before(ofAccounts)),
               runtime);
       server.start();
+      watch.openAll();
       runtime.readiness().add(() -> server.whyNotReady().map(why -> "container-server: " + why));
-      Set<String> devices = directories.devices().keySet();
-      LocalServer ofContainers =
-          LocalServer.of(config.containers(), containers.port(), devices, containersHere);
-      LocalServer ofAccounts =
-          LocalServer.of(config.accounts(), accounts.port(), devices, accountsHere);
-      runtime.reach(ofContainers.endpoint(), containers);
-      runtime.reach(ofAccounts.endpoint(), accounts);
-      return new ContainerService(server, containers, accounts, ofContainers, ofAccounts);
+      LocalServer localContainers =
+          LocalServer.of(config.containers(), containers.port(), watch, containersHere);
+      LocalServer localAccounts =
+          LocalServer.of(config.accounts(), accounts.port(), watch, accountsHere);
+      runtime.reach(localContainers.endpoint(), containers);
+      runtime.reach(localAccounts.endpoint(), accounts);
+      return new ContainerService(server, containers, accounts, localContainers, localAccounts);
     } catch (IOException | RuntimeException e) {
       if (containers != null) {
         containers.close();
       }
+      watch.close();
       server.close();
       throw e;
     }
@@ -129,12 +124,10 @@ final class ContainerService implements AutoCloseable {
       ContainerServerConfig config,
       Cluster cluster,
       SharedRuntime runtime,
-      Map<String, Path> devices,
       LocalDevices containersHere,
       LocalDevices accountsHere) {
     return new ContainerServer(
         config,
-        devices,
         new org.martlet.containerserver.server.ListingClusterView(
             cluster.id(),
             cluster.hasher(),
@@ -153,10 +146,7 @@ final class ContainerService implements AutoCloseable {
             cluster.hasher(),
             containersHere),
         new RingListings(
-            cluster.containerRing()::current,
-            cluster.accountRing()::current,
-            containersHere,
-            accountsHere),
+            cluster.containerRing(), cluster.accountRing(), containersHere, accountsHere),
         runtime.client());
   }
 
@@ -191,6 +181,7 @@ final class ContainerService implements AutoCloseable {
   /// Stops listening, finishes the accepted requests, closes the databases.
   @Override
   public void close() {
+    localContainers.devices().close();
     containers.close();
     accounts.close();
     server.close();

@@ -34,6 +34,7 @@ public final class LiveFiles {
 
   private final List<LiveFile<?>> files = new CopyOnWriteArrayList<>();
   private final SharedKeys shared;
+  private volatile boolean showsDefaults = true;
 
   /// @param shared the values in the cluster's file for the other files
   LiveFiles(SharedKeys shared) {
@@ -88,6 +89,7 @@ public final class LiveFiles {
 
     private synchronized void take(LoadedConfig<T> next) {
       LoadedConfig<T> before = loaded;
+      warnOf(next);
       if (next.config().equals(before.config())) {
         LOG.info("{} was read again: nothing has changed", file);
         return;
@@ -149,12 +151,19 @@ public final class LiveFiles {
       ConfigRole role, Path file, boolean optional, Function<ConfigTable, T> reader) {
     try {
       LiveFile<T> live = new LiveFile<>(role, file, optional, shared, reader);
-      LOG.info("{} in force:\n{}", file, live.loaded.effective());
+      LoadedConfig<T> shown = showsDefaults ? live.loaded : live.loaded.withoutDefaults();
+      LOG.info("{} in force:\n{}", file, shown.effective());
+      warnOf(live.loaded);
       files.add(live);
       return live;
     } catch (ConfigException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /// From now on, the log shows only the settings that a file or a variable sets.
+  void leaveOutDefaults() {
+    showsDefaults = false;
   }
 
   /// Reads all files again, and applies all possible changes; none if one of the files is wrong.
@@ -191,5 +200,9 @@ public final class LiveFiles {
       problems.add(String.valueOf(message));
       return Optional.empty();
     }
+  }
+
+  private static void warnOf(LoadedConfig<?> file) {
+    file.warnings().forEach(warning -> LOG.warn("{}", warning));
   }
 }

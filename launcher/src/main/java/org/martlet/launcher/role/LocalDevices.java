@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.RingDevice;
 
 /// Finds the devices of a ring that this process serves: those with its port at the address at
@@ -17,7 +18,7 @@ import org.martlet.common.ring.RingDevice;
 /// looked up when they are first needed, and by [#refresh].
 ///
 /// Threads: any.
-final class LocalDevices implements Predicate<RingDevice> {
+public final class LocalDevices implements Predicate<RingDevice> {
   private final String host;
   private final int port;
   private final ConcurrentHashMap<String, Boolean> known = new ConcurrentHashMap<>();
@@ -45,10 +46,21 @@ final class LocalDevices implements Predicate<RingDevice> {
 
   /// @param host the address at which the process listens
   /// @throws IOException if the host's name is not known
-  LocalDevices(String host, int port) throws IOException {
+  public LocalDevices(String host, int port) throws IOException {
     this.host = host;
     this.port = port;
     this.own = Own.of(host);
+  }
+
+  /// Where this machine reaches a service that listens at an address.
+  public static Endpoint reachable(String host, int port) {
+    return new Endpoint(
+        switch (host) {
+          case "0.0.0.0" -> "127.0.0.1";
+          case "::" -> "::1";
+          default -> host;
+        },
+        port);
   }
 
   @Override

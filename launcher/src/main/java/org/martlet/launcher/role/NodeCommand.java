@@ -2,10 +2,7 @@ package org.martlet.launcher.role;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.martlet.common.config.ConfigRole;
-import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.launcher.cluster.Cluster;
-import org.martlet.objectserver.server.ObjectServerConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,18 +29,7 @@ public final class NodeCommand extends ServerCommand {
 
   @Override
   void check(FileCheck files) {
-    Path of = configDirectory();
-    files.file(
-        ConfigRole.OBJECT_SERVER,
-        of.resolve("object-server.toml"),
-        ObjectServerConfig::read,
-        ObjectServerConfig::tls);
-    files.file(
-        ConfigRole.CONTAINER_SERVER,
-        of.resolve("container-server.toml"),
-        ContainerServerConfig::read,
-        ContainerServerConfig::tls);
-    files.optional(ConfigRole.REPLICATOR, of.resolve("replicator.toml"), BackgroundConfig::read);
+    files.node(configDirectory());
   }
 
   @Override

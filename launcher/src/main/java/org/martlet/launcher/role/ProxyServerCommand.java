@@ -3,14 +3,8 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.martlet.common.config.ConfigRole;
-import org.martlet.common.http.server.ServerTls;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.RingMoves;
-import org.martlet.launcher.terminal.Version;
-import org.martlet.proxyserver.ProxyServer;
-import org.martlet.proxyserver.ProxyServerConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -34,24 +28,24 @@ public final class ProxyServerCommand extends ServerCommand {
 
   @Override
   void check(FileCheck files) {
-    files.file(
-        ConfigRole.PROXY_SERVER, config, ProxyServerConfig::read, read -> read.tls().server());
+    files.proxyByHand(config);
   }
 
   @Override
   void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
-    LiveFiles.LiveFile<ProxyServerConfig> file =
-        runtime.configuration().read(ConfigRole.PROXY_SERVER, config, ProxyServerConfig::read);
     runtime.rings().reportedBy(RingMoves.NO_DEVICES);
-    Optional<ServerTls> tls = runtime.certificates().open(file.config().tls().server());
-    ProxyService.startMetrics(file.config(), tls, runtime, running);
-    ProxyServer proxy = ProxyService.start(file.config(), tls, cluster, runtime, Version.text());
-    file.onChange(ReloadedKeys.PROXY, proxy::change);
-    running.addPublic("proxy-server", proxy, proxy.ports());
-    int console = file.config().console().port();
+    ProxyService.Started started = ProxyService.start(config, cluster, runtime, running);
+    int console = started.config().console().port();
     if (console != 0) {
       ConsoleService service =
-          new ConsoleService(file.config(), proxy, tls, cluster, runtime, running, List.of());
+          new ConsoleService(
+              started.config(),
+              started.proxy(),
+              started.tls(),
+              cluster,
+              runtime,
+              running,
+              List.of());
       service.listen(console);
       service.watch();
     }

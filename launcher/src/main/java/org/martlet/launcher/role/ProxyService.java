@@ -2,9 +2,11 @@ package org.martlet.launcher.role;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.server.HttpServer;
@@ -15,6 +17,7 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.recon.ProxyPage;
+import org.martlet.launcher.terminal.Version;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
@@ -29,6 +32,24 @@ public final class ProxyService {
   private static final int METRICS_CONNECTIONS = 64;
 
   private ProxyService() {}
+
+  /// A proxy that runs.
+  ///
+  /// @param tls the certificate for clients, if the port uses TLS
+  public record Started(ProxyServerConfig config, ProxyServer proxy, Optional<ServerTls> tls) {}
+
+  /// Starts a proxy and its port for metrics from a file, and follows changes of the file.
+  public static Started start(Path path, Cluster cluster, SharedRuntime runtime, Running running)
+      throws IOException {
+    LiveFiles.LiveFile<ProxyServerConfig> file =
+        runtime.configuration().read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read);
+    Optional<ServerTls> tls = runtime.certificates().open(file.config().tls().server());
+    startMetrics(file.config(), tls, runtime, running);
+    ProxyServer proxy = start(file.config(), tls, cluster, runtime, Version.text());
+    file.onChange(ReloadedKeys.PROXY, proxy::change);
+    running.addPublic("proxy-server", proxy, proxy.ports());
+    return new Started(file.config(), proxy, tls);
+  }
 
   /// Starts to serve clients.
   ///
@@ -54,6 +75,7 @@ public final class ProxyService {
                 runtime.metrics().registry(),
                 version,
                 front(cluster, runtime)));
+    runtime.layout().storedBy(proxy);
     listenAtKeptPort(config.listen(), proxy.http(), runtime);
     return proxy;
   }
@@ -74,7 +96,6 @@ public final class ProxyService {
   private static ProxyClusterView view(Cluster cluster, SharedRuntime runtime) {
     return new ProxyClusterView(
         cluster.view(runtime.clock()),
-        cluster.policies(),
         cluster.secret(),
         cluster.sealingKeys(),
         cluster.eventReceivers().stream().map(EventReceiver::name).collect(Collectors.toSet()));
@@ -130,6 +151,7 @@ public final class ProxyService {
             runtime.metrics().registry(),
             cluster.signature(runtime.clock()),
             runtime.clock());
-    return api -> runtime.front(runtime.rings().beforeProxy(page.before(api)));
+    return api ->
+        runtime.front(runtime.rings().beforeProxy(runtime.layout().beforeProxy(page.before(api))));
   }
 }

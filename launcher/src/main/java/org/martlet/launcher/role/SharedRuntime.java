@@ -3,13 +3,16 @@ package org.martlet.launcher.role;
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
@@ -27,6 +30,8 @@ import org.martlet.common.runtime.Metrics;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutFollowing;
+import org.martlet.launcher.cluster.LayoutPage;
 import org.martlet.launcher.cluster.RingMeters;
 import org.martlet.launcher.cluster.RingPage;
 import org.martlet.launcher.log.LogPage;
@@ -51,10 +56,13 @@ public final class SharedRuntime implements AutoCloseable {
   private final KeyValueEngine databases;
   private final ExecutorService files = makeFiles();
   private final RingPage rings;
+  private final LayoutPage layout;
+  private final LayoutFollowing following;
   private final ReconContext.Instance instance;
   private final Readiness readiness = new Readiness();
   private final HealthPage health;
   private final LogPage log;
+  private final List<UnaryOperator<HttpHandler>> pages = new CopyOnWriteArrayList<>();
   private final LiveFiles configuration;
   private final Certificates certificates;
   private final ScheduledExecutorService timer =
@@ -95,6 +103,8 @@ public final class SharedRuntime implements AutoCloseable {
     this.rings =
         new RingPage(
             cluster.inbox(), cluster.ringSeal(), cluster.signature(clock), instance.id(), files);
+    this.layout = new LayoutPage(cluster, cluster.signature(clock));
+    this.following = LayoutFollowing.start(cluster, client);
     this.health =
         new HealthPage(
             readiness,
@@ -156,9 +166,30 @@ public final class SharedRuntime implements AutoCloseable {
     return health.before(log.before(behind));
   }
 
+  /// Returns a handler that answers the requests of mounted pages, and passes on all others.
+  HttpHandler mounted(HttpHandler behind) {
+    HttpHandler handler = behind;
+    for (UnaryOperator<HttpHandler> page : pages) {
+      handler = page.apply(handler);
+    }
+    return handler;
+  }
+
+  /// Adds a page to the object server's port, which clients need not reach, before that opens.
+  ///
+  /// @param page returns a handler that answers its own requests, and passes on all others
+  public void mount(UnaryOperator<HttpHandler> page) {
+    pages.add(page);
+  }
+
   /// The process's rings, in front of all its services.
   RingPage rings() {
     return rings;
+  }
+
+  /// The cluster's record, in front of all its services.
+  LayoutPage layout() {
+    return layout;
   }
 
   /// What this process tells about its log.
@@ -172,7 +203,7 @@ public final class SharedRuntime implements AutoCloseable {
   }
 
   /// Reads and writes small files for requests.
-  ExecutorService files() {
+  public ExecutorService files() {
     return files;
   }
 
@@ -201,6 +232,8 @@ public final class SharedRuntime implements AutoCloseable {
 
   @Override
   public void close() {
+    following.close();
+    layout.close();
     timer.shutdownNow();
     lookups.shutdownNow();
     files.shutdownNow();

@@ -33,7 +33,8 @@ public final class StorageNode {
     this.cluster = cluster;
     this.runtime = runtime;
     this.running = running;
-    this.page = new BackgroundPage(cluster.signature(runtime.clock()), runtime.rings());
+    this.page =
+        new BackgroundPage(cluster.signature(runtime.clock()), runtime.rings(), runtime.layout());
     this.recon =
         new ReconContext(
             runtime.instance(),

@@ -1,17 +1,23 @@
 package org.martlet.launcher.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.RejoinRule;
+import org.martlet.common.device.ServedDevices;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.launcher.terminal.UserMistake;
 
 class DeviceDirectoriesTest {
@@ -27,18 +33,32 @@ class DeviceDirectoriesTest {
     Files.writeString(root.resolve("file"), "no device");
   }
 
+  private void check(List<String> names, boolean mountCheck) {
+    DeviceDirectories.check(new ServedDevices(root, names, mountCheck, RejoinRule.DEFAULT));
+  }
+
+  private Sight sight(String name, boolean mountCheck) throws IOException {
+    return new Lookout(
+            new ServedDevices(root, List.of(), mountCheck, RejoinRule.DEFAULT),
+            name,
+            new RealDisk(),
+            "c1")
+        .look();
+  }
+
   @Test
   @EnabledOnOs(OS.LINUX)
   void leavesOutADirectoryOnWhichNoDiskIsMounted() throws IOException {
     Files.createSymbolicLink(root.resolve("mounted"), MOUNTED);
+    UUID id = UUID.randomUUID();
+    DeviceIdentity.create(new RealDisk(), root.resolve("unmounted"), "c1", id);
 
-    assertThat(DeviceDirectories.in(root, List.of(), true).devices()).containsOnlyKeys("mounted");
-    assertThat(DeviceDirectories.in(root, List.of(), true).refused())
-        .as("with its reason")
-        .containsOnlyKeys("unmounted")
-        .hasEntrySatisfying("unmounted", why -> assertThat(why).contains("no disk is mounted"));
-    assertThat(DeviceDirectories.in(root, List.of(), false).devices())
-        .containsOnlyKeys("mounted", "unmounted");
+    check(List.of(), true);
+    assertThat(sight("unmounted", true))
+        .isEqualTo(new Sight.NoDevice("no disk is mounted on " + root.resolve("unmounted")));
+    assertThat(sight("unmounted", false))
+        .isEqualTo(new Sight.Device(id, root.resolve("unmounted")));
+    assertThat(sight("file", false)).isEqualTo(new Sight.Nothing());
   }
 
   @Test
@@ -47,12 +67,13 @@ class DeviceDirectoriesTest {
     Files.createSymbolicLink(root.resolve("mounted"), MOUNTED);
     Files.createSymbolicLink(root.resolve("broken"), root.resolve("nowhere"));
 
-    assertThat(DeviceDirectories.in(root, List.of(), true).devices()).containsOnlyKeys("mounted");
+    check(List.of(), true);
+    assertThat(sight("broken", true)).isInstanceOf(Sight.NoDevice.class);
   }
 
   @Test
   void refusesToStartWithoutAnyMountedDisk() {
-    assertThatThrownBy(() -> DeviceDirectories.in(root, List.of(), true))
+    assertThatThrownBy(() -> check(List.of(), true))
         .isInstanceOf(UserMistake.class)
         .hasMessageContaining("unmounted")
         .hasMessageContaining("mount_check = false");
@@ -60,13 +81,12 @@ class DeviceDirectoriesTest {
 
   @Test
   void takesPlainDirectoriesWhereMountsAreNotChecked() {
-    assertThat(DeviceDirectories.in(root, List.of("unmounted"), false).devices())
-        .containsOnlyKeys("unmounted");
+    assertThatCode(() -> check(List.of("unmounted"), false)).doesNotThrowAnyException();
   }
 
   @Test
   void refusesADeviceThatIsNotThere() {
-    assertThatThrownBy(() -> DeviceDirectories.in(root, List.of("d9"), false))
+    assertThatThrownBy(() -> check(List.of("d9"), false))
         .isInstanceOf(UserMistake.class)
         .hasMessageContaining("device d9 is not in");
   }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +20,7 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
@@ -77,7 +77,6 @@ final class ListingNode implements AutoCloseable {
     server =
         new ContainerServer(
             patient(ContainerServerConfig.on("127.0.0.1", 0, 0, root)),
-            Map.of(DEVICE, device),
             new ListingClusterView(
                 "c1",
                 HASHER,
@@ -94,6 +93,7 @@ final class ListingNode implements AutoCloseable {
             rings,
             client);
     server.start();
+    server.open(DEVICE, device);
     containers =
         HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, server.containerHandler());
     while (send("GET", "/recon/martlet/devices", new byte[0]).body().contains("opening")) {
@@ -121,6 +121,14 @@ final class ListingNode implements AutoCloseable {
             config.store().queueRows(), config.store().groupRows(), PATIENCE, PATIENCE),
         config.metadata(),
         config.reports());
+  }
+
+  BackendSignature signature() {
+    return signature;
+  }
+
+  HttpClient client() {
+    return client;
   }
 
   int port() {

@@ -20,6 +20,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.replication.RowSpan;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.containerserver.server.device.ListingRings;
@@ -130,7 +131,8 @@ class ListingReplicationIT {
   }
 
   private void assertSame() throws Exception {
-    assertThat(second.replica().summary(HASH)).isEqualTo(first.replica().summary(HASH));
+    assertThat(second.replica().summary(HASH, RowSpan.ALL))
+        .isEqualTo(first.replica().summary(HASH, RowSpan.ALL));
     assertThat(second.replica().roots(10)).isEqualTo(first.replica().roots(10));
     for (String field : List.of("X-Container-Object-Count", "X-Container-Bytes-Used")) {
       assertThat(head(second, field)).isEqualTo(head(first, field));
@@ -170,7 +172,7 @@ class ListingReplicationIT {
       }
     }
     second = new ListingNode(directory.resolve("b"), ListingRings.EVERYWHERE);
-    assertThat(second.replica().summary(HASH)).isEmpty();
+    assertThat(second.replica().summary(HASH, RowSpan.ALL)).isEmpty();
     exchange();
     assertSame();
   }

@@ -1,0 +1,152 @@
+package org.martlet.launcher.machine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.config.TextFile;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.ring.AtomicFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Copies of a home on the disks of its machine. Without the secrets in a home, nothing on the
+/// disks can be found.
+///
+/// A copy is a whole home with the file `copy-of`, which names the original. The file `starts`
+/// counts the starts of the server, so that a disk that has been away does not bring an older home
+/// back.
+public final class HomeCopies {
+  private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
+  private static final String MARK = "copy-of";
+
+  private HomeCopies() {}
+
+  /// The place of a home, or of its copy, on a disk.
+  public static Home on(Path disk) {
+    return new Home(disk.resolve(DeviceIdentity.HOME));
+  }
+
+  /// The most recent home or copy on these disks; a damaged one only if there is no other.
+  static Optional<Home> newest(List<Path> disks) {
+    return disks.stream()
+        .map(HomeCopies::on)
+        .filter(Home::exists)
+        .max(
+            Comparator.comparing(Home::isWhole)
+                .thenComparingLong(HomeCopies::starts)
+                .thenComparing(home -> !isCopy(home)));
+  }
+
+  /// The home of which this is a copy, as long as that exists: a change of a copy would be lost.
+  static Home original(Home home) {
+    try {
+      Home original = new Home(Path.of(TextFile.read(home.root().resolve(MARK), 8192).strip()));
+      return original.isWhole() && original.machine().id().equals(home.machine().id())
+          ? original
+          : home;
+    } catch (IOException | InvalidPathException e) {
+      return home;
+    }
+  }
+
+  static boolean isCopy(Home home) {
+    return Files.exists(home.root().resolve(MARK));
+  }
+
+  private static long starts(Home home) {
+    try {
+      return Long.parseLong(TextFile.read(home.starts(), 64).strip());
+    } catch (IOException | NumberFormatException e) {
+      return 0;
+    }
+  }
+
+  /// Counts a start of the server, which makes a copy the home.
+  public static void started(Home home) throws IOException {
+    home.write(home.starts(), starts(home) + 1 + "\n");
+    Files.deleteIfExists(home.root().resolve(MARK));
+  }
+
+  /// Makes a lost home again from a copy.
+  static void restore(Home copy, Home lost) throws IOException {
+    LOG.warn("{} is empty: restoring it from the copy in {}", lost.root(), copy.root());
+    copyFiles(copy, lost);
+  }
+
+  /// Brings the copy on a disk up to date.
+  public static void update(Home home, Path disk) throws IOException {
+    Home copy = on(disk);
+    if (isSame(home, copy)) {
+      return;
+    }
+    copy.makeDirectories();
+    copy.write(copy.root().resolve(MARK), home.root() + "\n");
+    List<Path> files = copyFiles(home, copy);
+    for (Path file : files(copy)) {
+      if (!files.contains(file)) {
+        Files.delete(copy.root().resolve(file));
+      }
+    }
+  }
+
+  /// Removes the copy from a disk, if it has one.
+  public static void remove(Path disk) throws IOException {
+    Home copy = on(disk);
+    if (!isCopy(copy)) {
+      return;
+    }
+    Files.deleteIfExists(copy.machineFile());
+    for (Path file : files(copy)) {
+      Files.delete(copy.root().resolve(file));
+    }
+    try (Stream<Path> rest = Files.walk(copy.root())) {
+      for (Path path : rest.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
+
+  /// Whether a home lies on one of its machine's disks.
+  public static boolean isOnDisk(Home home) {
+    return home.root().endsWith(DeviceIdentity.HOME);
+  }
+
+  private static boolean isSame(Home one, Home other) throws IOException {
+    return Files.exists(other.root()) && Files.isSameFile(one.root(), other.root());
+  }
+
+  /// `machine.json` comes last: a part of a home is not taken for one.
+  private static List<Path> copyFiles(Home from, Home to) throws IOException {
+    List<Path> files = files(from);
+    // After the list is made: files may be vanishing, and their copies must then stay.
+    if (!from.isWhole()) {
+      throw new IOException(from.root() + " is damaged");
+    }
+    to.makeDirectories();
+    for (Path file : files) {
+      Path source = from.root().resolve(file);
+      Path target = to.root().resolve(file);
+      if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
+        to.own(Files.createDirectories(target.resolveSibling("")));
+        AtomicFile.writeSecret(target, out -> Files.copy(source, out));
+        to.own(target);
+      }
+    }
+    return files;
+  }
+
+  /// Relative to the home; without links, locks and unfinished files.
+  private static List<Path> files(Home home) throws IOException {
+    return home.contents().stream()
+        .filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
+        .filter(path -> !path.getFileName().toString().endsWith(".lock"))
+        .map(home.root()::relativize)
+        .toList();
+  }
+}

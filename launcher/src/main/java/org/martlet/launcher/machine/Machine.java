@@ -1,0 +1,60 @@
+package org.martlet.launcher.machine;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The content of `machine.json`.
+///
+/// @param id stays when the address changes
+/// @param cluster the id of the cluster, as on its devices
+/// @param zone empty if the machine is a zone of its own
+public record Machine(
+    UUID id, String cluster, Network network, Optional<String> zone, List<MachineDisk> disks) {
+  public Machine {
+    disks = List.copyOf(disks);
+    if (disks.stream().map(MachineDisk::name).distinct().count() != disks.size()) {
+      throw new IllegalArgumentException("two disks have the same name");
+    }
+  }
+
+  public Machine with(Network other) {
+    return new Machine(id, cluster, other, zone, disks);
+  }
+
+  public Machine inZone(Optional<String> other) {
+    return new Machine(id, cluster, network, other, disks);
+  }
+
+  public Optional<MachineDisk> disk(String name) {
+    return disks.stream().filter(disk -> disk.name().equals(name)).findFirst();
+  }
+
+  /// Adds a disk, or replaces the one with its name.
+  public Machine with(MachineDisk disk) {
+    List<MachineDisk> all = new ArrayList<>(disks);
+    all.replaceAll(known -> known.name().equals(disk.name()) ? disk : known);
+    if (!all.contains(disk)) {
+      all.add(disk);
+    }
+    return new Machine(id, cluster, network, zone, all);
+  }
+
+  public Machine withoutDisk(String name) {
+    return new Machine(
+        id, cluster, network, zone, disks.stream().filter(d -> !d.name().equals(name)).toList());
+  }
+
+  /// A name for a new disk in a directory: that of the directory, with a number if it is taken.
+  public String nameFor(Path directory) {
+    String own = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+    String base = MachineDisk.isName(own) ? own : "disk";
+    String name = base;
+    for (int number = 2; disk(name).isPresent(); number++) {
+      name = base + "-" + number;
+    }
+    return name;
+  }
+}

@@ -1,0 +1,46 @@
+package org.martlet.launcher.role;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.martlet.common.device.DeviceHost;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.objectserver.server.DeviceTable;
+import org.martlet.objectserver.server.ObjectServerConfig;
+import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.StoreEnvironment;
+import org.martlet.objectserver.store.engine.LogDeviceStore;
+
+/// Opens the stores of an object server's devices.
+record ObjectHost(
+    DeviceTable devices, ObjectServerConfig config, Cluster cluster, StoreEnvironment environment)
+    implements DeviceHost {
+  @Override
+  public void open(String name, Path directory) throws IOException {
+    devices.refuse(name, "it is being opened");
+    LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
+    DeviceStoreConfig store =
+        config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
+    devices.serve(name, LogDeviceStore.open(store, environment));
+  }
+
+  @Override
+  public void refuse(String name, Path directory, String reason) {
+    devices.refuse(name, reason);
+  }
+
+  @Override
+  public Optional<String> failure(String name) {
+    return devices.failure(name);
+  }
+
+  @Override
+  public boolean release(String name, String why) {
+    return devices.release(name, why);
+  }
+
+  @Override
+  public void forget(String name) {
+    devices.forget(name);
+  }
+}

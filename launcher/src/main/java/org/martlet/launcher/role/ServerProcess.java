@@ -1,0 +1,132 @@
+package org.martlet.launcher.role;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.kv.KeyValueConfig;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.ClusterConfig;
+import org.martlet.launcher.cluster.RingFetching;
+import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.terminal.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+
+/// A process of servers in the foreground: it checks their files, starts them, and reads the files
+/// again at SIGHUP.
+public final class ServerProcess {
+  /// Scripts wait for the line `ServerCommand ready`.
+  private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
+
+  private final Path clusterFile;
+  private final Consumer<FileCheck> files;
+  private boolean brief;
+
+  /// @param files checks the servers' own files
+  public ServerProcess(Path clusterFile, Consumer<FileCheck> files) {
+    this.clusterFile = clusterFile;
+    this.files = files;
+  }
+
+  /// Leaves the defaults out of the log: for all servers together they are several hundred lines.
+  public ServerProcess brief() {
+    brief = true;
+    return this;
+  }
+
+  /// The servers of a process.
+  public interface Servers {
+    /// Starts them, and adds everything that it opens to `running`.
+    void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException;
+  }
+
+  /// Only checks the files, and prints the result.
+  ///
+  /// @throws UserMistake if any file is wrong
+  public void checkOnly(CommandLine command) {
+    FileCheck check = new FileCheck();
+    run(check);
+    List<String> warnings =
+        Stream.concat(check.warningsOfFiles().stream(), check.warnings().stream()).toList();
+    warnings.forEach(warning -> command.getErr().println("warning: " + warning));
+    command
+        .getOut()
+        .println(
+            "all files are good" + (warnings.isEmpty() ? "" : " enough to start, with warnings"));
+  }
+
+  private Cluster run(FileCheck check) {
+    check.environment(System.getenv());
+    Optional<Cluster> cluster = check.cluster(clusterFile);
+    files.accept(check);
+    check.finish();
+    return cluster.orElseThrow();
+  }
+
+  /// Starts the servers, and serves until the process is told to stop. Never returns.
+  ///
+  /// @param whenServing runs once they are ready, or have had their time for that
+  /// @throws UserMistake if they cannot start because of a problem that the user can fix
+  public void serve(Servers servers, Runnable whenServing) {
+    FileCheck check = new FileCheck();
+    Cluster cluster = run(check);
+    check.warnings().forEach(warning -> LOG.warn("{}", warning));
+    // If a reload is requested while the process starts, it waits for the end of the start.
+    CompletableFuture<Runnable> reload = new CompletableFuture<>();
+    Signals.on("HUP", () -> reload.join().run());
+    try (Running running = new Running()) {
+      ProcessLog log = running.add("log", ProcessLog.start(cluster.log(), Optional.empty()));
+      SharedRuntime runtime =
+          running.add("runtime", new SharedRuntime(KeyValueConfig.DEFAULT, cluster, log));
+      if (brief) {
+        runtime.configuration().leaveOutDefaults();
+      }
+      LiveFiles.LiveFile<ClusterConfig> file =
+          runtime.configuration().read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read);
+      file.onChange(
+          ReloadedKeys.CLUSTER,
+          changed -> {
+            cluster.change(changed);
+            log.apply(changed.log());
+          });
+      cluster.watch(runtime.timer());
+      running.add("ring fetching", RingFetching.start(cluster));
+      servers.start(cluster, runtime, running);
+      reload.complete(() -> reload(cluster, runtime, () -> log.apply(file.config().log())));
+      running.serve(
+          runtime.readiness(),
+          () -> {
+            sayWhetherReady(runtime.readiness().whyNot());
+            whenServing.run();
+          },
+          () -> LOG.info("stopping"));
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+
+  private static void sayWhetherReady(List<String> whyNot) {
+    if (whyNot.isEmpty()) {
+      LOG.info("ready");
+    } else {
+      LOG.warn("serves, but is not ready: {}", String.join("; ", whyNot));
+    }
+  }
+
+  /// @param levels applies the file's levels, even if others were set in the meantime
+  private static void reload(Cluster cluster, SharedRuntime runtime, Runnable levels) {
+    LOG.info("reading the files again");
+    if (runtime.configuration().reload()) {
+      levels.run();
+    }
+    runtime.certificates().check();
+    cluster.checkRings();
+  }
+}

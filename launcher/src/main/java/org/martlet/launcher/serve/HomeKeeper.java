@@ -1,0 +1,94 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeCopies;
+import org.martlet.launcher.machine.Machine;
+import org.martlet.launcher.machine.MachineDisk;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a copy of the home on every disk, as long as the loss of the home would be the loss of the
+/// cluster or of other disks. Otherwise it removes the copies: a disk that leaves the building
+/// should not hold the cluster's secrets.
+///
+/// - Threads: one of its own, because a disk may hang.
+final class HomeKeeper implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HomeKeeper.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  private final Home home;
+  private final Set<String> failing = new HashSet<>();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("home-copies").factory());
+
+  private HomeKeeper(Home home) {
+    this.home = home;
+  }
+
+  /// The first copies are durable on return, before any object is stored.
+  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
+  static HomeKeeper start(Home home) {
+    HomeKeeper keeper = new HomeKeeper(home);
+    keeper.keep();
+    long seconds = INTERVAL.toSeconds();
+    keeper.thread.scheduleWithFixedDelay(keeper::keep, seconds, seconds, TimeUnit.SECONDS);
+    return keeper;
+  }
+
+  private void keep() {
+    attempt(
+        home.root().toString(),
+        () -> {
+          Machine machine = home.machine();
+          MachineServer.checkSecrets(home);
+          boolean needed = HomeCopies.isOnDisk(home) || home.isAlone();
+          for (MachineDisk disk : machine.disks()) {
+            if (Disks.whyMissing(machine, disk).isEmpty()) {
+              attempt(disk.path().toString(), () -> keep(disk, needed));
+            }
+          }
+        });
+  }
+
+  private void keep(MachineDisk disk, boolean needed) throws IOException {
+    if (needed) {
+      HomeCopies.update(home, disk.path());
+    } else {
+      HomeCopies.remove(disk.path());
+    }
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /// Reports a failure once, until the step has worked again.
+  private void attempt(String place, Step step) {
+    try {
+      step.run();
+      failing.remove(place);
+    } catch (IOException | RuntimeException e) {
+      if (failing.add(place) && !thread.isShutdown()) {
+        LOG.warn("the copies of the home are not up to date: {}: {}", place, Failures.inWords(e));
+      }
+    }
+  }
+
+  /// A last round copies what has changed since the one before.
+  @Override
+  public void close() throws InterruptedException {
+    thread.execute(this::keep);
+    thread.shutdown();
+    thread.awaitTermination(INTERVAL.toSeconds(), TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,208 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.runtime.Failures;
+import org.martlet.common.tls.ServerTlsConfig;
+import org.martlet.common.tls.TlsFiles;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeCopies;
+import org.martlet.launcher.machine.Machine;
+import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.role.ConsoleService;
+import org.martlet.launcher.role.ProxyService;
+import org.martlet.launcher.role.ServerProcess;
+import org.martlet.launcher.role.StorageNode;
+import org.martlet.launcher.serve.MachineService.Context;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.proxyserver.ConsoleConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+
+/// The storage node, the proxy and the console of a machine, in this process.
+public final class MachineServer {
+  private static final Logger LOG = LoggerFactory.getLogger(MachineServer.class);
+
+  private final List<MachineService> services;
+
+  public MachineServer(List<MachineService> services) {
+    this.services = List.copyOf(services);
+  }
+
+  /// Serves until the process is told to stop. Never returns.
+  ///
+  /// @param home must exist
+  /// @param out for the addresses, and a key that is shown once
+  /// @throws UserMistake if it cannot start because of a problem that the user can fix
+  public void run(Home home, PrintWriter out) {
+    Logging.toStandardOutput();
+    FirstUser user = FirstUser.read(System.getenv());
+    try {
+      prepare(home);
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+    CompletableFuture<Runnable> welcome = new CompletableFuture<>();
+    process(home)
+        .brief()
+        .serve(
+            (cluster, runtime, running) ->
+                welcome.complete(start(new Context(home, cluster, runtime, running), user, out)),
+            () -> welcome.join().run());
+  }
+
+  /// Checks the files of a home, and the variables.
+  static void check(Home home, CommandLine command) {
+    FirstUser.read(System.getenv());
+    checkSecrets(home);
+    process(home).checkOnly(command);
+  }
+
+  private static ServerProcess process(Home home) {
+    return new ServerProcess(
+        home.clusterFile(),
+        files -> {
+          files.refuseSamples();
+          files.proxy(home.file(ConfigRole.PROXY_SERVER));
+          files.node(home.etc());
+        });
+  }
+
+  private void prepare(Home home) throws IOException {
+    home.serve();
+    checkDisks(home.machine());
+    if (Home.isRoot() && !Files.getOwner(home.root()).getName().equals("root")) {
+      LOG.warn(
+          "this server runs as root, but its home belongs to {}, who cannot use what root writes to"
+              + " the disks: run it as that user",
+          Files.getOwner(home.root()).getName());
+    }
+    HomeCopies.started(home);
+    for (MachineService service : services) {
+      service.prepare(home);
+    }
+    // The home may lie elsewhere now, or have got an authority.
+    home.change(machine -> machine);
+    checkSecrets(home);
+  }
+
+  /// @throws UserMistake if `cluster.toml` is wrong, or does not fit the disks
+  static void checkSecrets(Home home) {
+    if (!ServerFiles.clusterId(home.clusterFile()).equals(home.machine().cluster())) {
+      throw new UserMistake(
+          "hash_prefix or hash_suffix has changed in %s or in a variable, so nothing on the disks can be found: restore the values of the first start"
+              .formatted(home.clusterFile()));
+    }
+  }
+
+  private static void checkDisks(Machine machine) {
+    List<String> missing =
+        machine.disks().stream()
+            .flatMap(
+                disk -> Disks.whyMissing(machine, disk).map(why -> missing(disk, why)).stream())
+            .toList();
+    if (!missing.isEmpty() && missing.size() == machine.disks().size()) {
+      throw new UserMistake("this machine has no disk left:\n" + String.join("\n", missing));
+    }
+    missing.forEach(line -> LOG.error("{}", line));
+  }
+
+  private static String missing(MachineDisk disk, String why) {
+    return "disk %s is missing: %s %s. Mount it; if it is lost, mount a new one there and run: martlet disk replace %s"
+        .formatted(disk.name(), disk.path(), why, disk.path());
+  }
+
+  /// @return what to do when the servers are ready
+  private Runnable start(Context context, FirstUser user, PrintWriter out) throws IOException {
+    Home home = context.home();
+    context.running().add("copies of the home", HomeKeeper.start(home));
+    for (MachineService service : services) {
+      context.runtime().mount(behind -> service.before(behind, context));
+    }
+    StorageNode.startBesideProxy(
+        home.etc(), context.cluster(), context.runtime(), context.running());
+    ProxyService.Started proxy =
+        ProxyService.start(
+            home.file(ConfigRole.PROXY_SERVER),
+            context.cluster(),
+            context.runtime(),
+            context.running());
+    showClusterCertificate(context, proxy);
+    String console = startConsole(context, proxy);
+    for (MachineService service : services) {
+      service.start(context);
+    }
+    String banner = ServeBanner.of(home, context.cluster(), proxy, console);
+    String url = ServeBanner.url(home.machine(), proxy);
+    FirstUserWork work =
+        new FirstUserWork(user, home, key -> print(out, ServeBanner.firstKey(user, key, url)));
+    context.running().add("first user", work).start();
+    // Other machines must be able to start while this one waits for them.
+    if (home.isAlone()) {
+      context.runtime().readiness().add(work::whyNotReady);
+    }
+    return () -> {
+      print(out, banner);
+      work.welcomed();
+    };
+  }
+
+  private static void print(PrintWriter out, String text) {
+    out.print(text);
+    out.flush();
+  }
+
+  /// A certificate of the operator's is for the names that clients use. At the machine's address,
+  /// other machines and commands expect the cluster's.
+  private static void showClusterCertificate(Context context, ProxyService.Started proxy)
+      throws IOException {
+    Home home = context.home();
+    Optional<TlsFiles> own = proxy.config().tls().server().files();
+    if (home.hasAuthority() && own.isPresent() && !own.get().equals(home.certificate())) {
+      ServerTlsConfig inner =
+          new ServerTlsConfig(
+              Optional.of(home.certificate()), proxy.config().tls().server().minVersion(), false);
+      proxy
+          .tls()
+          .orElseThrow()
+          .showAt(
+              home.machine().network().proxy().host(),
+              context.runtime().certificates().open(inner).orElseThrow());
+    }
+  }
+
+  /// @return its URL
+  private static String startConsole(Context context, ProxyService.Started proxy)
+      throws IOException {
+    ConsoleConfig config = proxy.config().console();
+    Network network = context.home().machine().network();
+    Optional<ServerTls> tls = proxy.tls();
+    if (tls.isEmpty() && config.needsTls()) {
+      TlsFiles files = context.home().certificateForBrowsers(context.runtime().clock());
+      tls = context.runtime().certificates().open(ServerTlsConfig.with(files));
+    }
+    ConsoleService console =
+        new ConsoleService(
+            proxy.config(),
+            proxy.proxy(),
+            tls,
+            context.cluster(),
+            context.runtime(),
+            context.running(),
+            List.of());
+    int port = console.listen(config.port() == 0 ? network.ports().console() : config.port());
+    console.watch();
+    return network.url(tls.isPresent() && config.trustedProxies().isEmpty(), config.host(), port);
+  }
+}

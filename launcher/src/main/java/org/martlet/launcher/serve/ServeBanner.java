@@ -1,0 +1,126 @@
+package org.martlet.launcher.serve;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.martlet.common.ring.Ring;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Machine;
+import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.role.ProxyService;
+import org.martlet.proxyserver.ListenTlsConfig;
+import org.martlet.proxyserver.auth.keys.KeyPair;
+
+/// The text that a machine prints when it serves.
+final class ServeBanner {
+  private ServeBanner() {}
+
+  /// @param console its URL
+  static String of(Home home, Cluster cluster, ProxyService.Started proxy, String console)
+      throws IOException {
+    Machine machine = home.machine();
+    return """
+
+    Martlet is ready.
+
+      S3, Swift   %s%s
+      console     %s
+      disks       %s
+      replicas    %s
+      home        %s
+
+    """
+        .formatted(
+            url(machine, proxy),
+            Network.isEverywhere(proxy.config().listen().host())
+                ? ", and at all other addresses"
+                : "",
+            console,
+            machine.disks().stream().map(disk -> disk(machine, disk)).collect(joining(", ")),
+            replicas(home, cluster.containerRing().current()),
+            home.root());
+  }
+
+  static String firstKey(FirstUser user, KeyPair key, String url) {
+    return """
+    The first key is shown only now. In the console, sign in as %s with its secret.
+
+      export AWS_ACCESS_KEY_ID=%s
+      export AWS_SECRET_ACCESS_KEY=%s
+      aws --endpoint-url %s s3 ls
+
+    """
+        .formatted(user.login(), key.id(), key.secret(), url);
+  }
+
+  /// The URL of the APIs. The files and variables may differ from `machine.json`.
+  static String url(Machine machine, ProxyService.Started proxy) {
+    ListenTlsConfig tls = proxy.config().tls();
+    return machine
+        .network()
+        .url(
+            proxy.tls().isPresent(),
+            proxy.config().listen().host(),
+            tls.port() == 0 ? proxy.proxy().port() : tls.port());
+  }
+
+  static String paths(Machine machine) {
+    return machine.disks().stream().map(disk -> disk.path().toString()).collect(joining(", "));
+  }
+
+  private static String disk(Machine machine, MachineDisk disk) {
+    if (Disks.whyMissing(machine, disk).isPresent()) {
+      return disk.path() + " (MISSING)";
+    }
+    return disk.path() + (isPassing(disk.path()) ? " (NOT KEPT: mount a volume there)" : "");
+  }
+
+  /// Whether a directory is in memory, or ends with its container.
+  private static boolean isPassing(Path directory) {
+    try {
+      return Set.of("overlay", "tmpfs").contains(Files.getFileStore(directory).type());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static String replicas(Home home, Ring ring) throws IOException {
+    Machine machine = home.machine();
+    String own = machine.network().storage(RingKind.CONTAINER).toString();
+    int count = ring.rows();
+    if (ring.devices().stream().noneMatch(device -> device.address().equals(own))) {
+      return count + ", none here yet: this machine waits for martlet cluster apply";
+    }
+    List<String> notes = new ArrayList<>();
+    if (count == 1) {
+      notes.add("objects are lost if their disk is");
+    } else if (count == 2) {
+      notes.add("objects survive the loss of a disk, but requests fail until it is replaced");
+    }
+    if (count > 1 && home.isAlone() && shareFileSystem(machine)) {
+      notes.add("some of these directories are on one file system, and fail together");
+    }
+    return count + (notes.isEmpty() ? "" : ": " + String.join("; ", notes));
+  }
+
+  private static boolean shareFileSystem(Machine machine) throws IOException {
+    Set<Object> seen = new HashSet<>();
+    for (MachineDisk disk : machine.disks()) {
+      if (Disks.whyMissing(machine, disk).isEmpty()
+          && !seen.add(Files.getAttribute(disk.path(), "unix:dev"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,92 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeOption;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.NetworkOptions;
+import org.martlet.launcher.terminal.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `martlet serve`.
+@Command(
+    name = "serve",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Serve S3, Swift and the web console from this machine's disks.",
+      "The first start sets the disks up, with a replica on each, up to three. The machine",
+      "remembers its disks, addresses and ports."
+    },
+    footer = {
+      "",
+      "Variables; each may instead end in _FILE and name a file:",
+      "  MARTLET_ACCESS_KEY, MARTLET_SECRET_KEY  the key for S3; default: a random one, shown once",
+      "  MARTLET_USER     its user, who logs in with the secret key; default: main:admin",
+      "  MARTLET_BUCKETS  buckets to create, with commas between them"
+    })
+public final class ServeCommand implements Callable<Integer> {
+  private final MachineServer server;
+
+  @Parameters(
+      paramLabel = "DIR",
+      description = "A directory for each disk; empty at the first start.")
+  private List<Path> disks = List.of();
+
+  @Mixin private NetworkOptions network = new NetworkOptions();
+  @Mixin private HomeOption homes = new HomeOption();
+
+  @Option(
+      names = "--check",
+      description = "Only check the files of this machine, and print every problem.")
+  private boolean checkOnly;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  public ServeCommand(MachineServer server) {
+    this.server = server;
+  }
+
+  @Override
+  public Integer call() {
+    if (checkOnly) {
+      Logging.quiet();
+      MachineServer.check(homes.existing(disks), spec.commandLine());
+      return 0;
+    }
+    Logging.toStandardOutput();
+    try {
+      // Mistakes in variables and options are found before anything is written.
+      FirstUser.read(System.getenv());
+      Network first = network.applyTo(Network.ALONE);
+      Home home = homes.of(disks);
+      if (!home.exists()) {
+        Disks.checkNew(disks);
+        home.makeDirectories();
+      }
+      home.serve();
+      if (home.exists()) {
+        Setup.follow(home, disks, network.applyTo(home.machine().network()));
+      } else {
+        home.write(home.firstKeyDue(), "");
+        Setup.found(home, first, Optional.empty(), disks);
+      }
+      server.run(home, spec.commandLine().getOut());
+      return 0;
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.Endpoint;
+import org.martlet.launcher.cluster.NewSecret;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.layout.Disk;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Ports;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Machine;
+import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.terminal.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes the home of a machine, and moves a lone machine to another address. Each of these can be
+/// repeated after an interruption.
+public final class Setup {
+  private static final Logger LOG = LoggerFactory.getLogger(Setup.class);
+
+  private Setup() {}
+
+  /// Makes a cluster of one machine: secrets, devices, and rings with up to three replicas.
+  ///
+  /// @throws UserMistake if a directory cannot become a disk
+  public static Machine found(Home home, Network network, Optional<String> zone, List<Path> disks)
+      throws IOException {
+    Disks.checkNew(disks);
+    refuseStrangers(home, disks);
+    if (!Files.exists(home.clusterFile())) {
+      home.makeDirectories();
+      home.write(home.clusterFile(), newCluster());
+    }
+    refuseUsed(home, disks);
+    Machine machine = machine(home, network, zone, disks);
+    // Rings of an interrupted attempt may have other disks.
+    for (RingKind kind : RingKind.values()) {
+      Files.deleteIfExists(home.ring(kind));
+    }
+    new LayoutFile(home.rings()).install(Layout.first(member(home, machine)));
+    home.ownAll();
+    home.save(machine);
+    return machine;
+  }
+
+  /// Makes the home of a machine for a cluster that exists. Its `cluster.toml` must be in the home.
+  ///
+  /// @throws UserMistake if a directory cannot become a disk
+  public static Machine join(Home home, Network network, Optional<String> zone, List<Path> disks)
+      throws IOException {
+    Disks.checkNew(disks);
+    Machine machine = machine(home, network, zone, disks);
+    home.ownAll();
+    home.save(machine);
+    return machine;
+  }
+
+  /// Applies a command line to a machine that exists. No directory becomes a disk here: an empty
+  /// one may be the mount point of a disk that is missing.
+  public static void follow(Home home, List<Path> disks, Network network) throws IOException {
+    Machine machine = Disks.recognize(home.machine(), disks);
+    List<Path> others = disks.stream().filter(path -> Disks.at(machine, path).isEmpty()).toList();
+    if (!disks.isEmpty() && others.size() == disks.size()) {
+      throw new UserMistake(
+          "the machine in %s has other disks: %s. Leave the directories out, or name another home with --home"
+              .formatted(home.root(), ServeBanner.paths(machine)));
+    }
+    for (Path path : others) {
+      LOG.warn("{} is not a disk of this machine; to make it one: martlet disk add {}", path, path);
+    }
+    home.change(known -> Disks.recognize(known, disks));
+    move(home, network);
+  }
+
+  /// Changes addresses and ports, also in the record and the rings of a lone machine. This moves no
+  /// data. A running server must be started again.
+  ///
+  /// @throws UserMistake if other machines know this one by what would change
+  public static Machine move(Home home, Network network) throws IOException {
+    Network before = home.machine().network();
+    Endpoint was = before.storage(RingKind.OBJECT);
+    Endpoint now = network.storage(RingKind.OBJECT);
+    if (!network.isKnownAs(before)) {
+      Member moved = member(home, home.machine().with(network), List.of());
+      try {
+        new LayoutFile(home.rings())
+            .changeAlone(
+                layout -> layout.replacing(layout.member(was).isPresent() ? was : now, moved));
+      } catch (IllegalArgumentException e) {
+        throw cannotMove(before);
+      }
+      home.ownAll();
+    }
+    return home.change(machine -> machine.with(network));
+  }
+
+  /// The mistake of moving a machine that has company.
+  public static UserMistake cannotMove(Network known) {
+    return new UserMistake(
+        "the other machines know this one as %s, with %s for clients, and that cannot change: leave out the options for addresses and ports"
+            .formatted(known.storage(RingKind.OBJECT), known.url()));
+  }
+
+  /// A machine as it reports itself for the cluster's record, without its missing disks.
+  public static Member member(Home home, Machine machine) throws IOException {
+    List<Disk> disks = new ArrayList<>();
+    for (MachineDisk disk : machine.disks()) {
+      if (Disks.whyMissing(machine, disk).isEmpty()) {
+        disks.add(Disk.of(disk.name(), Files.getFileStore(disk.path()).getTotalSpace()));
+      }
+    }
+    return member(home, machine, disks);
+  }
+
+  static Member member(Home home, Machine machine, List<Disk> disks) {
+    Network network = machine.network();
+    Network.Ports ports = network.ports();
+    return Member.of(
+        network.address(),
+        new Ports(
+            ports.of(RingKind.OBJECT), ports.of(RingKind.CONTAINER), ports.of(RingKind.ACCOUNT)),
+        ProxyEntry.of(home, network),
+        machine.zone().orElse(""),
+        disks);
+  }
+
+  /// @throws UserMistake if a directory is a device, and the home belongs to no cluster yet
+  public static void refuseStrangers(Home home, List<Path> disks) throws IOException {
+    for (Path disk : disks) {
+      if (Disks.isDevice(disk) && !Files.exists(home.clusterFile())) {
+        throw new UserMistake(
+            "%s holds data of a cluster, but %s does not have its secrets: name all disks of the machine, or its home with --home. For a cluster that was made by hand, see martlet cluster adopt. Nothing was changed"
+                .formatted(disk, home.root()));
+      }
+    }
+  }
+
+  /// New rings would hide the data of a machine that has only lost its `machine.json`.
+  private static void refuseUsed(Home home, List<Path> disks) throws IOException {
+    for (Path disk : disks) {
+      if (DeviceIdentity.isUsed(new RealDisk(), disk)) {
+        throw new UserMistake(
+            "%s holds data, but %s has no machine.json: restore that file from a backup. Nothing was changed"
+                .formatted(disk, home.root()));
+      }
+    }
+  }
+
+  private static Machine machine(
+      Home home, Network network, Optional<String> zone, List<Path> disks) throws IOException {
+    String cluster = ServerFiles.clusterId(home.clusterFile());
+    int format = ServerFiles.deviceFormat(home.clusterFile());
+    Machine machine = new Machine(UUID.randomUUID(), cluster, network, zone, List.of());
+    for (Path disk : disks) {
+      machine = Disks.add(home, machine, disk, format);
+    }
+    return machine;
+  }
+
+  private static String newCluster() {
+    String first = NewSecret.random();
+    return """
+    # The secrets of this cluster: keep a copy of this file. Nothing on the disks can be found without
+    # hash_suffix, which never changes. Martlet writes the lines that end in "# managed".
+
+    [cluster]
+    hash_suffix = "%s"
+    secret = "%s"
+    digest_key = "%s"
+    format = %d
+    consistency = "strong"
+    """
+        .formatted(NewSecret.random(), first, first, DeviceIdentity.FORMAT_VERSION);
+  }
+}

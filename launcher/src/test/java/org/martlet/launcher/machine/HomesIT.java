@@ -1,0 +1,193 @@
+package org.martlet.launcher.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingFile;
+import org.martlet.common.ring.RingFileException;
+import org.martlet.launcher.serve.Setup;
+
+class HomesIT {
+  @TempDir Path system;
+  private Path first;
+  private Path second;
+  private List<Path> disks;
+  private Homes homes;
+
+  @BeforeEach
+  void nameTheDisks() throws IOException {
+    first = system.resolve("data1");
+    second = system.resolve("data2");
+    disks = List.of(first, second);
+    homes = new Homes(Optional.empty(), system);
+    Files.createDirectories(system.resolve("var/lib/martlet"));
+  }
+
+  private Home found() throws IOException {
+    Home home = homes.of(disks);
+    Setup.found(home, Network.ALONE, Optional.empty(), disks);
+    return start(home);
+  }
+
+  private Home start(Home home) throws IOException {
+    HomeCopies.started(home);
+    for (Path disk : disks) {
+      if (Disks.isDevice(disk)) {
+        HomeCopies.update(home, disk);
+      }
+    }
+    return home;
+  }
+
+  private void install() throws IOException {
+    Path units = Files.createDirectories(system.resolve("usr/lib/systemd/system"));
+    Files.createFile(units.resolve("martlet.service"));
+  }
+
+  @Test
+  void aDiskThatWasAwayDoesNotBringAnOlderHomeBack() throws IOException {
+    Home home = found();
+    String secrets = Files.readString(home.clusterFile());
+    assertThat(home.root()).startsWithRaw(first);
+    assertThat(new Homes(Optional.of(second), system).find().map(Home::root)).contains(home.root());
+
+    Path away = Files.move(first, system.resolve("away"));
+    Home next = start(homes.of(disks));
+    assertThat(next.root()).startsWithRaw(second);
+    assertThat(next.clusterFile()).hasContent(secrets);
+
+    Files.move(away, first);
+    assertThat(start(homes.of(disks)).root()).isEqualTo(next.root());
+    assertThat(homes.find().map(Home::root)).contains(next.root());
+  }
+
+  @Test
+  void aDamagedHomeDoesNotSpoilItsCopies() throws IOException {
+    Home home = found();
+    Files.delete(home.clusterFile());
+    assertThatThrownBy(() -> HomeCopies.update(home, second)).hasMessageContaining("damaged");
+
+    assertThat(start(homes.of(disks)).root()).startsWithRaw(second);
+    assertThat(home.clusterFile()).exists();
+  }
+
+  @Test
+  void aNewSystemDiskGetsTheHomeFromACopy() throws IOException {
+    install();
+    Home home = found();
+    Machine machine = home.machine();
+    assertThat(home.root()).isEqualTo(system.resolve("var/lib/martlet"));
+
+    Files.move(home.root(), system.resolve("lost"));
+    Files.createDirectory(home.root());
+    assertThat(homes.of(disks).root()).isEqualTo(home.root());
+    assertThat(home.machine()).isEqualTo(machine);
+
+    HomeCopies.remove(first);
+    assertThat(HomeCopies.on(first).root()).doesNotExist();
+  }
+
+  @Test
+  void aHomeAtTheTopOfAVolumeLeavesTheRestOfItAlone() throws IOException {
+    install();
+    Path volume = system.resolve("var/lib/martlet");
+    Files.createFile(Files.createDirectory(volume.resolve("lost+found")).resolve("#12"));
+    Files.createFile(Files.createDirectory(volume.resolve(".snapshot")).resolve("daily"));
+    Files.createFile(volume.resolve("aquota.user"));
+    disks = List.of(first, volume.resolve("data"));
+
+    Home home = found();
+    assertThat(home.contents())
+        .contains(home.clusterFile(), home.machineFile())
+        .noneMatch(path -> path.toString().matches(".*(lost|snapshot|aquota|device.json).*"));
+    assertThat(HomeCopies.on(first).root().toFile().list())
+        .containsOnly("machine.json", "etc", "rings", "tls", "devices", "starts", "copy-of");
+  }
+
+  @Test
+  void aRingThatIsArrivingIsNotCopied() throws IOException {
+    Home home = found();
+    Files.createFile(home.rings().resolve(".object.ring.gz.1.arriving"));
+    HomeCopies.update(home, second);
+    assertThat(HomeCopies.on(second).rings()).isDirectoryNotContaining("glob:**.arriving");
+  }
+
+  @Test
+  void lostAndFoundDoesNotBecomeADisk() throws IOException {
+    Path matched = Files.createDirectories(first.resolve("lost+found"));
+    assertThatThrownBy(() -> Disks.checkNew(List.of(first.resolve("d1"), matched)))
+        .hasMessageContaining("belongs to the file system");
+  }
+
+  @Test
+  void disksAreKnownByTheirContent() throws IOException {
+    Machine machine = found().machine();
+    Files.move(first, system.resolve("away"));
+    Files.move(second, first);
+    Files.createDirectory(second);
+
+    Machine now = Disks.recognize(machine, disks);
+    assertThat(now.disk("data2").map(MachineDisk::path)).contains(first);
+    assertThat(Disks.whyMissing(now, now.disk("data1").orElseThrow())).isPresent();
+    assertThat(second).isEmptyDirectory();
+  }
+
+  @Test
+  void aSetUpCanBeRepeatedUntilThereIsData() throws IOException {
+    Home home = homes.of(disks);
+    Machine before = Setup.found(home, Network.ALONE, Optional.empty(), disks);
+    Files.delete(home.machineFile());
+    assertThat(Setup.found(home, Network.ALONE, Optional.empty(), disks).disks())
+        .isEqualTo(before.disks());
+
+    Files.delete(home.machineFile());
+    Files.createDirectory(second.resolve("volumes"));
+    assertThatThrownBy(() -> Setup.found(home, Network.ALONE, Optional.empty(), disks))
+        .hasMessageContaining("has no machine.json");
+    Home other = new Home(system.resolve("other"));
+    assertThatThrownBy(() -> Setup.found(other, Network.ALONE, Optional.empty(), disks))
+        .hasMessageContaining("does not have its secrets");
+  }
+
+  @Test
+  void directoriesWithOtherFilesOrInEachOtherAreRefused() throws IOException {
+    assertThatThrownBy(() -> Disks.checkNew(List.of(first, first.resolve("inner"))))
+        .hasMessageContaining("not separate");
+    Files.createDirectories(first.resolve(".minio.sys"));
+    assertThatThrownBy(() -> Disks.checkNew(disks)).hasMessageContaining("holds .minio.sys");
+    assertThat(second).doesNotExist();
+  }
+
+  @Test
+  void theRecordHasNoProxyThatCommandsCannotVerify() throws IOException {
+    Home home = found();
+    assertThat(Setup.member(home, home.machine()).proxy()).contains(Network.ALONE.proxy());
+
+    Path file = home.file(ConfigRole.PROXY_SERVER);
+    String own = Files.readString(file) + "[tls]\ncertificate = \"/c.pem\"\nkey = \"/k.pem\"\n";
+    Files.writeString(file, own);
+    assertThat(Setup.member(home, home.machine()).proxy()).isEmpty();
+    Files.writeString(file, own + "port = 8443\n");
+    assertThat(Setup.member(home, home.machine()).proxy()).contains(Network.ALONE.proxy());
+  }
+
+  @Test
+  void aLoneMachineTakesItsRingsToAnotherAddress() throws IOException, RingFileException {
+    Home home = found();
+    Setup.move(home, Network.ALONE.at("s1.example"));
+    assertThat(RingFile.read(home.ring(RingKind.ACCOUNT)).devices())
+        .extracting(RingDevice::address)
+        .containsOnly("s1.example:6202");
+    assertThat(home.isAlone()).isTrue();
+  }
+}

@@ -1,0 +1,280 @@
+package org.martlet.launcher.role;
+
+import com.google.common.base.Ticker;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.ClusterRings;
+import org.martlet.clusterclient.backend.ClusterView;
+import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.quorum.WriteQuorum;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.RejoinRule;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.ServerRequest;
+import org.martlet.common.http.client.HttpClientConfig;
+import org.martlet.common.http.client.NettyHttpClient;
+import org.martlet.common.http.server.HttpServer;
+import org.martlet.common.http.server.HttpServerConfig;
+import org.martlet.common.http.wire.BufferPool;
+import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.kv.KeyValueConfig;
+import org.martlet.common.kv.KeyValueEngine;
+import org.martlet.common.model.ByteSize;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.objectserver.outbox.ContainerNode;
+import org.martlet.objectserver.outbox.OutboxConfig;
+import org.martlet.objectserver.server.ObjectClusterView;
+import org.martlet.objectserver.server.ObjectServer;
+import org.martlet.objectserver.server.ObjectServerEnvironment;
+import org.martlet.objectserver.server.RequestLimits;
+import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.ObjectRings;
+import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.StoreEnvironment;
+import org.martlet.objectserver.store.engine.LogDeviceStore;
+
+/// An object server with four real devices, `d0` to `d3`, and no replicator. All objects have the
+/// same primaries.
+final class ObjectDevices implements AutoCloseable {
+  private static final int DEVICES = 4;
+  private static final int PART_POWER = 14;
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final InstantSource CLOCK = InstantSource.system();
+  private static final PathHasher HASHER = new PathHasher("", "test");
+
+  /// The devices that answer 507.
+  final Set<Integer> away = ConcurrentHashMap.newKeySet();
+
+  /// The method and the last word of each request between replicas.
+  final List<String> replication = new CopyOnWriteArrayList<>();
+
+  /// The devices that were told of a repair.
+  final List<String> hints = new CopyOnWriteArrayList<>();
+
+  /// What happens once between a device's next answer and its arrival.
+  final Map<Integer, Callable<?>> afterAnswer = new ConcurrentHashMap<>();
+
+  private final BackendSignature signature =
+      BackendSignature.with("a secret of a cluster".getBytes(StandardCharsets.UTF_8), CLOCK);
+  private final EventLoops loops = EventLoops.start(2);
+  private final HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
+  private final KeyValueEngine databases =
+      new KeyValueEngine(new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64));
+  private final ObjectServer server;
+  private final HttpServer http;
+  private volatile RingHolder rings;
+
+  ObjectDevices(Path root) throws IOException {
+    Map<String, DeviceStore> stores = new TreeMap<>();
+    for (int i = 0; i < DEVICES; i++) {
+      stores.put("d" + i, open(Files.createDirectory(root.resolve("d" + i))));
+    }
+    server =
+        new ObjectServer(
+            RequestLimits.DEFAULT,
+            OutboxConfig.DEFAULT,
+            RejoinRule.DEFAULT,
+            new ObjectClusterView(
+                HASHER,
+                StoragePolicies.single(Consistency.STRONG),
+                signature,
+                container -> List.of(listings()),
+                new Roles()),
+            new ObjectServerEnvironment(
+                client,
+                new BodyBudget(ByteSize.ofMiB(32), 100, LONG),
+                new BufferPool(loops, ByteSize.ofMiB(32).bytes()),
+                CLOCK,
+                new SecureRandom(),
+                new SimpleMeterRegistry()));
+    stores.forEach(server.devices()::serve);
+    http = HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, this::handle);
+    reset();
+  }
+
+  private DeviceStore open(Path device) throws IOException {
+    RealDisk disk = new RealDisk();
+    DeviceIdentity.create(disk, device, "c1", UUID.randomUUID());
+    DeviceStoreConfig usual = DeviceStoreConfig.of(device);
+    DeviceStore store =
+        LogDeviceStore.open(
+            new DeviceStoreConfig(
+                device,
+                ByteSize.ofKiB(64),
+                usual.volumeLimit(),
+                new SpaceMarks(0, 0),
+                usual.queue(),
+                usual.background(),
+                usual.leafBits()),
+            new StoreEnvironment(
+                disk,
+                databases,
+                CLOCK,
+                Ticker.systemTicker(),
+                Thread.ofPlatform().daemon().factory(),
+                new SecureRandom(),
+                "c1",
+                "cluster secret"));
+    store.raiseFormat();
+    store.caughtUp(0, CLOCK.instant());
+    return store;
+  }
+
+  private ContainerNode listings() {
+    return new ContainerNode(new Endpoint("127.0.0.1", http.port()), "listings");
+  }
+
+  private CompletableFuture<Response> handle(ServerRequest exchange) {
+    String[] path = exchange.request().rawPath().split("/");
+    if (path[1].equals("listings")) {
+      return CompletableFuture.completedFuture(Response.empty(202));
+    }
+    int device = Integer.parseInt(path[1].substring(1));
+    if (away.contains(device)) {
+      return CompletableFuture.completedFuture(Response.empty(507));
+    }
+    if (path[2].equals("replication")) {
+      replication.add(exchange.request().method() + " " + path[3]);
+    }
+    Callable<?> after = afterAnswer.remove(device);
+    return after == null
+        ? server.handle(exchange)
+        : server
+            .handle(exchange)
+            .thenApplyAsync(
+                response -> {
+                  new FutureTask<>(after).run();
+                  return response;
+                },
+                Thread::startVirtualThread);
+  }
+
+  /// All devices answer, and `d0` to `d2` are the primaries.
+  void reset() {
+    away.clear();
+    replication.clear();
+    hints.clear();
+    afterAnswer.clear();
+    place(0, 1, 2);
+  }
+
+  /// Sets the primaries, as if they had always been.
+  void place(int... primaries) {
+    rings = new RingHolder(ring(1, primaries));
+  }
+
+  /// Begins to move all data to these primaries.
+  void move(int... primaries) {
+    rings.replace(ring(2, primaries));
+  }
+
+  /// Ends the move: the earlier rings are forgotten.
+  void settle() {
+    rings.settled(rings.previous());
+  }
+
+  private Ring ring(long version, int... primaries) {
+    int[][] rows = IntStream.of(primaries).mapToObj(ObjectDevices::row).toArray(int[][]::new);
+    List<RingDevice> all = IntStream.range(0, DEVICES).mapToObj(this::device).toList();
+    return Ring.of(PART_POWER, all, rows, version);
+  }
+
+  /// Only a device with a partition can be a handoff. No object of a test is in the last one.
+  private static int[] row(int primary) {
+    int[] row = new int[1 << PART_POWER];
+    Arrays.fill(row, primary);
+    row[row.length - 1] = (primary + 1) % DEVICES;
+    return row;
+  }
+
+  private RingDevice device(int id) {
+    return RingDevice.of(new DeviceId(id), 1, id, "127.0.0.1", http.port(), "d" + id, 1);
+  }
+
+  BackendNode node(int id) {
+    return new BackendNode(device(id), new PartitionId(0), false);
+  }
+
+  /// The client of a proxy that has just started. It waits for every device.
+  StorageCluster proxy(Consistency consistency) {
+    return new ClusterView(
+            new ClusterRings(rings, rings, Map.of(0, rings)),
+            StoragePolicies.single(consistency),
+            HASHER,
+            signature,
+            Duration.ofDays(7))
+        .client(
+            client,
+            new BackendConfig(LONG, LONG, LONG.multipliedBy(16), 10, LONG, WriteQuorum.MAJORITY, 2),
+            new ErrorLimiter(10, LONG, CLOCK),
+            (witness, policy, hash) -> hints.add(witness.device().device()),
+            CLOCK);
+  }
+
+  private final class Roles implements ObjectRings {
+    @Override
+    public OptionalInt replica(int policy, ObjectHash hash, String device) {
+      return has(rings.current(), device) ? OptionalInt.of(0) : OptionalInt.empty();
+    }
+
+    @Override
+    public boolean isNewcomer(int policy, ObjectHash hash, String device) {
+      return rings.previous().stream().anyMatch(ring -> !has(ring, device));
+    }
+
+    @Override
+    public boolean wasPrimary(int policy, ObjectHash hash, String device) {
+      return rings.previous().stream().anyMatch(ring -> has(ring, device));
+    }
+
+    private static boolean has(Ring ring, String device) {
+      return ring.primaries(new PartitionId(0)).stream()
+          .anyMatch(one -> one.device().equals(device));
+    }
+  }
+
+  @Override
+  public void close() {
+    http.close();
+    server.close();
+    client.close();
+    loops.close();
+    databases.close();
+  }
+}

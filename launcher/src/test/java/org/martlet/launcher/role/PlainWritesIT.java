@@ -1,0 +1,408 @@
+package org.martlet.launcher.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.backend.ExclusiveWrites.Answer;
+import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
+import org.martlet.clusterclient.backend.Hedging;
+import org.martlet.clusterclient.backend.NamedTarget;
+import org.martlet.clusterclient.backend.ObjectQuery;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.UnwantedBody;
+import org.martlet.clusterclient.backend.UploadFanout;
+import org.martlet.clusterclient.object.PlainWriter;
+import org.martlet.clusterclient.object.PlainWriter.Write;
+import org.martlet.clusterclient.object.Refusal;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
+import org.martlet.common.protocol.DeviceCommand.Post;
+import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.DeviceCommand.SetRegisters;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.Transfer;
+import org.martlet.common.protocol.Transfer.Checksums;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.common.runtime.TimestampSource;
+
+/// Plain writes to real devices, by a proxy whose clock is behind that of earlier writes.
+class PlainWritesIT {
+  private static final Instant NOW = Instant.now();
+  private static final List<Integer> ALL = List.of(0, 1, 2);
+  private static final String COLOR = "X-Object-Meta-Color";
+  private static final Duration LONG = Duration.ofHours(1);
+
+  private static final Checksums EMPTY = new Checksums("d41d8cd98f00b204e9800998ecf8427e", 0);
+
+  private static final DeviceCommand CLAIM = new DeviceCommand.Claim(Optional.empty(), true, false);
+
+  private static ObjectDevices devices;
+  private NamedTarget name;
+
+  private enum How {
+    WHOLE,
+    STREAMED,
+    CLOCKS_FIRST
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path root) throws Exception {
+    devices = new ObjectDevices(root);
+  }
+
+  @AfterAll
+  static void stop() {
+    devices.close();
+  }
+
+  @BeforeEach
+  void name(TestInfo test) {
+    devices.reset();
+    String method = test.getTestMethod().orElseThrow().getName();
+    name = new NamedTarget(ObjectPath.object("a", "c", method + test.getDisplayName()));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPutReplacesTheMetadataOfAnEarlierPost(How how) throws Exception {
+    store(ALL, put(Versioning.NEVER, "old").at(ahead(-50)));
+    store(List.of(1, 2), new Post(Optional.empty(), Headers.of(COLOR, "red")).at(ahead(50)));
+
+    write(how, Versioning.NEVER, "new");
+
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("new");
+    assertThat(shown().get(COLOR)).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NEVER", "ON"})
+  void anUploadThatOutlastsItsRingIsOnAMajorityOfTheNewPrimaries(Versioning versioning)
+      throws Exception {
+    assertThat(uploadWhileReplicasAreAdded(versioning)).isEqualTo(201);
+
+    devices.away.add(0);
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("new");
+  }
+
+  @Test
+  void suchAnUploadFailsIfTheNewPrimariesCannotGetIt() throws Exception {
+    devices.away.addAll(List.of(1, 2));
+
+    assertThat(uploadWhileReplicasAreAdded(Versioning.NEVER)).isEqualTo(503);
+  }
+
+  private int uploadWhileReplicasAreAdded(Versioning versioning) throws Exception {
+    devices.place(0);
+    Write write =
+        writer(4).begin(name, put(versioning, "new", Transfer.streamed(0)), Optional.empty());
+    try (UploadFanout upload = write.upload(new UploadFanout.UploadLimits(1000, LONG))) {
+      assertThat(upload.open()).isEmpty();
+      devices.move(0, 1, 2);
+      devices.settle();
+      return upload.finish(CommandCodec.encodeTrailers(EMPTY, new Headers())).status();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aNewVersionBecomesCurrentAndLeavesNoOther(How how) throws Exception {
+    store(List.of(1, 2), put(Versioning.ON, "old").at(ahead(50)));
+
+    Timestamp at = write(how, Versioning.ON, "new");
+
+    assertThat(shown().get(BackendHeaders.OBJECT_VERSION)).isEqualTo(at.internal());
+    assertThat(head(0, BackendHeaders.OBJECT_VERSION, name.unique(ahead(0)).internal()).status())
+        .isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theVersionNullComesAfterAChoiceAndAfterItsOwnRemoval(How how) throws Exception {
+    store(ALL, put(Versioning.ON, "first").at(ahead(-50)));
+    store(ALL, put(Versioning.ON, "second").at(ahead(-40)));
+    store(ALL, new MakeCurrent(new VersionId(ahead(-50))).at(ahead(50)));
+    write(how, Versioning.SUSPENDED, "after the choice");
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("after the choice");
+
+    store(ALL, new DeleteVersion(VersionId.NULL).at(ahead(60)));
+    write(how, Versioning.SUSPENDED, "after the removal");
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("after the removal");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aDeletionHidesAllEarlierWrites(Versioning versioning) throws Exception {
+    Versioning before = versioning == Versioning.NEVER ? versioning : Versioning.ON;
+    store(List.of(0, 2), put(before, "old").at(ahead(50)));
+
+    assertThat(send(new Delete(versioning))).isEqualTo(204);
+
+    assertThat(shown().get("ETag")).isNull();
+  }
+
+  @Test
+  void aVersionFromTheFutureCanBeOutrankedAndRemoved() throws Exception {
+    store(ALL, put(Versioning.ON, "first").at(ahead(-50)));
+    store(ALL, put(Versioning.ON, "second").at(ahead(50)));
+
+    assertThat(send(new MakeCurrent(new VersionId(ahead(-50))))).isEqualTo(201);
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("first");
+    assertThat(send(new DeleteVersion(new VersionId(ahead(50))))).isEqualTo(204);
+  }
+
+  @Test
+  void aDeviceTellsALateRequestThatItHasHadItsChange() throws Exception {
+    DeviceChange slow = put(Versioning.NEVER, "slow").at(ahead(1)).withTentative(true);
+    store(List.of(0), slow);
+    devices.away.add(2);
+    shown();
+    devices.away.clear();
+    store(List.of(1, 2), put(Versioning.NEVER, "rival").at(ahead(2)));
+
+    assertThat(offer(1, slow).headers().get(BackendHeaders.HELD)).isEqualTo("true");
+    Headers never = offer(2, slow).headers();
+    assertThat(never.get(BackendHeaders.HELD)).isNull();
+    assertThat(never.get(BackendHeaders.NOT_HELD_FOR)).isNotNull();
+    Response other = offer(1, new Delete(Versioning.NEVER).at(ahead(1)).withTentative(true));
+    assertThat(other.headers().get(BackendHeaders.HELD)).as("only the clock is the same").isNull();
+  }
+
+  @Test
+  void aDeviceWithAnEarlierBodyDoesNotCountForTags() throws Exception {
+    store(ALL, put(Versioning.NEVER, "old").at(ahead(1)));
+    store(List.of(0, 2), put(Versioning.NEVER, "new").at(ahead(2)));
+    DeviceCommand tags =
+        new SetRegisters(Optional.empty(), ahead(2), Map.of(Register.TAGS, "a=1"), false);
+    devices.away.add(2);
+    Write write = writer(4).above(ahead(2), name, tags);
+
+    assertThat(write.send(Body::empty).status()).isEqualTo(503);
+    shown();
+    assertThat(write.send(Body::empty).status()).isEqualTo(202);
+    assertThat(shown().get(Register.TAGS.header())).isEqualTo("a=1");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aWriteComesAfterAPromise(How how) throws Exception {
+    store(List.of(1, 2), CLAIM.at(ahead(50)));
+
+    assertThat(write(how, Versioning.NEVER, "plain")).isGreaterThan(ahead(50));
+
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("plain");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void slowWritesComeAfterAConditionalOneThatHasNotSeenThem(Versioning versioning)
+      throws Exception {
+    Write slow = writer(4).above(Timestamp.ZERO, name, put(versioning, "slow"));
+    Write deletion = writer(4).above(Timestamp.ZERO, name, new Delete(versioning));
+    createExclusively(versioning, ahead(50));
+    devices.away.add(2);
+
+    assertThat(slow.send(Body::empty).status()).isEqualTo(201);
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("slow");
+    assertThat(deletion.send(Body::empty).status()).isEqualTo(204);
+    assertThat(shown().get("ETag")).isNull();
+  }
+
+  @Test
+  void anUploadFailsIfAConditionalWriteComesDuringItsBody() throws Exception {
+    Put put = put(Versioning.NEVER, "long", Transfer.streamed(0));
+    Write write = writer(4).begin(name, put, Optional.empty());
+    try (UploadFanout upload = write.upload(new UploadFanout.UploadLimits(1000, LONG))) {
+      assertThat(upload.open()).isEmpty();
+      createExclusively(Versioning.NEVER, ahead(50));
+
+      assertThat(upload.finish(CommandCodec.encodeTrailers(EMPTY, new Headers())).status())
+          .isEqualTo(503);
+    }
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("conditional");
+  }
+
+  @Test
+  void aWriteThatOneTookAndOneRefusedIsCompletedWithoutTheThird() throws Exception {
+    Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.NEVER, "plain"));
+    store(List.of(1, 2), CLAIM.at(ahead(50)));
+    devices.away.add(2);
+
+    assertThat(write.send(Body::empty).status()).isEqualTo(201);
+
+    assertThat(write.at()).isGreaterThan(ahead(50));
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("plain");
+  }
+
+  /// The third primary may have shown it to a reader, together with the first.
+  @Test
+  void aWriteThatMayHaveBeenReadIsNotSentAgainAfterARival() throws Exception {
+    Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.NEVER, "plain"));
+    store(List.of(1), CLAIM.at(ahead(50)), claimed(Versioning.NEVER, ahead(50)));
+    devices.away.add(2);
+
+    assertThat(write.send(Body::empty).status()).isEqualTo(503);
+
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("conditional");
+  }
+
+  @Test
+  void aClaimTellsAPlainWriteFromAConditionalOne() throws Exception {
+    createExclusively(Versioning.NEVER, ahead(10));
+    assertThat(claim(ahead(20)).showsPlainWriteAfter(ahead(0))).isFalse();
+
+    store(ALL, put(Versioning.NEVER, "plain").at(ahead(30)));
+    Claim claim = claim(ahead(40));
+    assertThat(claim.showsPlainWriteAfter(ahead(0))).isTrue();
+    assertThat(claim.showsPlainWriteAfter(ahead(30))).isFalse();
+  }
+
+  /// Without `d0`, the old ring has a majority only with the device that is leaving.
+  @ParameterizedTest
+  @EnumSource
+  void aRingChangeNeedsTheMajoritiesOfBothRings(How how) throws Exception {
+    devices.move(0, 1, 3);
+    devices.away.add(0);
+
+    write(how, Versioning.NEVER, "body");
+
+    assertThat(head(2).status()).isEqualTo(200);
+    devices.away.add(2);
+    assertThatThrownBy(() -> send(new Delete(Versioning.NEVER))).isInstanceOf(Refusal.class);
+  }
+
+  /// The new primary answers before the object arrives, and the former one after it has gone.
+  @ParameterizedTest
+  @EnumSource
+  void aHandoverBetweenTwoAnswersHidesNoClock(How how) throws Exception {
+    devices.place(0);
+    devices.move(3);
+    DeviceChange moved = put(Versioning.NEVER, "old").at(ahead(50));
+    devices.afterAnswer.put(3, () -> offer(3, moved));
+
+    write(how, Versioning.NEVER, "new");
+
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("new");
+  }
+
+  private Claim claim(Timestamp at) throws Exception {
+    StorageCluster proxy = devices.proxy(Consistency.STRONG);
+    Answer answer =
+        proxy.exclusiveWrites().claim(proxy.place(name.path(), 0), name.request(CLAIM.at(at)), at);
+    return ((Answer.Promised) answer).claim();
+  }
+
+  private void createExclusively(Versioning versioning, Timestamp at) throws Exception {
+    store(ALL, CLAIM.at(at), claimed(versioning, at));
+  }
+
+  private static DeviceChange claimed(Versioning versioning, Timestamp at) {
+    return put(versioning, "conditional").at(at).withClaimed(List.of(Timestamp.ZERO));
+  }
+
+  private static Timestamp ahead(int seconds) {
+    return Timestamp.of(NOW.plusSeconds(seconds));
+  }
+
+  /// The body is always empty; a field of the metadata tells the writes apart.
+  private static Put put(Versioning versioning, String text) {
+    return put(versioning, text, Transfer.known(EMPTY));
+  }
+
+  private static Put put(Versioning versioning, String text, Transfer transfer) {
+    Headers attributes = Headers.of("Content-Type", "text/plain", "X-Object-Meta-Text", text);
+    return new Put(versioning, Optional.empty(), attributes, Map.of(), transfer, Optional.empty());
+  }
+
+  private static PlainWriter writer(int rounds) {
+    return new PlainWriter(
+        devices.proxy(Consistency.STRONG), new TimestampSource(InstantSource.fixed(NOW)), rounds);
+  }
+
+  private Timestamp write(How how, Versioning versioning, String text) throws Exception {
+    PlainWriter writer = writer(how == How.CLOCKS_FIRST ? 1 : 4);
+    if (how != How.STREAMED) {
+      Write write = writer.begin(name, put(versioning, text), Optional.empty());
+      assertThat(write.send(Body::empty).status()).isEqualTo(201);
+      return write.at();
+    }
+    Write write = writer.begin(name, put(versioning, text, Transfer.streamed(0)), Optional.empty());
+    try (UploadFanout upload = write.upload(new UploadFanout.UploadLimits(1000, LONG))) {
+      assertThat(upload.open()).isEmpty();
+      assertThat(upload.finish(CommandCodec.encodeTrailers(EMPTY, new Headers())).status())
+          .isEqualTo(201);
+    }
+    return write.at();
+  }
+
+  private int send(DeviceCommand command) throws Exception {
+    return writer(4).begin(name, command, Optional.empty()).send(Body::empty).status();
+  }
+
+  private void store(List<Integer> on, DeviceChange... changes) throws Exception {
+    for (DeviceChange change : changes) {
+      for (int device : on) {
+        assertThat(offer(device, change).status()).isIn(201, 202, 204, 404);
+      }
+    }
+  }
+
+  private Response offer(int device, DeviceChange change) throws Exception {
+    return ask(device, name.request(change));
+  }
+
+  private Response head(int device, String... headers) throws Exception {
+    return ask(device, BackendRequest.read(false, Headers.of(headers), name.path(), 0, "tx"));
+  }
+
+  private static Response ask(int device, BackendRequest request) throws Exception {
+    Response response =
+        devices
+            .proxy(Consistency.STRONG)
+            .client()
+            .send(devices.node(device), 0, request)
+            .response()
+            .get();
+    UnwantedBody.discard(response.body());
+    return response;
+  }
+
+  private Headers shown() throws Exception {
+    StorageCluster proxy = devices.proxy(Consistency.STRONG);
+    BackendRequest request = BackendRequest.read(false, new Headers(), name.path(), 0, "tx");
+    ObjectQuery query =
+        new ObjectQuery(proxy.place(name.path(), 0), 0, request, new Hedging(LONG, LONG));
+    BackendAnswer answer = proxy.agreedReads().read(query, false).orElseThrow();
+    answer.discard();
+    assertThat(answer.status()).isIn(200, 404);
+    return answer.headers();
+  }
+}
