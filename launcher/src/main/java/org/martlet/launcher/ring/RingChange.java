@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.console.ClusterFacts;
 import org.martlet.ringbuilder.builder.RebalanceResult;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
+import org.slf4j.Logger;
 
 /// New weights for devices of a ring, and the rebalance that follows, in memory.
 ///
@@ -19,6 +21,9 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 /// @param later copies that have to wait for further rebalances
 record RingChange(
     RingBuilder before, RingBuilder after, Map<DeviceId, String> weights, int moving, int later) {
+  static final String OVERTAKEN =
+      "The ring has changed since you looked, so something else would move. Look again.";
+
   /// The ring as it is.
   static RingChange none(RingBuilder builder) {
     return new RingChange(builder, builder, Map.of(), 0, 0);
@@ -40,6 +45,33 @@ record RingChange(
     } catch (RingBuilderException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
+  }
+
+  /// The change that an operator has seen as a plan.
+  ///
+  /// @throws ClusterFacts.Refused if something else would move now, or nothing
+  static RingChange ordered(RingBuilder before, ClusterFacts.RingOrder order, InstantSource clock)
+      throws ClusterFacts.Refused {
+    RingChange change = of(before, order.weights(), clock);
+    if (before.version() != order.version() || change.moving() != order.moving()) {
+      throw new ClusterFacts.Refused(OVERTAKEN);
+    }
+    if (change.moving() == 0) {
+      throw new ClusterFacts.Refused("Nothing would move now.");
+    }
+    return change;
+  }
+
+  /// Logs that a user has made this change.
+  void log(Logger log, String ring, String user) {
+    log.info(
+        "{} changed the ring {} in the web console: version {} moves {} replicas of partitions;"
+            + " new weights by device: {}",
+        user,
+        ring,
+        after.version(),
+        moving,
+        weights);
   }
 
   private static Map<DeviceId, String> changes(RingBuilder builder, List<String> weights) {

@@ -11,9 +11,10 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Send rings to the servers, and show which rings each server has.",
-      "martlet ring-builder makes rings."
+      "create makes the first rings of equal machines; martlet ring-builder makes any others."
     },
     subcommands = {
+      RingCreateCommand.class,
       RingShowCommand.class,
       RingPushCommand.class,
       RingWaitCommand.class,

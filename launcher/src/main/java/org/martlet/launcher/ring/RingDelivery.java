@@ -52,14 +52,7 @@ final class RingDelivery {
       file.checkRing(change.before(), change.after(), false);
       file.saveWithRing(change.after());
       long version = change.after().version();
-      LOG.info(
-          "{} changed the ring {} in the web console: version {} moves {} replicas of partitions;"
-              + " new weights by device: {}",
-          user,
-          name,
-          version,
-          change.moving(),
-          change.weights());
+      change.log(LOG, name, user);
       List<String> missing = send(servers, found, GivenRing.read(file.ringPath()));
       backUp(file);
       return new Outcome(version, change.moving(), missing);

@@ -18,8 +18,8 @@ import org.martlet.ringbuilder.file.BuilderFile;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Changes of rings by people who use the web console: tried in memory first, then made if this
-/// process has the builder.
+/// Changes of rings by people who use the web console: tried in memory first, then made if the
+/// cluster's record or this process has the builder.
 ///
 /// - Bound: one change at a time, in rings with up to a million copies of partitions.
 /// - Threads: any; blocks.
@@ -28,6 +28,7 @@ public final class RingPlans {
 
   private final Cluster cluster;
   private final Builders builders;
+  private final RecordedRings recorded;
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(1);
   private final JsonMapper json =
@@ -37,6 +38,7 @@ public final class RingPlans {
   public RingPlans(Cluster cluster, Optional<Path> builders, InstantSource clock) {
     this.cluster = cluster;
     this.builders = new Builders(builders);
+    this.recorded = new RecordedRings(cluster, clock);
     this.clock = clock;
   }
 
@@ -51,7 +53,8 @@ public final class RingPlans {
     Ring ring = ring(name);
     lock();
     try {
-      Builders.Found found = builders.find(name, ring);
+      Optional<Builders.Found> inRecord = recorded.find(name, ring);
+      Builders.Found found = inRecord.isPresent() ? inRecord.get() : builders.find(name, ring);
       // Without its builder, nobody knows what a ring still has to move.
       boolean changes = !weights.isEmpty() || found.obstacle() == null;
       RingChange change =
@@ -75,31 +78,33 @@ public final class RingPlans {
   /// @throws IOException if a file cannot be written, or no server answers
   public byte[] apply(ClusterFacts.RingOrder order, String user)
       throws IOException, ClusterFacts.Refused {
-    String name = order.ring();
-    Ring inForce = ring(name);
+    Ring inForce = ring(order.ring());
     lock();
+    try {
+      return json.writeValueAsBytes(
+          cluster.layout().isPresent()
+              ? recorded.apply(order, user)
+              : applyToFile(order, inForce, user));
+    } finally {
+      free.release();
+    }
+  }
+
+  private RingDelivery.Outcome applyToFile(ClusterFacts.RingOrder order, Ring inForce, String user)
+      throws IOException, ClusterFacts.Refused {
+    String name = order.ring();
     try (BuilderFile file = builders.open(name)) {
       RingBuilder builder = file.load();
       String obstacle = builders.obstacle(name, builder, inForce);
       if (obstacle != null) {
         throw new ClusterFacts.Refused(obstacle);
       }
-      RingChange change = RingChange.of(builder, order.weights(), clock);
-      if (builder.version() != order.version() || change.moving() != order.moving()) {
-        throw new ClusterFacts.Refused(
-            "The ring has changed since you looked, so something else would move. Look again.");
-      }
-      if (change.moving() == 0) {
-        throw new ClusterFacts.Refused("Nothing would move now.");
-      }
-      return json.writeValueAsBytes(
-          new RingDelivery(cluster, clock).deliver(name, file, change, user));
+      RingChange change = RingChange.ordered(builder, order, clock);
+      return new RingDelivery(cluster, clock).deliver(name, file, change, user);
     } catch (RingBuilderException e) {
       throw new ClusterFacts.Refused("Nothing was changed: " + e.getMessage() + ".");
     } catch (FileSystemException e) {
       throw new IOException(Failures.inWords(e), e);
-    } finally {
-      free.release();
     }
   }
 

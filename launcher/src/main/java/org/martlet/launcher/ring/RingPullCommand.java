@@ -64,7 +64,7 @@ final class RingPullCommand extends RingServersCommand {
 
   @Override
   int run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
-    List<URI> urls = sources.isEmpty() ? cluster.ringSources().urls() : urls();
+    List<URI> urls = sources.isEmpty() ? cluster.ringUrls() : urls();
     if (urls.isEmpty()) {
       throw new UserMistake("no source: name one, or set ring_sources in the cluster's file");
     }

@@ -37,7 +37,7 @@ final class RingServers {
   private static final Logger LOG = LoggerFactory.getLogger(RingServers.class);
 
   private static final int AT_ONCE = 16;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /// The largest answer with a list of rings.
   private static final int MAX_BYTES = 1 << 20;

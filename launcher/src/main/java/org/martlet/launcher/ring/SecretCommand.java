@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
     name = "secret",
     mixinStandardHelpOptions = true,
     description = {
-      "Show which secrets of cluster.toml each server accepts, and which one it signs with. So you"
+      "Show which secrets each server accepts, and which one it signs with. So you"
           + " see whether you can take the next step of changing the secret. Name proxies with"
           + " --server, unless cluster.toml names them."
     },

@@ -1,0 +1,107 @@
+package org.martlet.launcher.admission;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.time.InstantSource;
+import java.util.List;
+import org.martlet.common.config.Secret;
+import org.martlet.common.config.TextFile;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.LayoutFormat;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.terminal.UserMistake;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// What a machine of a cluster gives to a new one.
+///
+/// - Shape: `docs/internals/protocol.md`, "Joining".
+///
+/// @param clusterFile the text of `cluster.toml`
+/// @param authorities the text of `ca.pem`
+/// @param names for the machine's certificate
+/// @param acceptPlain whether clients may use plain HTTP
+/// @param layout the cluster's record, with the rings
+public record Welcome(
+    Secret clusterFile,
+    String authorities,
+    Secret authorityKey,
+    List<String> names,
+    boolean acceptPlain,
+    Layout layout) {
+  private static final int MAX_FILE_BYTES = 1 << 20;
+
+  /// The record, which grows as a JSON string, and some small files.
+  static final int MAX_BYTES = 2 * LayoutFormat.MAX_BYTES + 8 * MAX_FILE_BYTES;
+
+  private static final int VERSION = 1;
+
+  static Welcome from(Home home) throws IOException {
+    LayoutFile record = new LayoutFile(home.rings());
+    return new Welcome(
+        new Secret(TextFile.read(home.clusterFile(), MAX_FILE_BYTES)),
+        TextFile.read(home.authority(), MAX_FILE_BYTES),
+        new Secret(Authority.of(home).keyPem()),
+        new MachineCertificate(home, InstantSource.system()).names(),
+        home.machine().network().https() != Network.Https.REQUIRED,
+        record.read().orElseThrow(() -> new NoSuchFileException(record.path().toString())));
+  }
+
+  /// Writes it into a home that has no machine yet. It can be repeated.
+  ///
+  /// @throws UserMistake if the secrets of another cluster are there
+  public void storeIn(Home home) throws IOException {
+    if (Files.exists(home.clusterFile()) && !hasSameKey(home)) {
+      throw new UserMistake(
+          "%s has the secrets of another cluster: move it away, or name another home with --home"
+              .formatted(home.clusterFile()));
+    }
+    Authority.save(home, authorities, authorityKey.reveal());
+    new MachineCertificate(home, InstantSource.system()).addNames(names);
+    new LayoutFile(home.rings()).install(layout);
+    home.write(home.clusterFile(), clusterFile.reveal());
+  }
+
+  private boolean hasSameKey(Home home) throws IOException {
+    return home.hasAuthority() && Authority.of(home).keyPem().equals(authorityKey.reveal());
+  }
+
+  byte[] toJson() {
+    ObjectNode root = JsonMapper.shared().createObjectNode();
+    root.put("version", VERSION)
+        .put("cluster_file", clusterFile.reveal())
+        .put("authorities", authorities)
+        .put("authority_key", authorityKey.reveal())
+        .put("accept_plain", acceptPlain)
+        .put("layout", new String(LayoutFormat.write(layout), UTF_8));
+    names.forEach(root.putArray("names")::add);
+    return JsonMapper.shared().writeValueAsBytes(root);
+  }
+
+  /// @throws IllegalArgumentException whose message has nothing of the secrets
+  static Welcome parse(byte[] json) {
+    try {
+      JsonNode root = JsonMapper.shared().readTree(json);
+      if (root.required("version").intValue() != VERSION) {
+        throw new IllegalArgumentException("it runs a later version of Martlet: install that here");
+      }
+      return new Welcome(
+          new Secret(root.required("cluster_file").stringValue()),
+          root.required("authorities").stringValue(),
+          new Secret(root.required("authority_key").stringValue()),
+          root.required("names").valueStream().map(JsonNode::stringValue).toList(),
+          root.required("accept_plain").booleanValue(),
+          LayoutFormat.read(root.required("layout").stringValue().getBytes(UTF_8)));
+    } catch (JacksonException e) {
+      // Jackson's message may quote the text.
+      throw new IllegalArgumentException("its response is not understood");
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package org.martlet.launcher.change;
+
+import java.io.Console;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutStore;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.terminal.Words;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `martlet cluster apply`: turns what is pending into rings, and waits for the data.
+@Command(
+    name = "apply",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Bring the data to the machines and disks that have joined, and away from those that leave.",
+      "It shows the plan, asks, and then makes and sends rings until all data has moved. Clients"
+          + " are served meanwhile. If it is interrupted, run it again, on any machine."
+    },
+    footer = {"", "Exit code: 0 all data is in its place; 1 it is not."})
+public final class ApplyCommand extends LayoutCommand {
+  private static final int MOST_REPLICAS = 9;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask.")
+  private boolean yes;
+
+  @Option(names = "--dry-run", description = "Only show the plan.")
+  private boolean dryRun;
+
+  @Option(names = "--json", description = "Print the plan as JSON, and the progress to stderr.")
+  private boolean json;
+
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description = "From now on, keep N replicas if there are as many disks; at first: 3.")
+  private @Nullable Integer replicas;
+
+  @Option(
+      names = "--machines",
+      paramLabel = "N",
+      description = "First wait until N machines have joined, and all of them answer.")
+  private int machines;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "Stop waiting after this time; default: never.")
+  private @Nullable Integer timeout;
+
+  @Option(
+      names = "--force",
+      description = "After remove --dead --force: change the record without a majority.")
+  private boolean force;
+
+  @Override
+  void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
+    checkOptions();
+    PrintWriter progress = json ? err : out;
+    LayoutStore usual = new LayoutStore(cluster, client);
+    LayoutStore store = force ? usual.withoutMajority() : usual;
+    Optional<Instant> deadline = Optional.ofNullable(timeout).map(Instant.now()::plusSeconds);
+    Rollout rollout = new Rollout(cluster, client, store, progress, deadline);
+    if (machines > 0) {
+      rollout.awaitMachines(machines);
+    }
+    while (true) {
+      Layout layout = wished(store.read());
+      DiskSurvey disks = DiskSurvey.of(cluster, client, layout);
+      Plan plan = Plan.of(layout, disks.data(), Instant.now());
+      if (!json) {
+        out.println(plan.steps() == 0 ? "Nothing is pending." : plan.text());
+      }
+      check(plan, rollout.obstacles(layout), disks);
+      if (!dryRun) {
+        confirm(plan);
+        if (!rollout.run(replicas == null ? layout : store.change(this::wished), plan)) {
+          progress.println("Somebody has changed the cluster's record, so there is a new plan.\n");
+          continue;
+        }
+        progress.println("All data is in its place.");
+      }
+      if (json) {
+        out.println(plan.json().toPrettyString());
+      }
+      return;
+    }
+  }
+
+  private Layout wished(Layout layout) {
+    return replicas == null ? layout : layout.wanting(replicas);
+  }
+
+  private void checkOptions() {
+    if (replicas != null && (replicas < 1 || replicas > MOST_REPLICAS)) {
+      throw new UserMistake("--replicas " + replicas + ": is not in 1.." + MOST_REPLICAS);
+    }
+    if (machines < 0 || (timeout != null && timeout < 0)) {
+      throw new UserMistake("--machines and --timeout take no negative number");
+    }
+    if (json && !yes && !dryRun) {
+      throw new UserMistake("--json cannot ask: add --yes or --dry-run");
+    }
+  }
+
+  private static void check(Plan plan, List<String> silent, DiskSurvey disks) {
+    List<String> obstacles = new ArrayList<>(silent);
+    obstacles.addAll(disks.offline());
+    if (!plan.fits()) {
+      obstacles.add(
+          "there are %s of objects, and there would be room for %s: add disks first"
+              .formatted(Words.size(plan.data()), Words.size(plan.after().room())));
+    }
+    if (!obstacles.isEmpty()) {
+      throw new UserMistake("no data can move now:\n  " + String.join("\n  ", obstacles));
+    }
+  }
+
+  private void confirm(Plan plan) {
+    if (yes || plan.steps() == 0) {
+      return;
+    }
+    Console console =
+        Optional.ofNullable(System.console())
+            .filter(Console::isTerminal)
+            .orElseThrow(
+                () -> new UserMistake("nothing was changed: without a terminal, add --yes"));
+    String answer = String.valueOf(console.readLine("Go on? [y/N] "));
+    if (!List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+      throw new UserMistake("nothing was changed");
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.martlet.launcher.change;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.martlet.launcher.layout.Forecast;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.layout.Steps;
+import org.martlet.launcher.terminal.Sheet;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.terminal.Words;
+import org.martlet.replicator.run.ReplicatorConfig;
+import tools.jackson.databind.node.ObjectNode;
+
+/// What `apply` would do, for the operator to confirm.
+///
+/// @param changes in words
+/// @param steps how many times the record changes
+/// @param data the bytes of one replica of all objects in the first storage policy
+/// @param after the cluster in the end
+record Plan(List<String> changes, int steps, Forecast forecast, long data, Overview after) {
+  private static final long RATE = ReplicatorConfig.DEFAULT.bytesPerSecond().bytes();
+
+  /// @param data by ring, the bytes of one replica of all objects
+  /// @throws UserMistake if the cluster cannot be as the record says
+  static Plan of(Layout layout, Map<String, Long> data, Instant now) {
+    List<Layout> steps;
+    try {
+      steps = Steps.all(layout, now);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(e.getMessage() + ": martlet cluster show lists what is pending", e);
+    }
+    List<String> changes = Pending.of(layout).lines();
+    return new Plan(
+        changes.isEmpty() && !steps.isEmpty() ? List.of("even out the disks' shares") : changes,
+        steps.size(),
+        Forecast.of(layout, steps, data),
+        data.getOrDefault(Layout.OBJECT, 0L),
+        new Overview(steps.isEmpty() ? layout : steps.getLast()));
+  }
+
+  /// Whether the disks have room for the data in the end.
+  boolean fits() {
+    return data <= after.room() || forecast.bytes() == 0;
+  }
+
+  private long seconds() {
+    return forecast.busiest() / RATE;
+  }
+
+  String text() {
+    Sheet sheet = new Sheet().section("Changes");
+    changes.forEach(sheet::line);
+    Map<String, String> cost = new LinkedHashMap<>();
+    cost.put("to copy", Words.size(forecast.bytes()) + " in " + Overview.some(steps, "step"));
+    cost.put(
+        "time",
+        seconds() < 30
+            ? "less than a minute"
+            : "%s at %s/s from each machine; longer while clients keep them busy"
+                .formatted(Words.roughly(seconds()), Words.size(RATE)));
+    if (forecast.lost() > 0) {
+      cost.put("LOST", Words.percent(forecast.lost()) + " of the data: it has no replica left");
+    }
+    sheet.section("Cost").rows(cost);
+    after.machines(sheet.section("Machines afterwards"));
+    return sheet.section("The cluster afterwards").rows(after.facts()).toString();
+  }
+
+  ObjectNode json() {
+    ObjectNode json = after.json();
+    json.remove(List.of("revision", "pending"));
+    changes.forEach(json.putArray("changes")::add);
+    return json.put("steps", steps)
+        .put("bytes", forecast.bytes())
+        .put("seconds", seconds())
+        .put("lost_share", forecast.lost());
+  }
+}

@@ -1,0 +1,98 @@
+package org.martlet.launcher.change;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutStore;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.layout.Presence;
+import org.martlet.launcher.layout.Steps;
+import org.martlet.launcher.ring.RingLook;
+import org.martlet.launcher.terminal.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet cluster remove`: notes in the record that machines leave.
+@Command(
+    name = "remove",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Mark machines to leave the cluster. martlet cluster apply then drains them: they hand over"
+          + " their data, and must run until it has ended."
+    })
+public final class RemoveCommand extends LayoutCommand {
+  @Parameters(
+      paramLabel = "MACHINE",
+      arity = "1..*",
+      description = "Its address, as martlet cluster show prints it.")
+  private List<String> names = List.of();
+
+  @Option(names = "--disk", paramLabel = "NAME", description = "Only this disk of the machine.")
+  private @Nullable String disk;
+
+  @Option(
+      names = "--dead",
+      description = "It is gone for good: its data is copied from the other replicas.")
+  private boolean dead;
+
+  @Option(names = "--cancel", description = "Take a removal back that has not ended.")
+  private boolean cancel;
+
+  @Option(
+      names = "--force",
+      description =
+          "With --dead, if the cluster has lost its majority: change the record without one.")
+  private boolean force;
+
+  @Override
+  void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
+    if (dead && cancel) {
+      throw new UserMistake("--dead and --cancel exclude each other");
+    }
+    if (force && !dead) {
+      throw new UserMistake("--force is only for machines that are gone for good: add --dead");
+    }
+    LayoutStore store = new LayoutStore(cluster, client);
+    Layout layout = (force ? store.withoutMajority() : store).change(now -> marked(now, client));
+    List<String> pending = Pending.of(layout).lines();
+    if (pending.isEmpty()) {
+      out.println("Nothing is pending.");
+      return;
+    }
+    out.println("Pending: " + String.join("; ", pending) + ".");
+    out.println("Next: martlet cluster apply" + (force ? " --force" : ""));
+  }
+
+  private Layout marked(Layout layout, NodeClient client) {
+    Presence presence = cancel ? Presence.STAYING : dead ? Presence.LOST : Presence.DRAINING;
+    String only = disk;
+    Layout marked = layout;
+    for (String name : names) {
+      Member member = layout.named(name);
+      if (dead && only == null && answers(layout, member, client)) {
+        throw new UserMistake(
+            name + " answers, so it is not dead. Without --dead, it hands over its data first");
+      }
+      marked =
+          marked.changing(
+              member.endpoint(),
+              one -> only == null ? one.with(presence) : one.changing(only, d -> d.with(presence)));
+    }
+    // Refuses what no step could do.
+    Steps.next(marked, Instant.now());
+    return marked;
+  }
+
+  private static boolean answers(Layout layout, Member member, NodeClient client) {
+    return !RingLook.at(client, layout.serversOf(member).toList(), List.of(), Map.of())
+        .processes()
+        .isEmpty();
+  }
+}

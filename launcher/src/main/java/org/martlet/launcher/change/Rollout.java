@@ -1,0 +1,206 @@
+package org.martlet.launcher.change;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.martlet.common.http.Endpoint;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutCopies;
+import org.martlet.launcher.cluster.LayoutStore;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutRing;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.layout.Presence;
+import org.martlet.launcher.layout.Steps;
+import org.martlet.launcher.ring.RingLook;
+import org.martlet.launcher.terminal.UserMistake;
+
+/// Carries out the cluster's record: waits until all data is where its rings place it, stores the
+/// next step, gives it to all servers, and repeats that until nothing is pending.
+///
+/// A step is stored only in place of the record whose data was seen in place. So rivals take turns,
+/// and none takes a step too early.
+final class Rollout {
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+  private final Cluster cluster;
+  private final NodeClient client;
+  private final LayoutStore store;
+  private final LayoutCopies copies;
+  private final PrintWriter out;
+  private final Optional<Instant> deadline;
+  private final MoveReport report;
+  private Duration pause = SHORTEST_PAUSE;
+
+  /// @param out for the progress
+  /// @param deadline when to stop waiting
+  Rollout(
+      Cluster cluster,
+      NodeClient client,
+      LayoutStore store,
+      PrintWriter out,
+      Optional<Instant> deadline) {
+    this.cluster = cluster;
+    this.client = client;
+    this.store = store;
+    this.copies = new LayoutCopies(cluster, client);
+    this.out = out;
+    this.deadline = deadline;
+    this.report = new MoveReport(client, out);
+  }
+
+  /// Waits until so many machines have joined, and all servers answer.
+  void awaitMachines(int wanted) {
+    String told = "";
+    while (true) {
+      String missing = missing(store.withoutMajority().read(), wanted);
+      if (missing.isEmpty()) {
+        return;
+      }
+      if (!missing.equals(told)) {
+        out.println("Waiting: " + missing + ".");
+        told = missing;
+      }
+      pause(missing);
+    }
+  }
+
+  private String missing(Layout layout, int wanted) {
+    long joined = layout.members().stream().filter(m -> m.presence() == Presence.STAYING).count();
+    if (joined < wanted) {
+      return joined + " of " + wanted + " machines have joined";
+    }
+    return look(layout).silent().keySet().stream()
+        .map(server -> server + " does not answer")
+        .collect(Collectors.joining(", "));
+  }
+
+  /// What keeps a change from being carried out, each with its remedy.
+  List<String> obstacles(Layout layout) {
+    RingLook look = look(layout);
+    checkOwn(layout, look);
+    List<String> obstacles = new ArrayList<>();
+    cluster.inbox().rings().keySet().stream()
+        .filter(ring -> layout.ring(ring).isEmpty())
+        .forEach(
+            ring ->
+                obstacles.add("the record lacks the ring " + ring + ": run martlet cluster adopt"));
+    look.silent().forEach((server, why) -> obstacles.add(silence(layout, server, why)));
+    return obstacles.stream().distinct().toList();
+  }
+
+  private static String silence(Layout layout, Endpoint server, String why) {
+    return layout.members().stream()
+        .filter(member -> layout.serversOf(member).anyMatch(server::equals))
+        .map(
+            member ->
+                "%1$s does not answer: start it. If it is gone for good: martlet cluster remove %1$s --dead"
+                    .formatted(member.name()))
+        .findFirst()
+        .orElse("the proxy " + server + ": " + why + ". Start it, or take it out of cluster.toml");
+  }
+
+  /// Takes all steps of a plan, and waits for the data of the last.
+  ///
+  /// @return false if the record has meanwhile got changes that are not in the plan
+  boolean run(Layout from, Plan plan) {
+    Layout layout = from;
+    int taken = 0;
+    copies.spread(layout);
+    while (plan.changes().containsAll(Pending.of(layout).lines())) {
+      Layout seen = layout;
+      Optional<Layout> newer = Steps.isUrgent(seen) ? Optional.empty() : awaitData(seen, plan);
+      if (newer.isPresent()) {
+        layout = newer.get();
+        continue;
+      }
+      Optional<Layout> next = Steps.next(seen, Instant.now());
+      if (next.isEmpty()) {
+        return true;
+      }
+      layout = store.change(now -> now.revision() == seen.revision() ? next.get() : now);
+      taken++;
+      out.println("Step " + taken + " of " + Math.max(taken, plan.steps()) + ".");
+      dismiss(seen, layout);
+    }
+    return false;
+  }
+
+  /// Waits until all data is where the rings of a record place it, and tells that to all servers.
+  ///
+  /// @return a newer record, if one has come first
+  private Optional<Layout> awaitData(Layout layout, Plan plan) {
+    pause = SHORTEST_PAUSE;
+    while (true) {
+      RingLook look = look(layout);
+      Optional<Layout> newer = copies.newest(look.processes(), layout.revision());
+      if (newer.isPresent()) {
+        return newer;
+      }
+      checkOwn(layout, look);
+      report.tell(look, plan.forecast().bytes());
+      if (look.done() && copies.settle(layout).isEmpty()) {
+        return Optional.empty();
+      }
+      if (look.behind()) {
+        copies.spread(layout).forEach(report::refused);
+      }
+      pause(
+          "data still moves; the servers go on with this step, and martlet cluster apply with the next");
+    }
+  }
+
+  private void dismiss(Layout before, Layout after) {
+    for (Member member : before.members()) {
+      if (after.member(member.endpoint()).isEmpty()) {
+        if (member.presence() == Presence.DRAINING) {
+          copies.dismiss(before, member, after);
+        }
+        out.println(
+            member.name()
+                + (member.presence() == Presence.LOST
+                    ? " is out of the cluster. Empty its disks and its home before it joins again."
+                    : " has no data any more. Send it no clients, and switch it off."));
+      }
+    }
+  }
+
+  private RingLook look(Layout layout) {
+    return RingLook.at(
+        client,
+        copies.servers(layout),
+        cluster.separateProxies(),
+        layout.rings().stream().collect(Collectors.toMap(LayoutRing::name, LayoutRing::ring)));
+  }
+
+  /// A rival's newer rings are no fault: they come with a newer record.
+  private void checkOwn(Layout layout, RingLook look) {
+    if (!look.foreign().isEmpty() && store.read().revision() == layout.revision()) {
+      throw new UserMistake(
+          look.foreign().getFirst()
+              + ", which is not from the cluster's record. If it was made with ring-builder:"
+              + " martlet cluster adopt takes it into the record");
+    }
+  }
+
+  private void pause(String why) {
+    if (deadline.filter(Instant.now()::isAfter).isPresent()) {
+      throw new UserMistake("the time is over, but " + why);
+    }
+    try {
+      Thread.sleep(pause);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UserMistake("interrupted", e);
+    }
+    Duration longer = pause.plus(pause.dividedBy(10));
+    pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+  }
+}

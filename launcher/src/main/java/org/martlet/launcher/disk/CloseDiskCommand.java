@@ -1,0 +1,45 @@
+package org.martlet.launcher.disk;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.martlet.launcher.terminal.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet disk close`.
+@Command(
+    name = "close",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Let go of a disk, so that it can be unmounted.",
+      "It stays in the cluster, and the other replicas serve its data. The server opens it when it"
+          + " has been mounted again, with martlet disk add, or at its next start."
+    })
+final class CloseDiskCommand extends DiskCommand {
+  @Parameters(paramLabel = "DISK", description = DISK)
+  private String disk = "";
+
+  @Option(names = "--force", description = "Also if requests then lack a majority of replicas.")
+  private boolean force;
+
+  @Override
+  void run(Workshop here) throws IOException {
+    Bay bay = here.bays().called(disk);
+    here.bays().checkClosable(bay);
+    if (!force && here.servers().state(bay) instanceof LocalServers.State.Served) {
+      Optional<String> lost = Majorities.lostWithout(bay, here.cluster(), here.client());
+      if (lost.isPresent()) {
+        throw new UserMistake(
+            "without %s, requests would lack a majority of replicas: %s. Nothing was changed; --force closes it all the same"
+                .formatted(bay.name(), lost.get()));
+      }
+    }
+    here.servers().close(bay);
+    if (here.servers().state(bay) instanceof LocalServers.State.Silent silent) {
+      throw new UserMistake(
+          silent.why() + ". If the server is stopped, you can unmount " + bay.directory());
+    }
+    here.out().println(bay.name() + " is closed: you can unmount " + bay.directory() + ".");
+  }
+}

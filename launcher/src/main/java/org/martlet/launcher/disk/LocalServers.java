@@ -1,0 +1,162 @@
+package org.martlet.launcher.disk;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.martlet.common.http.Endpoint;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.device.DevicePage;
+import org.martlet.launcher.terminal.UserMistake;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Asks the storage services of this machine about a disk, and to open or close it.
+///
+/// - Threads: one; blocks.
+record LocalServers(NodeClient client) {
+  static final String REPORT = "/recon/martlet/devices";
+
+  private static final Duration CLOSING = Duration.ofSeconds(60);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final List<String> SERVING = List.of("online", "low_space", "full");
+
+  /// What the services make of a disk.
+  sealed interface State {
+    /// All of them serve it.
+    record Served() implements State {}
+
+    record Opening() implements State {}
+
+    record NotServed(String reason) implements State {}
+
+    /// One of them does not answer; most likely it is stopped.
+    record Silent(String why) implements State {}
+  }
+
+  State state(Bay bay) {
+    for (Endpoint server : bay.servers()) {
+      State state = state(server, bay.name());
+      if (!(state instanceof State.Served)) {
+        return state;
+      }
+    }
+    return new State.Served();
+  }
+
+  private State state(Endpoint server, String name) {
+    NodeClient.Answer answer = NodeClient.await(client.send(server, "GET", REPORT));
+    if (answer.fault() != null) {
+      return new State.Silent(server + ": " + answer.fault());
+    }
+    return devices(answer).stream()
+        .filter(device -> device.path("device").asString("").equals(name))
+        .map(LocalServers::state)
+        .findFirst()
+        .orElse(new State.NotServed(server + " does not have it"));
+  }
+
+  /// The devices in a [#REPORT]; none if the answer is not one.
+  static List<JsonNode> devices(NodeClient.Answer answer) {
+    try {
+      return JsonMapper.shared().readTree(answer.body()).path("devices").valueStream().toList();
+    } catch (JacksonException e) {
+      return List.of();
+    }
+  }
+
+  static boolean isServing(JsonNode device) {
+    return SERVING.contains(device.path("state").asString(""));
+  }
+
+  private static State state(JsonNode device) {
+    String state = device.path("state").asString("");
+    if (state.equals("opening")) {
+      return new State.Opening();
+    }
+    return isServing(device)
+        ? new State.Served()
+        : new State.NotServed(device.path("reason").asString(state));
+  }
+
+  /// Waits until the device is open, however long its index takes, or until that has failed.
+  ///
+  /// @return never [State.Opening]
+  State open(Bay bay, PrintWriter progress) {
+    boolean told = false;
+    for (Endpoint server : bay.servers()) {
+      while (isBusy(server, DevicePage.OPEN, bay)) {
+        if (!told) {
+          progress.println(
+              "Waiting for the server: it is opening " + bay.name() + ", or the old disk hangs.");
+          told = true;
+        }
+        pause();
+      }
+    }
+    State state = state(bay);
+    while (state instanceof State.Opening) {
+      pause();
+      state = state(bay);
+    }
+    return state;
+  }
+
+  /// Waits until no service that answers has a file of the disk open.
+  ///
+  /// @throws UserMistake if the disk hangs
+  void close(Bay bay) {
+    long deadline = System.nanoTime() + CLOSING.toNanos();
+    List<Endpoint> busy = new ArrayList<>(bay.servers());
+    while (true) {
+      busy.removeIf(server -> !isBusy(server, DevicePage.CLOSE, bay));
+      if (busy.isEmpty()) {
+        return;
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new UserMistake(
+            bay.name()
+                + " hangs, so the server cannot close its files. Pull the disk, so that its calls"
+                + " fail, and run this again; if that does not help, restart the machine");
+      }
+      pause();
+    }
+  }
+
+  private boolean isBusy(Endpoint server, String action, Bay bay) {
+    NodeClient.Answer answer = NodeClient.await(client.send(server, "POST", action + bay.name()));
+    return switch (answer.status()) {
+      case 202 -> true;
+      case 0, 204, 404 -> false;
+      // The storage API takes the path for that of an object.
+      case 400 ->
+          throw new UserMistake(
+              server
+                  + " runs an earlier release, which opens disks only when it starts, and closes"
+                  + " them when it stops: restart it");
+      default -> throw new UserMistake(server + ": " + answer.fault());
+    };
+  }
+
+  /// Starts a replication pass everywhere, because peers that have not missed the old disk would
+  /// wait for their interval. Those that do not answer make a pass when they start.
+  void askForPasses(Rings rings) {
+    rings
+        .devices()
+        .map(device -> new Endpoint(device.ip(), device.port()))
+        .distinct()
+        .map(server -> client.send(server, "POST", "/replication/pass"))
+        .toList()
+        .forEach(call -> NodeClient.await(call, System.nanoTime() + PAUSE.toNanos() * 20, 1 << 20));
+  }
+
+  private static void pause() {
+    try {
+      Thread.sleep(PAUSE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UserMistake("interrupted", e);
+    }
+  }
+}

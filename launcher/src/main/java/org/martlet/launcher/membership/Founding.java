@@ -1,0 +1,147 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.launcher.admission.Authority;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.Network.Https;
+import org.martlet.launcher.serve.Setup;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.user.UserApi;
+import org.martlet.proxyserver.ListenTlsConfig;
+import org.martlet.proxyserver.ProxyServerConfig;
+
+/// Makes this machine the first of a cluster, with the data that it has.
+final class Founding {
+  private static final String OPERATOR = "main:admin";
+
+  private final NewMember member;
+  private final Home home;
+  private final Optional<Https> https;
+
+  /// @param https if the command line chooses
+  Founding(NewMember member, Optional<Https> https) {
+    this.member = member;
+    this.home = member.home();
+    this.https = https;
+  }
+
+  /// Writes the home; it starts no server.
+  void setUp() throws IOException {
+    if (home.exists()) {
+      takeOver();
+    } else {
+      found();
+    }
+    Authority.create(home, InstantSource.system().instant());
+    member.certify();
+  }
+
+  private void found() throws IOException {
+    if (home.hasAuthority()) {
+      throw new UserMistake(
+          "this machine has begun to join a cluster: repeat martlet cluster join, or remove "
+              + home.root());
+    }
+    Network network = reachable(Network.ALONE).with(https.orElse(Https.REQUIRED));
+    // Before the ports, which the servers of that cluster may have.
+    Setup.refuseStrangers(home, member.disks());
+    member.check(network);
+    home.makeDirectories();
+    if (member.unit().isEmpty()) {
+      // Not for a unit: the key would be in the journal.
+      home.write(home.firstKeyDue(), "");
+    }
+    Setup.found(home, network, member.options().zone(), member.disks());
+  }
+
+  private void takeOver() throws IOException {
+    Network known = home.machine().network();
+    Https present = known.https() == Https.OFF ? forPresentClients() : known.https();
+    member.follow(reachable(known).with(https.orElse(present)));
+    Optional<String> zone = member.options().zone();
+    if (zone.isPresent() && !zone.equals(home.machine().zone())) {
+      if (member.hasCompany()) {
+        throw new UserMistake(
+            "to change the zone of a machine in a cluster: martlet cluster join ADDRESS --zone NAME");
+      }
+      Member own = Setup.member(home, home.machine().inZone(zone));
+      new LayoutFile(home.rings()).changeAlone(layout -> layout.with(own));
+      home.change(machine -> machine.inZone(zone));
+    }
+  }
+
+  /// The clients of a lone server must go on working, and one with a certificate of the operator's
+  /// must not begin to accept plain HTTP.
+  private Https forPresentClients() {
+    Path file = home.file(ConfigRole.PROXY_SERVER);
+    ListenTlsConfig tls =
+        ServerFiles.read(ConfigRole.PROXY_SERVER, file, ProxyServerConfig::read).tls();
+    if (tls.port() != 0) {
+      throw new UserMistake(
+          "machines of a cluster have one port for clients: in [tls] of %s, replace port by accept_plain = true"
+              .formatted(file));
+    }
+    boolean plain = tls.server().files().isEmpty() || tls.server().acceptPlain();
+    return plain ? Https.OFFERED : Https.REQUIRED;
+  }
+
+  private Network reachable(Network known) throws IOException {
+    boolean hasAddress =
+        member.options().network().address().isPresent()
+            || home.hasAuthority()
+            || !known.address().equals(Network.LOOPBACK);
+    return member.network(hasAddress ? known : known.at(Addresses.onlyOwn()));
+  }
+
+  /// Starts the server where systemd can, and says how to go on.
+  void finish() throws IOException {
+    boolean runs = member.start("The cluster is set up.");
+    if (home.machine().network().https() == Https.OFFERED) {
+      member.say(
+          "Clients may also use plain HTTP at the same port; --no-accept-plain ends that.\n");
+    }
+    if (member.unit().isPresent()) {
+      operator();
+    }
+    if (!runs) {
+      member.say("Start this machine's server: " + member.serveCommand() + "\n");
+    }
+    Invitation invitation =
+        Invitation.of(home, InstantSource.system().instant().plus(Invitation.USUAL));
+    member.say(invitation.heading() + "\n\n  " + invitation.command() + "\n");
+    member.say("Then, on any of them: martlet cluster apply");
+  }
+
+  private void operator() {
+    try (UserApi api = UserApi.asCluster(home.clusterFile())) {
+      if (api.hasUser(OPERATOR)) {
+        member.say(
+            "The operator is %1$s. If the key is lost: martlet users new-key %1$s\n"
+                .formatted(OPERATOR));
+      } else {
+        String key =
+            api.createUser(OPERATOR, List.of(".admin", ".reseller_admin"), Optional.empty());
+        member.say(
+            """
+            The operator, for the console. The key is shown only now:
+
+              user        %s
+              key         %s
+            """
+                .formatted(OPERATOR, key));
+      }
+    } catch (UserApi.Refused e) {
+      throw new UserMistake(
+          "cannot create the operator: " + e.getMessage() + ". Repeat this command", e);
+    }
+  }
+}

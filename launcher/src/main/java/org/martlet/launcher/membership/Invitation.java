@@ -1,0 +1,47 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import org.martlet.launcher.admission.Authority;
+import org.martlet.launcher.admission.JoinToken;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.terminal.Words;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What a new machine needs to join.
+///
+/// @param address of a machine of the cluster
+record Invitation(String address, JoinToken token) {
+  static final Duration USUAL = Duration.ofHours(1);
+
+  static Invitation of(Home home, Instant expiry) throws IOException {
+    return new Invitation(
+        Addresses.text(home.machine().network().storage(RingKind.OBJECT)),
+        JoinToken.issue(
+            Authority.of(home).certificate(),
+            ServerFiles.cluster(home.clusterFile()).secret(),
+            expiry));
+  }
+
+  String heading() {
+    return "Run this on each new machine, before %s:".formatted(Words.date(token.expiry()));
+  }
+
+  /// A shell would take the brackets of an IPv6 address for a pattern.
+  String command() {
+    return "martlet cluster join %s %s"
+        .formatted(address.startsWith("[") ? "'" + address + "'" : address, token.reveal());
+  }
+
+  String json() {
+    return JsonMapper.shared()
+        .createObjectNode()
+        .put("address", address)
+        .put("token", token.reveal())
+        .put("expires", token.expiry().toString())
+        .toString();
+  }
+}

@@ -1,0 +1,146 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.Endpoint;
+import org.martlet.launcher.admission.Authority;
+import org.martlet.launcher.admission.Credential;
+import org.martlet.launcher.admission.JoinClient;
+import org.martlet.launcher.admission.JoinToken;
+import org.martlet.launcher.admission.Welcome;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutStore;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.LayoutFormat;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.Network.Https;
+import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.serve.Setup;
+import org.martlet.launcher.terminal.UserMistake;
+
+/// Makes this machine part of a cluster that exists. Only the first step needs a token: once the
+/// machine has a home, it signs with the cluster's secret.
+final class Joining {
+  private static final Duration ANSWER = Duration.ofSeconds(15);
+
+  private final NewMember member;
+  private final Home home;
+
+  Joining(NewMember member) {
+    this.member = member;
+    this.home = member.home();
+  }
+
+  /// Asks one machine after the other, and makes the home if one admits this machine.
+  ///
+  /// @return why each of them is absent; empty if this machine has a home now
+  /// @throws UserMistake if none admits it, and one of them belongs to a cluster
+  List<String> enter(List<Endpoint> members, Credential credential) throws IOException {
+    List<String> reasons = new ArrayList<>();
+    boolean denied = false;
+    for (Endpoint other : members) {
+      switch (new JoinClient(other).ask(credential)) {
+        case JoinClient.Admitted admitted -> {
+          settle(admitted.welcome(), other);
+          return List.of();
+        }
+        case JoinClient.Absent absent -> reasons.add(other + ": " + absent.why());
+        case JoinClient.Denied refusal -> {
+          reasons.add(other + ": " + refusal.why());
+          denied = true;
+        }
+      }
+    }
+    if (denied) {
+      throw cannotJoin(reasons);
+    }
+    return reasons;
+  }
+
+  static UserMistake cannotJoin(List<String> reasons) {
+    return new UserMistake("cannot join at " + String.join("\n  nor at ", reasons));
+  }
+
+  private void settle(Welcome welcome, Endpoint through) throws IOException {
+    boolean given = member.options().network().address().isPresent();
+    Network network =
+        member
+            .network(given ? Network.ALONE : Network.ALONE.at(Addresses.ownTowards(through)))
+            .with(welcome.acceptPlain() ? Https.OFFERED : Https.REQUIRED);
+    if (Network.isLoopback(network.address())
+        && welcome.layout().members().stream().noneMatch(m -> Network.isLoopback(m.address()))) {
+      throw new UserMistake(
+          "the other machines cannot reach this one at %s: give another --address"
+              .formatted(network.address()));
+    }
+    member.check(network);
+    Optional<Member> known = welcome.layout().member(network.storage(RingKind.OBJECT));
+    KeptDisks.check(member.disks(), known);
+    Optional<String> formerZone =
+        known.map(one -> one.zone().name()).filter(name -> !name.isEmpty());
+    welcome.storeIn(home);
+    Setup.join(home, network, member.options().zone().or(() -> formerZone), member.disks());
+  }
+
+  /// For a machine that has a home: checks that it is in the wanted cluster.
+  void resume(Optional<JoinToken> token) throws IOException {
+    if (!home.hasAuthority()) {
+      throw new UserMistake(
+          "this machine has a store of its own in %s, and two stores cannot be merged. To grow this one: martlet cluster init. To join, use empty disks and an empty home"
+              .formatted(home.root()));
+    }
+    if (token.isPresent() && !token.get().isOf(Authority.of(home).certificate())) {
+      throw new UserMistake(
+          "this machine belongs to another cluster than the token: see %s. To join, use empty disks and an empty home"
+              .formatted(home.root()));
+    }
+    member.follow(member.network(home.machine().network()));
+    if (member.options().zone().isPresent()) {
+      home.change(machine -> machine.inZone(member.options().zone()));
+    }
+  }
+
+  /// Completes the home, and enters the machine in the cluster's record; it starts no server.
+  ///
+  /// @param trustCopy whether it is enough that the home's copy of the record has the machine: the
+  ///     cluster may need this machine's server to read the record
+  void setUp(boolean trustCopy) throws IOException {
+    member.certify();
+    Layout copy = member.record();
+    if (!trustCopy || !LayoutFormat.same(copy, copy.with(Setup.member(home, home.machine())))) {
+      report();
+    }
+  }
+
+  private void report() throws IOException {
+    Member own = Setup.member(home, home.machine());
+    Cluster cluster = ServerFiles.cluster(home.clusterFile());
+    try (NodeClient client = new NodeClient(cluster, ANSWER)) {
+      Layout stored = new LayoutStore(cluster, client).change(layout -> layout.with(own));
+      if (!home.isServed()) {
+        new LayoutFile(home.rings()).write(stored);
+      }
+    }
+  }
+
+  /// Starts the server where systemd can, and says how to go on.
+  void finish() throws IOException {
+    Endpoint own = home.machine().network().storage(RingKind.OBJECT);
+    boolean runs = member.start(Addresses.text(own) + " has joined the cluster.");
+    if (!runs) {
+      member.say("Start this machine's server: " + member.serveCommand());
+    }
+    Layout copy = member.record();
+    if (copy.member(own).filter(copy::isInRings).isEmpty()) {
+      member.say("When all new machines have joined, give them data: martlet cluster apply");
+    }
+  }
+}

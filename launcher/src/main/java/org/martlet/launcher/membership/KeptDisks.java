@@ -1,0 +1,47 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Presence;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.terminal.UserMistake;
+
+/// The disks of a machine that has lost its home, and joins again. They may keep their data only in
+/// the places that they have in the rings: elsewhere, they would bring deleted objects back.
+final class KeptDisks {
+  private KeptDisks() {}
+
+  /// @param known the machine at this address, by the cluster's record
+  /// @throws UserMistake if a directory holds data, and is not a disk of that machine
+  static void check(List<Path> directories, Optional<Member> known) throws IOException {
+    List<String> names = directories.stream().map(KeptDisks::name).toList();
+    for (Path directory : directories) {
+      String name = name(directory);
+      boolean hasPlace =
+          Collections.frequency(names, name) == 1
+              && known
+                  .flatMap(member -> member.disk(name).map(member::presenceOf))
+                  .filter(presence -> presence != Presence.LOST)
+                  .isPresent();
+      if (!hasPlace
+          && Disks.isDevice(directory)
+          && DeviceIdentity.isUsed(new RealDisk(), directory)) {
+        throw new UserMistake(
+            directory
+                + " holds data: a new machine joins with empty disks. One that has lost its home"
+                + " needs its old address, and a directory with the name of each disk, as martlet"
+                + " cluster show lists them");
+      }
+    }
+  }
+
+  private static String name(Path directory) {
+    return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+  }
+}

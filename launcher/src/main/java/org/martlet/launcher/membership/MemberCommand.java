@@ -1,0 +1,69 @@
+package org.martlet.launcher.membership;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.admission.JoinSecret;
+import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.serve.MachineServer;
+import org.martlet.launcher.terminal.UserMistake;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/// A command that sets this machine up, and then starts its server or becomes it.
+abstract class MemberCommand implements Callable<Integer> {
+  @Option(
+      names = "--disk",
+      paramLabel = "DIR",
+      description = "The directory of a disk. Default: all that are mounted under /srv/martlet.")
+  private List<Path> disks = List.of();
+
+  @Mixin private MemberOptions options = new MemberOptions();
+  @ParentCommand private @Nullable Supplier<MachineServer> server;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /// What is left to do unless this process becomes the server.
+  interface Finish {
+    void run() throws IOException;
+  }
+
+  /// Writes the home.
+  abstract Finish setUp(NewMember member, Optional<JoinSecret> secret) throws IOException;
+
+  /// Disks that the command line names in another way.
+  List<Path> moreDisks() {
+    return List.of();
+  }
+
+  @Override
+  public final Integer call() {
+    Logging.quiet();
+    PrintWriter out = spec.commandLine().getOut();
+    Optional<JoinSecret> secret = JoinSecret.in(System.getenv());
+    try {
+      List<Path> named = Stream.concat(moreDisks().stream(), disks.stream()).toList();
+      NewMember member = NewMember.of(named, options, out);
+      Finish finish = setUp(member, secret);
+      if (options.serve()) {
+        requireNonNull(server).get().run(member.home(), out);
+      } else {
+        finish.run();
+      }
+      return 0;
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package org.martlet.launcher.membership;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.launcher.machine.HomeOption;
+import org.martlet.launcher.machine.NetworkOptions;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options of both `init` and `join`.
+final class MemberOptions {
+  @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description = "What fails together, such as a rack. Default: each machine is a zone.")
+  private @Nullable String zone;
+
+  @Option(
+      names = "--name",
+      paramLabel = "HOST",
+      split = ",",
+      description = {
+        "A further name for the certificate, such as that of a load balancer. Machines that join"
+            + " through this one get it, too."
+      })
+  private List<String> names = List.of();
+
+  @Option(
+      names = "--serve",
+      description = "Go on as the server, for containers. What is set up already stays as it is.")
+  private boolean serve;
+
+  @Mixin private NetworkOptions network = new NetworkOptions();
+  @Mixin private HomeOption homes = new HomeOption();
+
+  Optional<String> zone() {
+    return Optional.ofNullable(zone).map(String::strip).filter(name -> !name.isEmpty());
+  }
+
+  List<String> names() {
+    return names;
+  }
+
+  boolean serve() {
+    return serve;
+  }
+
+  NetworkOptions network() {
+    return network;
+  }
+
+  HomeOption homes() {
+    return homes;
+  }
+}

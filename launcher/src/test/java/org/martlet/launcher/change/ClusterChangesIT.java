@@ -1,0 +1,157 @@
+package org.martlet.launcher.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.ring.Ring;
+import org.martlet.console.ClusterFacts;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Steps;
+import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.ring.RingCommand;
+import org.martlet.launcher.ring.RingPlans;
+import org.martlet.ringbuilder.builder.RingBuilder;
+import org.martlet.ringbuilder.file.BuilderFile;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The commands about the cluster's record, with real servers in this process.
+@Tag("long")
+class ClusterChangesIT {
+  private static final String DONE = "All data is in its place.\n";
+
+  @TempDir Path root;
+  private final List<TestMachine> machines = new ArrayList<>();
+
+  @BeforeAll
+  static void logOnlyWarnings() {
+    Logging.quiet();
+  }
+
+  @AfterEach
+  void stop() {
+    machines.parallelStream().forEach(TestMachine::close);
+  }
+
+  @Test
+  void oneMachineGrowsToThreeUnderLoadAndTheClusterOutlivesIt() throws Exception {
+    TestMachine first = started(TestMachine.first(root, 1));
+    TestMachine second = started(first.invite(root, 2));
+    TestMachine third = started(second.invite(root, 3));
+    Registers load = new Registers(List.copyOf(machines));
+
+    assertThat(first.run(new ApplyCommand()))
+        .contains("add machine " + second.address(), "keep 3 replicas")
+        .containsPattern("if a machine fails +nothing is lost, and all requests are served")
+        .endsWith("add --yes");
+    assertThat(first.run(new ApplyCommand(), "--yes", "--machines", "4", "--timeout", "0"))
+        .endsWith("the time is over, but 3 of 4 machines have joined");
+
+    // Two at once go on where an interrupted one has taken the first step.
+    first.store().change(layout -> layout.revision() == 3 ? step(layout) : layout);
+    FutureTask<String> rival = new FutureTask<>(() -> third.run(new ApplyCommand(), "--yes"));
+    Thread.ofPlatform().start(rival);
+    assertThat(second.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    assertThat(rival.get()).endsWith(DONE);
+    load.stop();
+    for (TestMachine machine : machines) {
+      assertThat(machine.copy().revision()).isEqualTo(5);
+      assertThat(machine.cluster().containerRing().current().replicaCount()).isEqualTo(3);
+      assertThat(machine.cluster().containerRing().previous()).isEmpty();
+      assertThat(machine.cluster().proxies()).hasSize(3);
+    }
+
+    assertThat(third.run(new RemoveCommand(), first.address(), "--dead")).contains("is not dead");
+    kill(first);
+    load.checkAll(second);
+    assertThat(third.run(new ApplyCommand(), "--yes")).contains("does not answer: start it");
+    assertThat(third.run(new RemoveCommand(), first.address(), "--dead")).contains("drop dead");
+    assertThat(second.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    assertThat(addresses(third.copy())).containsExactly(second.address(), third.address());
+
+    // One of two replicas is no majority.
+    kill(second);
+    third.run(new RemoveCommand(), second.address(), "--dead", "--force");
+    assertThat(third.run(new ApplyCommand(), "--yes", "--force")).endsWith(DONE);
+    load.checkAll(third);
+    assertThat(addresses(third.store().read())).containsExactly(third.address());
+  }
+
+  @Test
+  void theConsoleAndTheRingBuilderDoNotPartWaysWithTheRecord() throws Exception {
+    TestMachine first = started(TestMachine.first(root, 3));
+    TestMachine second = started(first.invite(root, 2));
+    Registers load = new Registers(List.of(first));
+    assertThat(first.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+
+    RingPlans console = new RingPlans(second.cluster(), Optional.empty(), InstantSource.system());
+    List<String> weights = List.of("0:7");
+    JsonNode plan = JsonMapper.shared().readTree(console.plan("object", weights));
+    assertThat(plan.path("obstacle").isNull()).isTrue();
+    console.apply(
+        new ClusterFacts.RingOrder(
+            "object", weights, plan.path("version").asLong(), plan.path("moving").asInt()),
+        "operator");
+    assertThat(first.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    assertThat(objects(first.copy()).devices().getFirst().weight()).isEqualTo(7);
+
+    Path builders = root.resolve("builders");
+    first.run(new ShowCommand(), "--builders", builders.toString());
+    try (BuilderFile file = BuilderFile.open(builders.resolve("object.builder"))) {
+      RingBuilder builder = file.load();
+      builder.setWeight(new DeviceId(0), 7.001);
+      file.saveWithRing(builder);
+      String cluster = first.home.clusterFile().toString();
+      assertThat(
+              new CommandLine(new RingCommand())
+                  .execute("push", "--cluster", cluster, file.ringPath().toString()))
+          .isZero();
+    }
+    assertThat(first.run(new ApplyCommand(), "--yes")).contains("martlet cluster adopt takes it");
+    assertThat(first.run(new AdoptCommand(), "--builders", builders.toString()))
+        .contains("object.builder", "no data has moved");
+
+    assertThat(second.run(new RemoveCommand(), second.address())).contains("drain");
+    assertThat(second.run(new ApplyCommand(), "--yes")).contains("switch it off").endsWith(DONE);
+    kill(second);
+    load.stop();
+    load.checkAll(first);
+    assertThat(objects(first.copy()).devices().getFirst().weight()).isEqualTo(7.001);
+  }
+
+  private static Layout step(Layout layout) {
+    return Steps.next(layout, Instant.now()).orElseThrow();
+  }
+
+  private static Ring objects(Layout layout) {
+    return layout.ring(Layout.OBJECT).orElseThrow().ring();
+  }
+
+  private TestMachine started(TestMachine machine) {
+    machines.add(machine);
+    return machine;
+  }
+
+  private void kill(TestMachine machine) {
+    machines.remove(machine);
+    machine.close();
+  }
+
+  private static List<String> addresses(Layout layout) {
+    return layout.members().stream().map(Member::address).toList();
+  }
+}

@@ -1,0 +1,179 @@
+package org.martlet.launcher.change;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.kv.KeyValueConfig;
+import org.martlet.common.model.ByteSize;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutStore;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.role.ProxyService;
+import org.martlet.launcher.role.Running;
+import org.martlet.launcher.role.SharedRuntime;
+import org.martlet.launcher.role.StorageNode;
+import org.martlet.launcher.serve.Setup;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.proxyserver.service.SmallObjects;
+import picocli.CommandLine;
+
+/// A machine with a proxy and a storage node in this process, at a loopback address of its own.
+final class TestMachine implements AutoCloseable {
+  private static final KeyValueConfig MEMORY =
+      new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
+  private static final int PORTS = 6;
+
+  final Home home;
+  private final Running running = new Running();
+  private Cluster cluster;
+  private NodeClient client;
+  private SmallObjects objects;
+
+  private TestMachine(Home home) {
+    this.home = home;
+  }
+
+  /// A cluster of one.
+  static TestMachine first(Path root, int disks) throws IOException {
+    TestMachine machine = new TestMachine(new Home(root.resolve("1/home")));
+    Setup.found(machine.home, network(1), Optional.empty(), disks(root, 1, disks));
+    return machine.start();
+  }
+
+  /// A machine with one disk that joins the cluster of this one.
+  TestMachine invite(Path root, int number) throws IOException {
+    TestMachine other = new TestMachine(new Home(root.resolve(number + "/home")));
+    other.home.makeDirectories();
+    other.home.write(other.home.clusterFile(), Files.readString(home.clusterFile()));
+    Member member =
+        Setup.member(
+            other.home,
+            Setup.join(other.home, network(number), Optional.empty(), disks(root, number, 1)));
+    new LayoutFile(other.home.rings()).install(store().change(layout -> layout.with(member)));
+    return other.start();
+  }
+
+  private static List<Path> disks(Path root, int number, int count) throws IOException {
+    List<Path> disks = new ArrayList<>();
+    for (int i = 1; i <= count; i++) {
+      disks.add(Files.createDirectories(root.resolve(number + "/d" + i)));
+    }
+    return disks;
+  }
+
+  /// The ports lie below those that the system gives out.
+  private static Network network(int number) {
+    String address = "127.0.3." + (100 + number);
+    int first = 21_000;
+    while (!areFree(address, first)) {
+      first += PORTS;
+    }
+    return new Network(
+        address, address, new Network.Ports(first + 4, first + 5, first), Network.Https.OFF);
+  }
+
+  private static boolean areFree(String address, int first) {
+    return IntStream.range(first, first + PORTS)
+        .allMatch(
+            port -> {
+              try (ServerSocket socket =
+                  new ServerSocket(port, 1, InetAddress.getByName(address))) {
+                return socket.isBound();
+              } catch (IOException e) {
+                return false;
+              }
+            });
+  }
+
+  /// Neither busy processors nor a full disk may hold the data back.
+  private void liftLimits() throws IOException {
+    home.edit(
+        ConfigRole.REPLICATOR,
+        toml ->
+            toml.set("replication", "interval", "3 s")
+                .set("replication", "requests_per_second", 0)
+                .set("replication", "percent_beside_clients", 100));
+    home.edit(
+        ConfigRole.OBJECT_SERVER,
+        toml -> toml.set("store", "reserve_percent", 0).set("store", "reserve_hard_percent", 0));
+    home.edit(
+        ConfigRole.CONTAINER_SERVER,
+        toml ->
+            toml.set("requests", "reserve_percent", 0).set("requests", "reserve_hard_percent", 0));
+  }
+
+  private TestMachine start() throws IOException {
+    liftLimits();
+    cluster = ServerFiles.cluster(home.clusterFile());
+    SharedRuntime runtime =
+        running.add("runtime", new SharedRuntime(MEMORY, cluster, ProcessLog.quiet()));
+    client = NodeClient.over(runtime.client(), cluster, Duration.ofSeconds(30));
+    StorageNode.startBesideProxy(home.etc(), cluster, runtime, running);
+    objects =
+        ProxyService.start(home.file(ConfigRole.PROXY_SERVER), cluster, runtime, running)
+            .proxy()
+            .ownObjects("test", SmallObjects.MAX_BYTES);
+    return this;
+  }
+
+  String address() {
+    return home.machine().network().address();
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  Layout copy() {
+    return cluster.layout().orElseThrow();
+  }
+
+  LayoutStore store() {
+    return new LayoutStore(cluster, client);
+  }
+
+  /// Objects through its proxy.
+  SmallObjects objects() {
+    return objects;
+  }
+
+  /// Runs a command on this machine.
+  ///
+  /// @return all that it prints; a mistake is its last line
+  String run(LayoutCommand command, String... arguments) {
+    StringWriter text = new StringWriter();
+    CommandLine line = new CommandLine(command);
+    line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
+    List<String> all = new ArrayList<>(List.of("--cluster", home.clusterFile().toString()));
+    all.addAll(List.of(arguments));
+    line.parseArgs(all.toArray(String[]::new));
+    try {
+      command.call();
+    } catch (UserMistake e) {
+      text.append("martlet: ").append(e.getMessage());
+    }
+    return text.toString();
+  }
+
+  @Override
+  public void close() {
+    running.close();
+  }
+}
