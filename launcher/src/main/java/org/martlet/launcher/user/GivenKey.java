@@ -1,15 +1,8 @@
 package org.martlet.launcher.user;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.runtime.Failures;
 import org.martlet.launcher.terminal.Sheet;
-import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,8 +10,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// The log-in key of a user. The operator can choose it, but not as an argument, because everybody
 /// on a machine can see those.
 final class GivenKey {
-  private static final int MAX_BYTES = 4096;
-
   @Option(
       names = "--key-file",
       paramLabel = "FILE",
@@ -32,17 +23,12 @@ final class GivenKey {
 
   void addTo(ObjectNode wanted) {
     if (file != null) {
-      wanted.put("key", read(file));
+      wanted.put("key", GivenFile.line("--key-file", file));
     }
   }
 
-  private static String read(String file) {
-    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-      String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-      return text.replaceFirst("\r?\n$", "");
-    } catch (IOException e) {
-      throw new UserMistake("--key-file " + file + ": " + Failures.reason(e), e);
-    }
+  boolean isJson() {
+    return json;
   }
 
   /// Prints what the server answered.

@@ -10,11 +10,16 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Make, list and revoke access keys for the S3 API.",
+      "Make, import, list and revoke access keys for the S3 API.",
       "A key signs requests with the rights of its user, and stops working when the user is"
           + " removed."
     },
-    subcommands = {KeysCreateCommand.class, KeysListCommand.class, KeysRevokeCommand.class})
+    subcommands = {
+      KeysCreateCommand.class,
+      KeysImportCommand.class,
+      KeysListCommand.class,
+      KeysRevokeCommand.class
+    })
 public final class KeysCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet keys create`.
@@ -47,6 +46,10 @@ final class KeysCreateCommand extends LoginCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    if (user == null && api.isCluster()) {
+      throw new UserMistake(
+          "whose key? Name the ACCOUNT:USER, or log in: --as ACCOUNT:USER, or ST_USER and ST_KEY");
+    }
     JsonNode key = api.create(wanted());
     if (json) {
       out.println(key);
@@ -58,21 +61,11 @@ final class KeysCreateCommand extends LoginCommand {
         Sheet.shown(key.path("user").asString("")),
         key.path("read_only").asBoolean(false) ? ", read-only" : "",
         end.isEmpty() ? "" : ", until " + Sheet.shown(end));
-    out.println("export AWS_ACCESS_KEY_ID=" + plain(key, "access_key_id"));
-    out.println("export AWS_SECRET_ACCESS_KEY=" + plain(key, "secret_access_key"));
-  }
-
-  /// In a form that a shell can read.
-  private static String plain(JsonNode key, String name) {
-    String value = key.path(name).asString("");
-    if (!value.matches("[A-Za-z0-9]+")) {
-      throw new UserMistake("the proxy's answer could not be read; does it run another version?");
-    }
-    return value;
+    Exports.key(UserApi.pair(key), out);
   }
 
   private String wanted() {
-    ObjectNode wanted = JsonMapper.shared().createObjectNode();
+    ObjectNode wanted = UserApi.object();
     if (user != null) {
       wanted.put("user", user);
     }

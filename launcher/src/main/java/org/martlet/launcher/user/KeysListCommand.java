@@ -22,7 +22,7 @@ final class KeysListCommand extends LoginCommand {
       arity = "0..1",
       description =
           "ACCOUNT:USER, or ACCOUNT for the keys of all its users if you are its admin; default:"
-              + " your own keys.")
+              + " your own keys, or all without a log-in.")
   private @Nullable String whose;
 
   @Option(names = "--json", description = "Print one JSON object per line, one for each key.")
@@ -32,7 +32,7 @@ final class KeysListCommand extends LoginCommand {
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("access key", "user", "created", "expires", "may", "for"));
-    for (JsonNode key : api.keys(whose)) {
+    for (JsonNode key : api.keys(whose == null && api.isCluster() ? "" : whose)) {
       if (json) {
         out.println(key);
       } else {

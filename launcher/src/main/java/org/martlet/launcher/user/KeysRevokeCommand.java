@@ -3,7 +3,6 @@ package org.martlet.launcher.user;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.martlet.common.http.PercentCoding;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,7 +22,7 @@ final class KeysRevokeCommand extends LoginCommand {
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     for (String id : ids) {
-      api.revoke(PercentCoding.encode(id));
+      api.revoke(id);
       out.println(id + " is revoked");
     }
   }

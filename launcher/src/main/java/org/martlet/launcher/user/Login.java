@@ -29,9 +29,27 @@ class Login {
           "Certificates to trust over HTTPS, besides public ones, in PEM; default: $OS_CACERT.")
   private @Nullable String ca;
 
-  /// The trusted authorities; empty for those of the Java platform.
-  Optional<SSLContext> trust() {
-    return given(ca, "OS_CACERT").map(Path::of).map(Login::trust);
+  UserApi open() throws UserApi.Refused {
+    return logIn(
+        given(null, "ST_USER")
+            .orElseThrow(() -> new UserMistake("no user to log in as: set ST_USER and ST_KEY")));
+  }
+
+  final UserApi logIn(String user) throws UserApi.Refused {
+    return UserApi.logIn(address(Optional.empty()), auth(), user, key());
+  }
+
+  final boolean hasAddress() {
+    return given(auth, "ST_AUTH").isPresent();
+  }
+
+  /// @param local this machine's proxy, whose authorities count if the user names none
+  final ProxyAddress address(Optional<ProxyAddress> local) {
+    Optional<Path> authority = given(ca, "OS_CACERT").map(Path::of);
+    return local
+        .filter(known -> authority.isEmpty())
+        .orElseGet(() -> new ProxyAddress(auth(), authority.map(Login::trust), authority))
+        .at(auth());
   }
 
   private static SSLContext trust(Path file) {
@@ -42,7 +60,7 @@ class Login {
     }
   }
 
-  URI auth() {
+  private URI auth() {
     String text = given(auth, "ST_AUTH").orElse(USUAL);
     try {
       URI url = URI.create(text);
@@ -55,12 +73,7 @@ class Login {
     throw new UserMistake(text + " is not of the form http://HOST:PORT/auth/v1.0");
   }
 
-  String user() {
-    return given(null, "ST_USER")
-        .orElseThrow(() -> new UserMistake("no user to log in as: set ST_USER and ST_KEY"));
-  }
-
-  String key() {
+  private static String key() {
     return given(null, "ST_KEY")
         .or(Login::typed)
         .orElseThrow(() -> new UserMistake("there is no key to log in with: set ST_KEY"));

@@ -2,7 +2,7 @@ package org.martlet.launcher.user;
 
 import picocli.CommandLine.Mixin;
 
-/// The common parts of the commands about access keys and users.
+/// The common parts of the commands that need a user or the cluster's secret.
 abstract class LoginCommand extends UserCommand {
   @Mixin private NamedLogin login = new NamedLogin();
 

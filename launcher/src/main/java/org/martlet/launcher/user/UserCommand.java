@@ -1,47 +1,25 @@
 package org.martlet.launcher.user;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
-import org.martlet.launcher.log.Logging;
-import org.martlet.launcher.terminal.UserMistake;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import java.util.List;
+import org.martlet.proxyserver.auth.GroupNames;
 
-/// The common parts of the commands for users.
-///
-/// Exit codes: 0: done; 1: refused; 2: a mistake in the command line, or no answer.
-abstract class UserCommand implements Callable<Integer> {
-  static final String EXIT_CODES =
-      "Exit code: 0 done; 1 refused, and why; 2 the command line is wrong, or no answer.";
-
-  private static final int DONE = 0;
-  private static final int REFUSED = 1;
-  private static final int NO_ANSWER = 2;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
+/// A command that connects to a proxy once.
+abstract class UserCommand extends ApiCommand {
   /// The user and the server.
   abstract Login login();
 
   abstract void run(UserApi api, PrintWriter out) throws UserApi.Refused;
 
   @Override
-  public final Integer call() {
-    Logging.quiet();
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
-    try (UserApi api = UserApi.logIn(login())) {
+  protected final void run(PrintWriter out) throws UserApi.Refused {
+    try (UserApi api = login().open()) {
       run(api, out);
-      return DONE;
-    } catch (UserApi.Refused e) {
-      err.println("martlet: " + e.getMessage());
-      return REFUSED;
-    } catch (UserMistake e) {
-      err.println("martlet: " + e.getMessage());
-      return NO_ANSWER;
-    } finally {
-      out.flush();
-      err.flush();
     }
+  }
+
+  /// Warns of groups that give no rights although they are probably meant to.
+  final void warnOf(List<String> groups) {
+    GroupNames.doubts(groups).forEach(doubt -> err().println("warning: " + doubt));
   }
 }

@@ -11,8 +11,9 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Create, list, change and remove users while the cluster runs.",
-      "You log in as an operator, a member of .reseller_admin. Users of proxy-server.toml stay in"
-          + " that file: these commands neither show nor change them."
+      "Run them on a machine of the cluster as root, or log in as an operator, a member of"
+          + " .reseller_admin. Users of proxy-server.toml stay in that file: these commands neither"
+          + " show nor change them."
     },
     subcommands = {
       UsersCreateCommand.class,

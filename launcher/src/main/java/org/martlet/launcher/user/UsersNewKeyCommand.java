@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet users new-key`.
@@ -24,7 +23,7 @@ final class UsersNewKeyCommand extends LoginCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
-    ObjectNode wanted = JsonMapper.shared().createObjectNode();
+    ObjectNode wanted = UserApi.object();
     key.addTo(wanted);
     key.print(api.changeKey(user, wanted.toString()), "has a new key", out);
   }

@@ -8,9 +8,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet users set-groups`.
 @Command(
@@ -35,11 +32,8 @@ final class UsersSetGroupsCommand extends LoginCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
-    ObjectNode wanted = JsonMapper.shared().createObjectNode();
-    ArrayNode names = wanted.putArray("groups");
-    groups.forEach(names::add);
-    wanted.put("keep_access_keys", keepAccessKeys);
-    JsonNode changed = api.changeGroups(user, wanted.toString());
+    warnOf(groups);
+    JsonNode changed = api.changeGroups(user, groups, keepAccessKeys);
     String now = UsersListCommand.groups(changed);
     out.println(
         Sheet.shown(user) + (now.isEmpty() ? " is in no group" : " is in " + Sheet.shown(now)));

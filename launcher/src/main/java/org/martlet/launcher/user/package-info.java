@@ -1,7 +1,8 @@
-/// Commands for users, not for operators, through the API that every proxy has for them:
-/// `martlet keys` for access keys, and `martlet access` for rights.
+/// Commands that use the API that every proxy has for its users: `martlet users`, `martlet keys`
+/// for access keys, and `martlet access` for rights. Other packages use [UserApi] for the same.
 ///
-/// Unlike other commands, they need none of the cluster's files: the caller logs in as a user.
+/// The caller logs in as a user, which needs none of the cluster's files, or signs with the
+/// cluster's secret.
 @NullMarked
 package org.martlet.launcher.user;
 

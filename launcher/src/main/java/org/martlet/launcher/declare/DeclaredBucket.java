@@ -1,0 +1,108 @@
+package org.martlet.launcher.declare;
+
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.config.ConfigTable;
+import org.martlet.common.http.Headers;
+import org.martlet.launcher.declare.Plan.Step;
+import org.martlet.launcher.declare.Setting.Target;
+import org.martlet.launcher.user.ProxyClient.Call;
+import org.martlet.launcher.user.UserApi.Refused;
+import org.martlet.proxyserver.s3.BucketName;
+
+/// A table `[[bucket]]`.
+///
+/// @param storagePolicy empty for any; a new bucket then gets the default
+/// @param settings those that the file names, in an order in which they can be written
+/// @param conflicts what the bucket must not have, because no request can change it
+record DeclaredBucket(
+    int line,
+    String account,
+    String name,
+    Optional<String> storagePolicy,
+    List<Setting> settings,
+    List<Conflict> conflicts)
+    implements Plan.Entry {
+  private static final String STORAGE_POLICY = "X-Storage-Policy";
+
+  /// An element with this text in a document of the bucket.
+  ///
+  /// @param reason for the operator
+  record Conflict(int line, String subresource, String element, String text, String reason) {}
+
+  static DeclaredBucket read(ConfigTable table) {
+    String account = DeclaredAccount.name(table, "account");
+    String name = table.requiredText("name");
+    if (table.has("name") && !BucketName.isValid(name)) {
+      table.problem("name", "is refused: " + BucketName.RULE);
+    }
+    Optional<String> storagePolicy = table.optionalText("storage_policy");
+    if (storagePolicy.filter(text -> !text.matches("[A-Za-z0-9-]+")).isPresent()) {
+      table.problem("storage_policy", "must be the name of a storage policy in cluster.toml");
+    }
+    BucketSettings read = new BucketSettings(table, name);
+    return new DeclaredBucket(
+        table.line(), account, name, storagePolicy, read.settings(), read.conflicts());
+  }
+
+  @Override
+  public String subject() {
+    return "bucket " + name;
+  }
+
+  @Override
+  public void addTo(Plan plan) throws Refused {
+    Target target = Target.find(subject(), plan.account(account), "/" + name);
+    if (target.head().isEmpty()) {
+      addCreation(plan, target);
+    } else {
+      String now = target.head().get().firstValue(STORAGE_POLICY).orElse("");
+      if (storagePolicy.filter(wanted -> !wanted.equalsIgnoreCase(now)).isPresent()) {
+        throw new Refused(
+            409,
+            "it has the storage policy " + now + ", which cannot change: copy it to a new bucket");
+      }
+      for (Conflict conflict : conflicts) {
+        if (Xml.text(target.document(conflict.subresource), conflict.element)
+            .equals(conflict.text)) {
+          plan.obstacle(conflict.line, subject(), conflict.reason);
+        }
+      }
+    }
+    for (Setting setting : settings) {
+      setting.addTo(plan, target);
+    }
+  }
+
+  private void addCreation(Plan plan, Target target) throws Refused {
+    int taken = target.account().s3(new Call("HEAD", target.path())).statusCode();
+    if (taken == 200 || taken == 403) {
+      throw new Refused(409, "another account has a bucket of that name");
+    }
+    Headers headers = new Headers();
+    if (storagePolicy.isPresent()) {
+      mustBeOffered(plan, storagePolicy.get());
+      headers.set(STORAGE_POLICY, storagePolicy.get());
+    }
+    DeclaredAccount.warnIfUnused(plan, line, account);
+    String where = "of account " + account + storagePolicy.map(text -> ", in " + text).orElse("");
+    plan.add(
+        new Step(
+            subject(),
+            "",
+            line,
+            List.of(),
+            List.of(where),
+            () -> Buckets.create(target.account(), name, headers)));
+  }
+
+  private static void mustBeOffered(Plan plan, String policy) throws Refused {
+    List<String> offered = plan.api().storagePolicies();
+    if (!offered.isEmpty() && offered.stream().noneMatch(policy::equalsIgnoreCase)) {
+      throw new Refused(
+          400,
+          "there is no storage policy %s for new buckets, only %s"
+              .formatted(policy, String.join(", ", offered)));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.martlet.launcher.declare;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.martlet.launcher.user.UserApi;
+import org.martlet.launcher.user.UserApi.Refused;
+
+/// The steps that make the cluster what a file says, in their order.
+///
+/// - Threads: one.
+final class Plan {
+  private final UserApi api;
+  private final Declaration file;
+  private final Map<String, Account> accounts = new HashMap<>();
+  private final List<Step> steps = new ArrayList<>();
+  private final List<String> obstacles = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  /// An entry of the file.
+  interface Entry {
+    /// From 1.
+    int line();
+
+    /// Such as `bucket photos`.
+    String subject();
+
+    /// Compares the entry with the cluster, and changes nothing.
+    void addTo(Plan plan) throws Refused;
+  }
+
+  /// A change of the cluster.
+  @FunctionalInterface
+  interface Action {
+    void run() throws Refused;
+  }
+
+  /// @param setting empty if the step creates its subject
+  /// @param before in words, without secrets
+  record Step(
+      String subject,
+      String setting,
+      int line,
+      List<String> before,
+      List<String> after,
+      Action action) {}
+
+  private Plan(UserApi api, Declaration file) {
+    this.api = api;
+    this.file = file;
+  }
+
+  /// @throws Refused with everything that is known to stand in the way
+  static Plan of(Declaration file, UserApi api) throws Refused {
+    Plan plan = new Plan(api, file);
+    for (Entry entry : file.entries()) {
+      try {
+        entry.addTo(plan);
+      } catch (Refused e) {
+        // Rights that the caller lacks, or storage that is silent, would stop all other entries.
+        if (e.status() == 401 || e.status() >= 500) {
+          throw e;
+        }
+        plan.obstacle(entry.line(), entry.subject(), String.valueOf(e.getMessage()));
+      }
+    }
+    if (!plan.obstacles.isEmpty()) {
+      throw new Refused(
+          409,
+          "nothing was changed, because %s does not fit the cluster:\n  %s"
+              .formatted(file.source(), String.join("\n  ", plan.obstacles)));
+    }
+    return plan;
+  }
+
+  UserApi api() {
+    return api;
+  }
+
+  Declaration file() {
+    return file;
+  }
+
+  Account account(String name) throws Refused {
+    Account account = accounts.get(name);
+    if (account == null) {
+      account = new Account(api, name);
+      accounts.put(name, account);
+    }
+    return account;
+  }
+
+  void add(Step step) {
+    steps.add(step);
+  }
+
+  void obstacle(int line, String subject, String text) {
+    obstacles.add("line " + line + ": " + subject + ": " + text);
+  }
+
+  void warn(int line, String text) {
+    warnings.add(file.source() + ": line " + line + ": " + text);
+  }
+
+  List<Step> steps() {
+    return List.copyOf(steps);
+  }
+
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+}

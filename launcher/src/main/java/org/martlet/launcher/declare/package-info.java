@@ -1,0 +1,8 @@
+/// `martlet apply`: makes users, access keys and buckets what a file says.
+///
+/// Each entry of the checked file compares itself with the cluster and adds to a plan, which
+/// changes nothing until all have done so. Everything goes through a proxy's public APIs.
+@NullMarked
+package org.martlet.launcher.declare;
+
+import org.jspecify.annotations.NullMarked;

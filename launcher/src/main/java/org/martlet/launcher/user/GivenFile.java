@@ -1,0 +1,37 @@
+package org.martlet.launcher.user;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.martlet.common.config.TextFile;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.terminal.UserMistake;
+
+/// Reads a text file that a command line names: also a pipe, or `-` for standard input.
+///
+/// - Errors: a [UserMistake].
+public final class GivenFile {
+  private static final int MAX_BYTES = 4 << 20;
+
+  private GivenFile() {}
+
+  /// @param what the file in messages
+  public static String text(String file, String what) {
+    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+      return TextFile.read(in, MAX_BYTES);
+    } catch (IOException e) {
+      throw new UserMistake(what + ": " + Failures.reason(e), e);
+    }
+  }
+
+  /// The content without the end of its line.
+  static String line(String option, String file) {
+    return text(file, option + " " + file).replaceFirst("\r?\n$", "");
+  }
+
+  /// The file in messages.
+  public static String name(String file) {
+    return file.equals("-") ? "standard input" : file;
+  }
+}

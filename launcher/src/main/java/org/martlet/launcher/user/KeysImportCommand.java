@@ -1,0 +1,143 @@
+package org.martlet.launcher.user;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.launcher.terminal.Sheet;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.proxyserver.auth.keys.KeyPair;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet keys import`.
+@Command(
+    name = "import",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Keep access keys that programs have from another server; for operators.",
+      "All keys are checked before the first is stored. The command can be repeated."
+    },
+    footer = {
+      "",
+      "martlet keys import photos:ann AKIAIOSFODNN7EXAMPLE --secret-file old.secret",
+      "martlet keys import --file keys.txt",
+      "",
+      UserCommand.EXIT_CODES
+    })
+final class KeysImportCommand extends LoginCommand {
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "ACCOUNT:USER",
+      description = "The user, whose rights the keys get.")
+  private @Nullable String user;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "ACCESS_KEY",
+      description = "The id of one key.")
+  private @Nullable String id;
+
+  /// Takes a secret that was given as an argument, which picocli's message would repeat.
+  @Parameters(index = "2..*", hidden = true)
+  private List<String> more = List.of();
+
+  @Option(
+      names = "--secret-file",
+      paramLabel = "FILE",
+      description = "A file with its secret key, in one line; - for standard input.")
+  private @Nullable String secretFile;
+
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      description =
+          "Many keys: lines of [ACCOUNT:USER] ACCESS_KEY SECRET_KEY, Amazon's CSV file, or the JSON"
+              + " of mc, radosgw-admin, garage or aws; - for standard input.")
+  private @Nullable String file;
+
+  @Option(names = "--description", paramLabel = "TEXT", description = "What the keys are for.")
+  private String description = "";
+
+  @Option(names = "--read-only", description = "The keys can only read.")
+  private boolean readOnly;
+
+  @Option(
+      names = "--replace",
+      description = "If the user has the key with another secret or other options, replace it.")
+  private boolean replace;
+
+  @Option(names = "--json", description = "Print one JSON object per line, one for each key.")
+  private boolean json;
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    List<KeyList.Entry> all = entries();
+    List<KeyList.Entry> active = all.stream().filter(KeyList.Entry::isActive).toList();
+    for (KeyList.Entry entry : active) {
+      send(api, entry, true);
+    }
+    for (KeyList.Entry entry : all) {
+      String change =
+          !entry.isActive()
+              ? "skipped"
+              : switch (send(api, entry, false)) {
+                case CREATED -> "imported";
+                case REPLACED -> "replaced";
+                case UNCHANGED -> "unchanged";
+              };
+      String key = entry.pair().id();
+      out.println(
+          json
+              ? UserApi.object()
+                  .put("access_key_id", key)
+                  .put("user", entry.user())
+                  .put("change", change)
+              : "%s of %s is %s%s"
+                  .formatted(
+                      key,
+                      Sheet.shown(entry.user()),
+                      change,
+                      entry.isActive() ? "" : ": the file says that it is turned off"));
+    }
+  }
+
+  private AccessKeys.Change send(UserApi api, KeyList.Entry entry, boolean dryRun)
+      throws UserApi.Refused {
+    AccessKeys.Wanted wanted =
+        new AccessKeys.Wanted(entry.user(), description, Optional.empty(), readOnly);
+    try {
+      return api.importKey(new AccessKeys.Import(entry.pair(), wanted, replace, dryRun));
+    } catch (UserApi.Refused e) {
+      throw file == null
+          ? e
+          : new UserApi.Refused(e.status(), entry.place() + ": " + e.getMessage());
+    }
+  }
+
+  private List<KeyList.Entry> entries() {
+    if (!more.isEmpty()) {
+      throw new UserMistake(
+          "everybody on this machine can see arguments: give the secret key with --secret-file");
+    }
+    if (file != null && id == null && secretFile == null) {
+      return KeyList.parse(
+          GivenFile.text(file, "--file " + file), GivenFile.name(file), Optional.ofNullable(user));
+    }
+    if (file != null || user == null || id == null || secretFile == null) {
+      throw new UserMistake(
+          "say ACCOUNT:USER ACCESS_KEY --secret-file FILE for one key, or --file FILE for many");
+    }
+    try {
+      return List.of(
+          new KeyList.Entry(
+              "", user, new KeyPair(id, GivenFile.line("--secret-file", secretFile)), true));
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

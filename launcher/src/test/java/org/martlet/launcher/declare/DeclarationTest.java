@@ -1,0 +1,167 @@
+package org.martlet.launcher.declare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.common.config.ConfigException;
+import org.martlet.common.config.ConfigProblem;
+
+class DeclarationTest {
+  private static final String FILE =
+      """
+      [[user]]
+      name = "photos:ann"
+      owner = true
+      groups = ["staff"]
+      [[key]]
+      user = "photos:ann"
+      id = "app"
+      secret_env = "SECRET"
+      [[account]]
+      name = "photos"
+      quota = "1 TiB"
+      [[bucket]]
+      account = "photos"
+      name = "first"
+      policy = '''
+      {"Statement": {"Effect": "Allow", "Principal": "*", "Resource": "arn:aws:s3:::first/*", "Action":
+        ["s3:GetObject"]
+      }}'''
+      object_lock = true
+      retention = { mode = "governance", days = 30 }
+      [[bucket.lifecycle]]
+      prefix = "logs/"
+      tags = { kind = "debug" }
+      expire_days = 3
+      [[bucket]]
+      account = "photos"
+      name = "second"
+      """;
+
+  private static Declaration parse(String text) throws ConfigException {
+    return Declaration.parse("file", text, Map.of("SECRET", "sec/ret+1\n")).config();
+  }
+
+  private static List<ConfigProblem> problems(String text) {
+    return catchThrowableOfType(ConfigException.class, () -> parse(text)).problems();
+  }
+
+  @Test
+  void onlyWhatTheFileNamesIsASetting() throws Exception {
+    Declaration file = parse(FILE);
+    assertThat(file.users().getFirst().groups()).containsExactly(".admin", "staff");
+    assertThat(file.keys().getFirst().secret().reveal()).isEqualTo("sec/ret+1");
+    assertThat(file.toString()).doesNotContain("sec/ret");
+    assertThat(file.buckets().getFirst().settings())
+        .extracting(setting -> setting.name() + " " + setting.line())
+        .containsExactly("versioning 19", "object_lock 19", "lifecycle 21", "policy 15");
+    assertThat(file.buckets().getLast().settings()).isEmpty();
+  }
+
+  @Test
+  void secretsAndIdsComeFromFiles(@TempDir Path work) throws Exception {
+    Path given = Files.writeString(work.resolve("given"), "from-a-file\r\n");
+    DeclaredKey key =
+        parse("[[key]]\nuser = 'a:b'\nid_file = '%s'\nsecret_file = '%1$s'".formatted(given))
+            .keys()
+            .getFirst();
+    assertThat(List.of(key.id(), key.secret().reveal())).containsOnly("from-a-file");
+  }
+
+  /// The lines follow those of the second bucket, from line 28 on.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "versionning = true | 28 | did you mean versioning?",
+        "object_lock = true~versioning = false | 29 | Object Lock needs it",
+        "retention = { mode = 'compliance', days = 1 } | 28 | needs object_lock = true",
+        "quota = '1 lot' | 28 | not a size",
+        "quota_objects = -1 | 28 | must be a number",
+        "tags = { 'aws:x' = 'y' } | 28 | Amazon's own",
+        "readers = ['.r:*'] | 28 | set public_read",
+        "policy = '{' | 28 | policy is refused",
+        "policy_file = 'none' | 28 | cannot be read",
+        "policy = ''~public_read = true | 29 | both set the policy",
+        "public_read = true~block_public_access = true | 28 | makes the bucket public",
+        "[[bucket.lifecycle]]~prefix = 'a' | 28 | at least one action",
+        "[[bucket.lifecycle]]~expire_days = 1~[[bucket.lifecycle]]~expire_days = 0 | 31 | not from 1",
+        "lifecycle = [{ expire_days = 1, prefx = 'a' }] | 28 | did you mean prefix?",
+        "[[bucket.cors]]~origins = ['https://a/'] | 29 | ends before the /",
+        "[[bucket]]~account = 'b'~name = 'first' | 30 | the bucket in line 12",
+        "[[bucket]]~account = 'b'~name = 'Third' | 30 | lower-case",
+        "[[bucket]]~name = 'third' | 28 | account is missing",
+        "[[user]]~name = 'ann' | 29 | ACCOUNT:USER",
+        "[[user]]~name = 'a:b'~key = 'sec/ret' | 30 | 8 to 256",
+        "[[key]]~user = 'a:b'~id = 'other' | 28 | secret is missing",
+        "[[key]]~user = 'a:b'~id = 'other'~secret_env = 'sec/ret+1' | 31 | not set",
+        "[[key]]~user = 'a:b'~id = 'sec/ret+1'~secret = 'other-one' | 30 | access key id must"
+      })
+  void aMistakeIsOneProblemWithItsLine(String lines, int line, String message) {
+    assertThat(problems(FILE + lines.replace('~', '\n')))
+        .singleElement()
+        .satisfies(
+            problem -> {
+              assertThat(problem.message()).contains(message).doesNotContain("sec/ret");
+              assertThat(problem.line()).isEqualTo(line);
+            });
+  }
+
+  @Test
+  void jsonHasTheSameShapeAndItsOwnLines() throws Exception {
+    String json =
+        """
+        {"bucket": [
+          {"account": "a", "name": "first", "quota": 1024,
+           "policy": {"Statement": [{"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+                                     "Resource": "arn:aws:s3:::first/*"}]}},
+          {"account": "a", "name": "second",
+           "lifecycle": [{"expire_days": 1},
+                         {"expire_days": 2}]}]}
+        """;
+    assertThat(parse(json).buckets().getFirst().settings())
+        .extracting(Setting::name)
+        .containsExactly("quota", "policy");
+    assertThat(problems(json.replace(": 2}", ": 0}")))
+        .extracting(ConfigProblem::line)
+        .containsExactly(7);
+    assertThat(problems(json.replace("\"second\"", "sec/ret")).toString())
+        .contains("line 5")
+        .doesNotContain("sec");
+  }
+
+  @Test
+  void anyFileIsReadOrRefused() {
+    List<String> values =
+        List.of("''", "0", "-1", "true", "[]", "{}", "['']", "[{}]", "'\u0085 &<'");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 400; i++) {
+      List<String> lines = new ArrayList<>(FILE.lines().toList());
+      int at = random.nextInt(lines.size());
+      String line = lines.remove(at);
+      if (random.nextBoolean()) {
+        lines.add(at, line.replaceFirst("=.*", "= " + values.get(random.nextInt(values.size()))));
+      } else {
+        lines.add(random.nextInt(lines.size()), line);
+      }
+      try {
+        parse(String.join("\n", lines))
+            .buckets()
+            .forEach(b -> b.settings().forEach(Setting::wanted));
+      } catch (ConfigException e) {
+        assertThat(e.problems()).isNotEmpty();
+      }
+    }
+  }
+}
