@@ -17,6 +17,8 @@
     <maven.compiler.release />
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
+    <!-- Also in the long tier: these tests start servers, and have no hot loops. -->
+    <test.compiler>1</test.compiler>
   </properties>
 
   <dependencies>
@@ -80,6 +82,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-common</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-cluster-client</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -1,14 +1,20 @@
 package org.martlet.launcher;
 
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.security.Security;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.martlet.common.model.Md5;
+import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.launcher.declare.ApplyFileCommand;
 import org.martlet.launcher.device.DeviceInfoCommand;
 import org.martlet.launcher.device.InitDeviceCommand;
 import org.martlet.launcher.device.ObjectInfoCommand;
 import org.martlet.launcher.device.RejoinDeviceCommand;
+import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.ring.RingCommand;
 import org.martlet.launcher.ring.SecretCommand;
@@ -18,6 +24,7 @@ import org.martlet.launcher.role.NodeCommand;
 import org.martlet.launcher.role.ObjectServerCommand;
 import org.martlet.launcher.role.ProxyServerCommand;
 import org.martlet.launcher.segments.SegmentsCommand;
+import org.martlet.launcher.serve.ServeCommand;
 import org.martlet.launcher.status.AccountsCommand;
 import org.martlet.launcher.status.FinalizeCommand;
 import org.martlet.launcher.status.LogCommand;
@@ -36,16 +43,19 @@ import org.martlet.ringbuilder.cli.RingBuilderCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
 /// The one command.
 @Command(
     name = "martlet",
-    description = "A distributed object store that speaks the OpenStack Swift API.",
+    description =
+        "An object store with the S3 and Swift APIs and a web console, for one machine or many.",
+    commandListHeading = "",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    footer = {"", "Try it: martlet up"})
+    footer = {"", "Try it: martlet up", "More about a command: martlet help COMMAND"})
 public final class Martlet implements Runnable {
   private static final int USAGE_WIDTH = 100;
   private static final int EXIT_MISTAKE = 1;
@@ -81,7 +91,15 @@ public final class Martlet implements Runnable {
 
   static CommandLine commandLine(String... arguments) {
     CommandLine command = new CommandLine(new Martlet());
-    wanted(arguments).forEach(command::addSubcommand);
+    List<CommandGroup> groups = groups();
+    wanted(groups, arguments).forEach(command::addSubcommand);
+    command
+        .getHelpSectionMap()
+        .put(
+            UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+            help -> groups.stream().map(group -> group.listed(help)).collect(Collectors.joining()));
+    command.setParameterExceptionHandler(
+        new UnknownCommands(command.getParameterExceptionHandler()));
     command.setUsageHelpWidth(USAGE_WIDTH);
     command.setCaseInsensitiveEnumValuesAllowed(true);
     command.setExecutionExceptionHandler(Martlet::report);
@@ -90,54 +108,67 @@ public final class Martlet implements Runnable {
 
   /// The command that the first argument names, or all of them if it names none. Reading how each
   /// is called takes most of the start of a short command.
-  private static List<Object> wanted(String... arguments) {
-    List<Object> all = all();
+  private static List<Object> wanted(List<CommandGroup> groups, String... arguments) {
+    List<Object> all = groups.stream().flatMap(group -> group.commands().stream()).toList();
     List<Object> named =
         all.stream()
-            .filter(command -> arguments.length > 0 && name(command).equals(arguments[0]))
+            .filter(command -> !(command instanceof HelpCommand))
+            .filter(
+                command -> arguments.length > 0 && CommandGroup.name(command).equals(arguments[0]))
             .toList();
     return named.isEmpty() ? all : named;
   }
 
-  private static String name(Object command) {
-    return command.getClass().getAnnotation(Command.class).name();
-  }
-
-  private static List<Object> all() {
+  /// `docs/reference/commands.md` has the same groups.
+  private static List<CommandGroup> groups() {
     return List.of(
-        new UpCommand(),
-        new ProxyServerCommand(),
-        new ObjectServerCommand(),
-        new ContainerServerCommand(),
-        new NodeCommand(),
-        new KeepPortsCommand(),
-        new InitDeviceCommand(),
-        new RejoinDeviceCommand(),
-        new StatusCommand(),
-        new LogCommand(),
-        new LogLevelCommand(),
-        new WhereCommand(),
-        new AccountsCommand(),
-        new SegmentsCommand(),
-        new KeysCommand(),
-        new UsersCommand(),
-        new AccessCommand(),
-        new ReplicationCommand(),
-        new FinalizeCommand(),
-        new DeviceInfoCommand(),
-        new ObjectInfoCommand(),
-        new RingBuilderCommand(),
-        new RingCommand(),
-        new SecretCommand(),
-        new GetNodesCommand());
+        CommandGroup.of("Start", new UpCommand(), new ServeCommand(MachineServices.server())),
+        CommandGroup.of("Grow and repair", new ClusterCommands(), new DiskCommands()),
+        CommandGroup.of(
+            "Users and buckets",
+            new UsersCommand(),
+            new KeysCommand(),
+            new ApplyFileCommand(),
+            new AccessCommand(),
+            new AccountsCommand()),
+        CommandGroup.of(
+            "Inspect",
+            new StatusCommand(),
+            new LogCommand(),
+            new WhereCommand(),
+            new DeviceInfoCommand(),
+            new ObjectInfoCommand(),
+            new HelpCommand()),
+        CommandGroup.of(
+            "Maintain",
+            new ReplicationCommand(),
+            new SegmentsCommand(),
+            new RejoinDeviceCommand(),
+            new FinalizeCommand(),
+            new SecretCommand(),
+            new LogLevelCommand()),
+        CommandGroup.of(
+            "Set up a cluster by hand",
+            new NodeCommand(),
+            new ProxyServerCommand(),
+            new ObjectServerCommand(),
+            new ContainerServerCommand(),
+            new KeepPortsCommand(),
+            new InitDeviceCommand(),
+            new RingBuilderCommand(),
+            new RingCommand(),
+            new GetNodesCommand()));
   }
 
-  /// For a mistake of the user, prints only its message. Anything else is a defect, and is printed
-  /// with its stack trace.
+  /// For a mistake of the user, or a file that cannot be used, prints only a message. Anything else
+  /// is a defect, and is printed with its stack trace.
   private static int report(Exception e, CommandLine command, CommandLine.ParseResult result) {
     PrintWriter err = command.getErr();
     if (e instanceof UserMistake || e instanceof Md5.Missing) {
       err.println("martlet: " + e.getMessage());
+    } else if ((e instanceof UncheckedIOException ? e.getCause() : e)
+        instanceof FileSystemException fault) {
+      err.println("martlet: " + Failures.inWords(fault));
     } else {
       err.println("martlet: unexpected error, please report it:");
       e.printStackTrace(err);

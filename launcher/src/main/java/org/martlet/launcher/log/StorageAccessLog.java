@@ -50,7 +50,7 @@ public final class StorageAccessLog implements RequestLog {
 
   @Override
   public void ended(Ended request) {
-    if (isOfClients(request.request().rawPath())) {
+    if (isOfClients(request.request().rawPath()) && !isSecondAnswer(request)) {
       if (log.isInfoEnabled()) {
         log.info("{}", new Line(request, clock.instant(), process));
       }
@@ -59,8 +59,17 @@ public final class StorageAccessLog implements RequestLog {
     }
   }
 
+  /// Whether a device has only confirmed a state: the device that served the read has its line.
+  private static boolean isSecondAnswer(Ended request) {
+    return request.status() < SERVER_ERROR
+        && request.request().headers().contains(BackendHeaders.STATE_ONLY);
+  }
+
   /// Whether a path belongs to an object, a container or an account, or to rows for one.
   private static boolean isOfClients(String path) {
+    if (path.startsWith("/cluster.layout")) {
+      return false;
+    }
     int second = path.indexOf('/', 1);
     if (second < 0) {
       return !path.equals("/healthcheck")

@@ -17,14 +17,21 @@ record DiskUse(
     @Nullable String fault,
     long total,
     long usable,
-    String fileSystem) {
+    String fileSystem,
+    Place place) {
 
-  static DiskUse failed(String device, String fault) {
-    return new DiskUse(device, false, fault, 0, 0, "");
+  /// @param directory where the device is, behind a link to it; empty if unknown
+  /// @param isEmpty whether it is certain that no device is there
+  record Place(String directory, boolean isEmpty) {
+    static final Place UNKNOWN = new Place("", false);
   }
 
-  static DiskUse notMounted(String device) {
-    return new DiskUse(device, false, null, 0, 0, "");
+  static DiskUse failed(String device, String fault, Place place) {
+    return new DiskUse(device, false, fault, 0, 0, "", place);
+  }
+
+  static DiskUse notMounted(String device, Place place) {
+    return new DiskUse(device, false, null, 0, 0, "", place);
   }
 
   boolean isWell() {
@@ -48,10 +55,12 @@ record DiskUse(
     return json;
   }
 
-  /// The same with the file system, because two devices may share one.
+  /// The same with the file system, because two devices may share one, and with its place.
   Map<String, Object> described() {
     Map<String, Object> json = usage();
     json.put("file_system", fileSystem);
+    json.put("directory", place.directory());
+    json.put("empty", place.isEmpty());
     return json;
   }
 }

@@ -7,11 +7,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskSpace;
 
@@ -31,7 +33,8 @@ public final class DiskUses {
   private final MountCheck check;
   private final LongSupplier nanos;
   private final Duration patience;
-  private final TreeMap<String, Measuring> devices = new TreeMap<>();
+  private final Collection<String> names;
+  private final Map<String, Measuring> devices = new ConcurrentHashMap<>();
 
   /// Knows whether a device's disk is mounted.
   @FunctionalInterface
@@ -40,7 +43,7 @@ public final class DiskUses {
   }
 
   /// @param root of the devices' directories
-  /// @param names of the devices
+  /// @param names a view of the present devices
   public DiskUses(
       Path root, Collection<String> names, Disk disk, MountCheck check, LongSupplier nanos) {
     this(root, names, disk, check, nanos, PATIENCE);
@@ -58,7 +61,7 @@ public final class DiskUses {
     this.check = check;
     this.nanos = nanos;
     this.patience = patience;
-    names.forEach(name -> devices.put(name, new Measuring(name)));
+    this.names = names;
   }
 
   Path root() {
@@ -66,28 +69,42 @@ public final class DiskUses {
   }
 
   List<String> names() {
-    return List.copyOf(devices.keySet());
+    return names.stream().sorted().toList();
   }
 
   /// The results for all devices, by name; completes within seconds and never fails.
   CompletableFuture<List<DiskUse>> measure() {
     List<CompletableFuture<DiskUse>> asked = new ArrayList<>();
-    devices.values().forEach(device -> asked.add(device.ask()));
+    List<String> now = names();
+    devices.keySet().retainAll(now);
+    now.forEach(name -> asked.add(devices.computeIfAbsent(name, Measuring::new).ask()));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
   }
 
   private DiskUse measure(String name) {
     Path device = root.resolve(name);
+    DiskUse.Place place = DiskUse.Place.UNKNOWN;
     try {
+      Path directory =
+          Files.isSymbolicLink(device) ? root.resolve(Files.readSymbolicLink(device)) : device;
+      place = new DiskUse.Place(directory.toAbsolutePath().normalize().toString(), false);
       if (!check.isMounted(device)) {
-        return DiskUse.notMounted(name);
+        return DiskUse.notMounted(name, place);
       }
       DiskSpace space = disk.space(device);
       String fileSystem = String.valueOf(Files.getAttribute(device, "unix:dev"));
-      return new DiskUse(name, true, null, space.total(), space.usable(), fileSystem);
+      return new DiskUse(
+          name,
+          true,
+          null,
+          space.total(),
+          space.usable(),
+          fileSystem,
+          new DiskUse.Place(
+              place.directory(), Files.notExists(device.resolve(DeviceIdentity.FILE))));
     } catch (IOException e) {
-      return DiskUse.failed(name, String.valueOf(e));
+      return DiskUse.failed(name, String.valueOf(e), place);
     }
   }
 
@@ -106,7 +123,9 @@ public final class DiskUses {
           .copy()
           .completeOnTimeout(
               DiskUse.failed(
-                  name, "the disk does not answer within " + patience.toSeconds() + " s"),
+                  name,
+                  "the disk does not answer within " + patience.toSeconds() + " s",
+                  DiskUse.Place.UNKNOWN),
               patience.toMillis(),
               TimeUnit.MILLISECONDS);
     }
@@ -128,7 +147,7 @@ public final class DiskUses {
       try {
         begun.complete(measure(name));
       } catch (RuntimeException | Error e) {
-        begun.complete(DiskUse.failed(name, String.valueOf(e)));
+        begun.complete(DiskUse.failed(name, String.valueOf(e), DiskUse.Place.UNKNOWN));
       }
     }
   }

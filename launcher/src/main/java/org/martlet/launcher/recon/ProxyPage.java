@@ -1,8 +1,11 @@
 package org.martlet.launcher.recon;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
@@ -15,7 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,
 /// because everybody can reach the port of a proxy. The answer has `instance`, `version`,
-/// `started`, `time`, and `clients`, which are [ClientFigures].
+/// `started`, `time`, `clients`, which are [ClientFigures], `majorities`, which older releases
+/// lack, and `continued`: when the proxy last went on without a majority, or null.
 ///
 /// - Threads: any.
 public final class ProxyPage {
@@ -29,7 +33,13 @@ public final class ProxyPage {
   private final JsonMapper json = JsonMapper.builder().build();
 
   private record Answer(
-      String instance, String version, String started, String time, ClientFigures clients) {}
+      String instance,
+      String version,
+      String started,
+      String time,
+      ClientFigures clients,
+      boolean majorities,
+      @Nullable String continued) {}
 
   /// @param registry with the proxy's requests
   public ProxyPage(
@@ -63,6 +73,13 @@ public final class ProxyPage {
     };
   }
 
+  private @Nullable String continued() {
+    @Nullable Gauge last = registry.find("martlet.proxy.without.majority.last").gauge();
+    return last != null && last.value() > 0
+        ? Instant.ofEpochSecond((long) last.value()).toString()
+        : null;
+  }
+
   private Response answer() {
     Answer answer =
         new Answer(
@@ -70,7 +87,9 @@ public final class ProxyPage {
             instance.version(),
             instance.started().toString(),
             clock.instant().toString(),
-            ClientFigures.of(registry));
+            ClientFigures.of(registry),
+            true,
+            continued());
     return new Response(
         200,
         Headers.of("Content-Type", "application/json"),

@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
     name = "segments",
     mixinStandardHelpOptions = true,
     description = {
-      "List the objects of a container that no large object and no symlink of its account refers to;"
-          + " earlier versions count, too. With --delete, remove them.",
+      "Find orphaned segments: the objects of a container that no large object and no symlink of its"
+          + " account refers to; earlier versions count, too. With --delete, remove them.",
       "Every object of the container counts as a segment: name a container that has nothing else,"
           + " such as videos_segments."
     },

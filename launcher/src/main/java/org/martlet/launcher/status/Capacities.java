@@ -20,15 +20,24 @@ import org.martlet.common.ring.RingDevice;
 /// bytes to a device, and the device with the least `free × partitions / parts` sets the limit.
 /// Devices on one file system share its free space. The reserve of a device is not subtracted.
 final class Capacities {
+  /// The states of devices that do not tell how many objects they have.
+  private static final Set<String> UNCOUNTED =
+      Set.of("unknown", "missing", "refused", "not_mounted", "no_answer");
+
   private final Map<String, ClusterStatus.Device> devices = new HashMap<>();
+  private final List<Filling> filling;
 
   /// @param devices all of the object rings
-  Capacities(List<ClusterStatus.Device> devices) {
+  /// @param filling those whose objects say nothing about how many there are
+  Capacities(List<ClusterStatus.Device> devices, List<Filling> filling) {
+    this.filling = filling;
     devices.forEach(device -> this.devices.put(device.node() + "/" + device.device(), device));
   }
 
   /// @param byPolicy the objects and bytes on devices by policy, including all copies
-  ClusterStatus.Capacity of(Map<StoragePolicy, Ring> rings, Map<Integer, long[]> byPolicy) {
+  /// @param own those of the cluster itself, each counted once
+  ClusterStatus.Capacity of(
+      Map<StoragePolicy, Ring> rings, Map<Integer, long[]> byPolicy, Map<Integer, long[]> own) {
     long raw = 0;
     long used = 0;
     long free = 0;
@@ -47,7 +56,12 @@ final class Capacities {
     List<ClusterStatus.PolicyCapacity> policies = new ArrayList<>();
     rings.forEach(
         (policy, ring) ->
-            policies.add(of(policy, ring, byPolicy.getOrDefault(policy.index(), new long[2]))));
+            policies.add(
+                of(
+                    policy,
+                    ring,
+                    byPolicy.getOrDefault(policy.index(), new long[2]),
+                    own.getOrDefault(policy.index(), new long[2]))));
     return new ClusterStatus.Capacity(raw, used, free, complete, policies);
   }
 
@@ -70,10 +84,12 @@ final class Capacities {
     }
   }
 
-  private ClusterStatus.PolicyCapacity of(StoragePolicy policy, Ring ring, long[] stored) {
+  private ClusterStatus.PolicyCapacity of(
+      StoragePolicy policy, Ring ring, long[] stored, long[] own) {
     double replicas = ring.replicaCount();
     Map<String, Share> shares = new HashMap<>();
     boolean known = true;
+    long counted = 0;
     Map<DeviceId, Long> parts = parts(ring);
     for (RingDevice device : ring.devices()) {
       long held = parts.getOrDefault(device.id(), 0L);
@@ -82,6 +98,7 @@ final class Capacities {
       if (held == 0) {
         continue;
       }
+      counted += found == null || UNCOUNTED.contains(found.state()) ? 0 : held;
       if (found == null || disk == null) {
         known = false;
       } else {
@@ -101,14 +118,34 @@ final class Capacities {
         least = share;
       }
     }
+    Count count = new Count(counted, stored[0], stored[1]).without(filling(policy, parts));
+    double copies = Math.max(1, count.parts()) / (double) ring.partitionCount();
     return new ClusterStatus.PolicyCapacity(
         policy.index(),
         policy.name(),
         replicas,
-        Math.round(stored[0] / replicas),
-        Math.round(stored[1] / replicas),
+        Math.max(0, Math.round(count.objects() / copies) - own[0]),
+        Math.max(0, Math.round(count.bytes() / copies) - own[1]),
         known && least != null ? (Long) (long) leastBytes : null,
         known && least != null ? least.device : null);
+  }
+
+  /// What some devices hold, and how many replicas of partitions the ring gives them.
+  private record Count(long parts, long objects, long bytes) {
+    /// Unless no device would be left, as in a new cluster.
+    Count without(Count some) {
+      return some.parts >= parts
+          ? this
+          : new Count(parts - some.parts, objects - some.objects, bytes - some.bytes);
+    }
+  }
+
+  private Count filling(StoragePolicy policy, Map<DeviceId, Long> parts) {
+    List<Filling> some = filling.stream().filter(one -> one.policy() == policy.index()).toList();
+    return new Count(
+        some.stream().mapToLong(one -> parts.getOrDefault(one.device().id(), 0L)).sum(),
+        some.stream().mapToLong(Filling::objects).sum(),
+        some.stream().mapToLong(Filling::bytes).sum());
   }
 
   private static Map<DeviceId, Long> parts(Ring ring) {

@@ -37,7 +37,8 @@ record ClusterStatus(
     Outbox outbox,
     Capacity capacity,
     Copies copies,
-    Remaining remaining) {
+    Remaining remaining,
+    Reads consistency) {
   static final int FORMAT = 1;
 
   /// All processes: nodes, then proxies.
@@ -55,12 +56,18 @@ record ClusterStatus(
     NOTE
   }
 
-  /// @param about a node or device
+  /// @param about nodes or devices
   /// @param problem as a text
   /// @param advice what to do
   /// @param command does so, on any machine with the rings; null if no single command can
+  /// @param localCommand completes the advice, on the machine that has the problem; or null
   record Warning(
-      Level level, String about, String problem, String advice, @Nullable String command) {}
+      Level level,
+      String about,
+      String problem,
+      String advice,
+      @Nullable String command,
+      @Nullable String localCommand) {}
 
   /// @param address the first of its addresses
   /// @param services with their ports: `object 6200`
@@ -255,6 +262,21 @@ record ClusterStatus(
   /// @param afterStop the same as `online` after that machine has stopped
   record PolicyCopies(
       int policy, String name, List<Long> online, @Nullable String machine, List<Long> afterStop) {}
+
+  /// What reads see.
+  ///
+  /// @param current whether every read sees every acknowledged write, as far as servers report
+  /// @param olderServers the processes that run a release without this promise
+  /// @param withoutMajority when a proxy last went on without a majority; null if replication has
+  ///     caught up since
+  record Reads(
+      boolean current,
+      List<String> olderServers,
+      @Nullable String withoutMajority,
+      List<PolicyConsistency> policies) {}
+
+  /// @param consistency `strong` or `available`
+  record PolicyConsistency(int policy, String name, String consistency) {}
 
   /// Data that has to move to other devices.
   ///

@@ -29,11 +29,15 @@ final class CopiesOnline {
   /// @param checked whether all devices have sent each other what they lacked
   CopiesOnline(List<ClusterStatus.Device> devices, boolean checked) {
     for (ClusterStatus.Device device : devices) {
-      if (SERVING.contains(device.state())) {
+      if (serves(device)) {
         serving.add(device.node() + "/" + device.device());
       }
     }
     this.checked = checked;
+  }
+
+  static boolean serves(ClusterStatus.Device device) {
+    return SERVING.contains(device.state());
   }
 
   ClusterStatus.Copies of(Map<StoragePolicy, Ring> rings) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "log",
     mixinStandardHelpOptions = true,
     description = {
-      "Show the latest warnings and errors of all servers, and the requests that they answered with"
+      "Show the latest warnings and errors of all servers. They include the requests that got"
           + " a server error. Each server remembers the last 200 of both until it restarts. Equal"
           + " ones are shown once, with their number."
     },

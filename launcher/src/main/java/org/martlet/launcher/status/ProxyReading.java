@@ -1,7 +1,9 @@
 package org.martlet.launcher.status;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,8 +27,7 @@ record ProxyReading(Endpoint proxy, Survey survey) {
   ClusterStatus.Proxy status() {
     StorageNodes.Reply reply = survey.answer(proxy, ProxyPage.PATH);
     Facts facts = Facts.of(reply);
-    // One of an older release answers that it does not know the request.
-    boolean answers = reply.json() != null || (reply.status() != 0 && reply.status() != REFUSED);
+    boolean answers = answers(reply);
     List<String> services = List.of("proxy " + proxy.port());
     ClusterStatus.Node node =
         facts.isThere()
@@ -41,6 +42,23 @@ record ProxyReading(Endpoint proxy, Survey survey) {
                 survey.ready(proxy),
                 null);
     return new ClusterStatus.Proxy(node, facts.text("instance"), clients(facts.at("clients")));
+  }
+
+  /// One of an older release answers that it does not know the request.
+  private static boolean answers(StorageNodes.Reply reply) {
+    return reply.json() != null || (reply.status() != 0 && reply.status() != REFUSED);
+  }
+
+  /// Whether it runs a release that reads from one replica. A proxy of a cluster that signs nothing
+  /// tells nothing.
+  boolean isOlder(boolean signs) {
+    StorageNodes.Reply reply = survey.answer(proxy, ProxyPage.PATH);
+    return signs && answers(reply) && !Facts.of(reply).isTrue("majorities");
+  }
+
+  /// When it last went on without a majority.
+  Optional<Instant> continued() {
+    return Facts.of(survey.answer(proxy, ProxyPage.PATH)).moment("continued");
   }
 
   private static @Nullable ClientFigures clients(Facts facts) {

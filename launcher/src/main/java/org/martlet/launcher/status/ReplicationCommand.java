@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "replication",
     mixinStandardHelpOptions = true,
     description = {
-      "Pause or resume replication on all storage nodes that the object rings name, or start a"
-          + " pass.",
+      "Pause or resume replication on all storage nodes, or start a pass.",
       "A pause lasts until you resume replication or restart the node; martlet status shows it."
     },
     footer = {"", "Exit code: 0 all nodes did so; 1 some did not; 2 no node answers."})

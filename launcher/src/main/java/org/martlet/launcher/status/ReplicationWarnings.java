@@ -1,9 +1,10 @@
 package org.martlet.launcher.status;
 
+import static org.martlet.launcher.status.Findings.host;
+import static org.martlet.launcher.status.Findings.some;
+
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.launcher.status.ClusterStatus.Level;
 import org.martlet.launcher.status.ClusterStatus.Pass;
 import org.martlet.launcher.status.ClusterStatus.PeerDown;
 import org.martlet.launcher.status.ClusterStatus.PeerFault;
-import org.martlet.launcher.status.ClusterStatus.Warning;
 import org.martlet.launcher.terminal.Words;
 
 /// The problems of replication that an operator should act on. Every device reports every peer that
@@ -27,7 +26,8 @@ final class ReplicationWarnings {
   private static final Duration OVERDUE = Duration.ofHours(24);
   private static final Duration RECENTLY = Duration.ofHours(1);
   private static final long YOUNG_SECONDS = 600;
-  private static final int SHOWN = 3;
+
+  private static final String RESUME = "martlet replication resume";
 
   /// How a server begins the reason for a delay when its own device is at fault.
   private static final String LOCAL_FAULT = "this device:";
@@ -35,17 +35,15 @@ final class ReplicationWarnings {
   private final ClusterStatus status;
   private final Instant now;
 
+  private final Findings found;
+
   /// Servers and devices (`address/device`) that have a warning of their own.
   private final TreeSet<String> explained = new TreeSet<>();
 
-  private final List<Warning> found = new ArrayList<>();
-
-  ReplicationWarnings(ClusterStatus status, Instant now) {
+  ReplicationWarnings(ClusterStatus status, Instant now, Findings found) {
     this.status = status;
     this.now = now;
-    status.nodes().stream()
-        .filter(node -> !node.reachable())
-        .forEach(node -> explained.addAll(node.addresses()));
+    this.found = found;
     for (ClusterStatus.Device device : status.devices()) {
       if (!device.state().equals("online")) {
         explained.add(device.node() + "/" + device.device());
@@ -58,35 +56,28 @@ final class ReplicationWarnings {
     }
   }
 
-  List<Warning> take() {
+  void find() {
     peersDown();
     peerFaults();
-    byNode(pass -> pass.waiting().contains("paused"))
-        .forEach(
-            (node, passes) ->
-                found.add(
-                    new Warning(
-                        Level.WARNING,
-                        node,
-                        "replication is paused",
-                        "martlet replication resume",
-                        "martlet replication resume")));
-    for (Pass pass : status.replication()) {
-      ofOneDevice(pass);
+    List<String> paused = nodes(pass -> pass.waiting().contains("paused"));
+    if (!paused.isEmpty()) {
+      found.add(
+          Level.WARNING, some(paused), "replication is paused", Remedy.anywhere(RESUME, RESUME));
     }
-    byNode(this::isOverdue)
-        .forEach(
-            (node, passes) ->
-                add(
-                    Level.WARNING,
-                    node,
-                    "no pass has reached all peers for more than a day, for " + names(passes),
-                    "the section Replication waits below says what they wait for"));
-    return List.copyOf(found);
+    heldRecords();
+    localFaults();
+    List<String> overdue = nodes(this::isOverdue);
+    if (!overdue.isEmpty() && paused.isEmpty() && !found.isHindered()) {
+      add(
+          Level.WARNING,
+          some(overdue),
+          "no replication pass has reached all peers for more than a day",
+          "martlet status --all says what the passes wait for");
+    }
   }
 
   private void add(Level level, String about, String problem, String advice) {
-    found.add(new Warning(level, about, problem, advice, null));
+    found.add(level, about, problem, Remedy.of(advice));
   }
 
   /// Nodes that do not answer replication, by the host name or address that peers use for them.
@@ -101,13 +92,24 @@ final class ReplicationWarnings {
           servers.add(server);
           faults
               .computeIfAbsent(
-                  new Target(node(server), host(down.address())), target -> new TreeMap<>())
+                  new Target(found.process(server), host(down.address())),
+                  target -> new TreeMap<>())
               .putIfAbsent(pass.node(), plain(down.peer(), down.fault()));
         }
       }
     }
+    // A node that several others miss is cut off, and misses them in turn.
+    Set<String> isolated = new TreeSet<>();
     faults.forEach(
         (target, byNode) -> {
+          if (byNode.size() > 1) {
+            isolated.add(target.node());
+          }
+        });
+    faults.values().removeIf(byNode -> byNode.size() == 1 && isolated.containsAll(byNode.keySet()));
+    faults.forEach(
+        (target, byNode) -> {
+          found.hinder();
           boolean sameHost = host(target.node()).equals(target.host());
           add(
               Level.WARNING,
@@ -142,7 +144,7 @@ final class ReplicationWarnings {
         if (isExplained(pass, fault.peer())) {
           continue;
         }
-        String server = node(server(fault.peer()));
+        String server = found.process(server(fault.peer()));
         Level level = isPassing(pass) ? Level.NOTE : Level.WARNING;
         Trouble trouble = new Trouble(level, plain(fault.peer(), fault.last()), new TreeSet<>());
         trouble.nodes().add(pass.node());
@@ -162,7 +164,11 @@ final class ReplicationWarnings {
   private boolean isExplained(Pass pass, String peer) {
     return explained.contains(peer)
         || explained.contains(server(peer))
-        || lacksRing(node(server(peer)), pass.ring());
+        || found.isCutOff(server(peer))
+        || found.isCutOff(pass.node())
+        || found.isAiling(
+            found.process(server(peer)) + peer.substring(server(peer).length()).replace('/', ' '))
+        || lacksRing(found.process(server(peer)), pass.ring());
   }
 
   /// Normal while an operator adds a storage policy to one server after the other.
@@ -173,40 +179,46 @@ final class ReplicationWarnings {
         .anyMatch(lag -> lag.version() < 0 && lag.node().equals(node));
   }
 
-  private void ofOneDevice(Pass pass) {
-    String about = pass.node() + " " + pass.device() + " " + pass.ring();
-    if (pass.handoffsHeld() > 0) {
-      add(
-          Level.WARNING,
-          about,
-          Words.count(pass.handoffsHeld())
-              + " old records that no primary knows are kept here and not handed over",
-          "see docs/run/alerts.md: their objects may have been deleted while the device was away");
-    }
-    pass.waiting().stream()
-        .filter(reason -> reason.startsWith(LOCAL_FAULT))
+  private void heldRecords() {
+    Findings.grouped(
+            status.replication().stream().filter(pass -> pass.handoffsHeld() > 0),
+            ReplicationWarnings::disk)
         .forEach(
-            reason ->
+            (disk, passes) ->
                 add(
                     Level.WARNING,
-                    about,
-                    "its passes end early, because of " + reason,
-                    "look at the device and at the server's log"));
+                    disk,
+                    Words.count(passes.stream().mapToLong(Pass::handoffsHeld).sum())
+                        + " old records that no primary knows are kept here and not handed over",
+                    "see docs/run/alerts.md: their objects may have been deleted while the device was away"));
   }
 
-  private Map<String, List<Pass>> byNode(Predicate<Pass> which) {
-    return status.replication().stream()
-        .filter(which)
-        .collect(Collectors.groupingBy(Pass::node, TreeMap::new, Collectors.toList()));
+  /// Passes that fail on their own disk, unless that has a warning.
+  private void localFaults() {
+    Map<String, String> faults = new LinkedHashMap<>();
+    for (Pass pass : status.replication()) {
+      pass.waiting().stream()
+          .filter(reason -> reason.startsWith(LOCAL_FAULT))
+          .forEach(reason -> faults.putIfAbsent(disk(pass), reason));
+    }
+    faults.forEach(
+        (disk, reason) -> {
+          if (!found.isAiling(disk)) {
+            add(
+                Level.WARNING,
+                disk,
+                "its passes end early, because of " + reason,
+                "look at the device and at the server's log");
+          }
+        });
   }
 
-  private static String names(List<Pass> passes) {
-    return some(passes.stream().map(pass -> pass.device() + " " + pass.ring()).toList());
+  private static String disk(Pass pass) {
+    return pass.node() + " " + pass.device();
   }
 
-  private static String some(Collection<String> names) {
-    String first = names.stream().limit(SHOWN).collect(Collectors.joining(", "));
-    return names.size() <= SHOWN ? first : first + " and " + (names.size() - SHOWN) + " more";
+  private List<String> nodes(Predicate<Pass> which) {
+    return status.replication().stream().filter(which).map(Pass::node).toList();
   }
 
   /// A fault without the peer's name before it, whichever of its addresses that has.
@@ -214,20 +226,6 @@ final class ReplicationWarnings {
     int end = fault.indexOf(peer.substring(server(peer).length()) + ": ");
     boolean named = end > 0 && fault.indexOf(' ') > end;
     return named ? fault.substring(fault.indexOf(' ') + 1) : fault;
-  }
-
-  /// The first address of the process that has this one.
-  private String node(String server) {
-    return status.nodes().stream()
-        .filter(node -> node.addresses().contains(server))
-        .map(ClusterStatus.Node::address)
-        .findFirst()
-        .orElse(server);
-  }
-
-  private static String host(String address) {
-    int colon = address.lastIndexOf(':');
-    return colon < 0 ? address : address.substring(0, colon);
   }
 
   /// The address in `address/device`.

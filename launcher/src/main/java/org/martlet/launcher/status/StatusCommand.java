@@ -18,9 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "status",
     mixinStandardHelpOptions = true,
     description = {
-      "Show whether a cluster is healthy, and for each problem what to do about it. Then its"
-          + " nodes, devices, rings and capacity, and the progress of replication and the other"
-          + " background services: done, left, rate, time to the end, and why they wait.",
+      "Show whether a cluster is healthy, and for each problem what to do about it. Then its capacity and its machines.",
       "The command asks all servers that the rings name, and waits at most five seconds for each."
     },
     footer = {
@@ -30,6 +28,12 @@ import tools.jackson.databind.json.JsonMapper;
     })
 public final class StatusCommand extends ClusterCommand {
   private static final double DEFAULT_SECONDS = 2;
+
+  @Option(
+      names = "--all",
+      description =
+          "Also show every process, device and ring, and the progress of replication and the other background services.")
+  private boolean all;
 
   @Option(
       names = "--json",
@@ -60,12 +64,16 @@ public final class StatusCommand extends ClusterCommand {
       out.println(
           json
               ? mapper(true).writeValueAsString(status)
-              : new StatusSheet(status, null, paint).text().stripTrailing());
+              : text(new StatusSheet(status, null, paint)).stripTrailing());
       return status.healthy() ? WELL : UNWELL;
     }
     try (Screen screen = json ? Screen.none(out) : Screen.of(out)) {
       return watch(nodes, screen, paint);
     }
+  }
+
+  private String text(StatusSheet sheet) {
+    return all ? sheet.all() : sheet.text();
   }
 
   private static ClusterStatus survey(StorageNodes nodes) {
@@ -100,7 +108,7 @@ public final class StatusCommand extends ClusterCommand {
         if (json) {
           screen.line(json(status));
         } else if (screen.isLive()) {
-          screen.draw(sheet.text());
+          screen.draw(text(sheet));
         } else {
           screen.line(sheet.line());
         }

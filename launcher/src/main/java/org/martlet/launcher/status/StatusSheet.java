@@ -1,38 +1,59 @@
 package org.martlet.launcher.status;
 
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.launcher.terminal.Paint;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.Words;
 
-/// A cluster's status for people: problems come first.
+/// A cluster's status for people: the verdict, the problems, the space and the machines.
 ///
 /// @param rates null if there was no earlier sample
 record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
-  private static final int SHOWN = 200;
+  /// Of a larger cluster, the machines with a problem come first.
+  private static final int MACHINES = 8;
 
+  /// About 20 lines for a healthy cluster of any size.
   String text() {
-    StringBuilder text = new StringBuilder(headline()).append('\n').append(copies());
-    for (ClusterStatus.Warning warning : status.warnings()) {
-      text.append(warning(warning));
-    }
+    Sheet sheet = overview();
+    sheet.section("More: martlet status --all");
+    return verdict() + '\n' + sheet;
+  }
+
+  /// The same with all details.
+  String all() {
+    Sheet sheet = overview();
+    new DetailSheet(status).addTo(sheet);
+    return verdict() + '\n' + sheet;
+  }
+
+  private String verdict() {
+    return headline()
+        + '\n'
+        + copies()
+        + status.warnings().stream().map(this::warning).collect(Collectors.joining());
+  }
+
+  private Sheet overview() {
     Sheet sheet = new Sheet();
-    capacity(sheet);
-    sheet.section("Nodes").table(nodes());
-    sheet.section("Devices").table(devices());
-    sheet.section("Work of the devices").table(work());
-    rings(sheet);
-    replication(sheet);
-    table(sheet, "Single repairs", repairs());
-    table(sheet, "Services", services());
-    listings(sheet);
-    return text.append('\n').append(sheet).toString();
+    sheet.section("Capacity").rows(capacity());
+    List<MachineRow> machines = MachineRow.of(status);
+    Stream<MachineRow> shown =
+        machines.size() <= MACHINES
+            ? machines.stream()
+            : machines.stream().sorted(Comparator.comparing(MachineRow::isWell)).limit(MACHINES);
+    sheet
+        .section("Machines")
+        .table(
+            Stream.concat(Stream.of(MachineRow.HEADINGS), shown.map(MachineRow::cells)).toList());
+    return machines.size() <= MACHINES
+        ? sheet
+        : sheet.line("and " + (machines.size() - MACHINES) + " more");
   }
 
   private String headline() {
@@ -45,9 +66,7 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
             .filter(warning -> warning.level() != ClusterStatus.Level.NOTE)
             .count();
     return paint.red(
-            "The cluster is NOT healthy: "
-                + (count == 1 ? "1 thing needs" : count + " things need")
-                + " attention.")
+            "The cluster is NOT healthy: " + (count == 1 ? "1 problem." : count + " problems."))
         + time;
   }
 
@@ -64,254 +83,50 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
           case NOTE -> "note    ";
         };
     String indent = " ".repeat(11);
+    String command = warning.command() == null ? warning.localCommand() : warning.command();
+    boolean follows = command != null && !command.equals(warning.advice());
     return Sheet.wrapped("  " + level + " ", warning.about() + ": " + warning.problem(), indent)
-        + Sheet.wrapped(indent + "-> ", warning.advice(), indent + "   ");
+        + Sheet.wrapped(indent + "-> ", warning.advice() + (follows ? ":" : ""), indent + "   ")
+        + (follows ? indent + "     " + Sheet.shown(String.valueOf(command)) + '\n' : "");
   }
 
-  private void capacity(Sheet sheet) {
+  private Map<String, String> capacity() {
     ClusterStatus.Capacity capacity = status.capacity();
     Map<String, String> rows = new LinkedHashMap<>();
-    double fill =
-        capacity.rawBytes() == 0 ? 0 : (double) capacity.usedBytes() / capacity.rawBytes();
-    rows.put(
-        "raw",
-        Words.size(capacity.rawBytes())
-            + ", used "
-            + Words.size(capacity.usedBytes())
-            + " ("
-            + Words.percent(fill)
-            + ")"
-            + (capacity.complete() ? "" : ", counting only devices that answer"));
     for (ClusterStatus.PolicyCapacity policy : capacity.policies()) {
       Long usable = policy.usableBytes();
       rows.put(
-          "policy " + policy.policy() + " (" + policy.name() + ")",
-          "%s x %s, %s objects; %s"
+          capacity.policies().size() == 1 ? "stored" : policy.name(),
+          "%s in %s %s, with %s; %s"
               .formatted(
                   Words.size(policy.storedBytes()),
-                  replicas(policy.replicas()),
                   Words.count(policy.objects()),
+                  policy.objects() == 1 ? "object" : "objects",
+                  replicas(policy.replicas()),
                   usable == null
-                      ? "usable space unknown: a device does not report it"
-                      : Words.size(usable) + " more, then " + policy.firstFull() + " is full"));
+                      ? "the room for more is unknown"
+                      : "room for " + Words.size(usable) + " more"));
     }
-    if (rates != null) {
-      rows.put("now", rates.text());
-    }
-    sheet.section("Capacity").rows(rows);
+    double fill =
+        capacity.rawBytes() == 0 ? 0 : (double) capacity.usedBytes() / capacity.rawBytes();
+    rows.put(
+        "disks",
+        "%s of %s used (%s)%s"
+            .formatted(
+                Words.size(capacity.usedBytes()),
+                Words.size(capacity.rawBytes()),
+                Words.percent(fill),
+                capacity.complete() ? "" : ", counting only those that answer"));
+    rows.put("now", rates == null ? "" : rates.text());
+    return rows;
   }
 
   private static String replicas(double replicas) {
-    return replicas == Math.rint(replicas)
-        ? Long.toString((long) replicas)
-        : "%.2f".formatted(replicas);
-  }
-
-  private List<List<String>> nodes() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("node", "serves", "state", "version", "up"));
-    for (ClusterStatus.Node node : status.processes()) {
-      Long uptime = node.uptimeSeconds();
-      rows.add(
-          List.of(
-              node.address(),
-              String.join(", ", node.services()),
-              state(node),
-              Objects.requireNonNullElse(node.version(), "-"),
-              uptime == null ? "-" : Words.duration(uptime)));
-    }
-    return shortened(rows);
-  }
-
-  private static String state(ClusterStatus.Node node) {
-    if (!node.reachable()) {
-      return "NO ANSWER";
-    }
-    return Boolean.FALSE.equals(node.ready()) ? "not ready" : "up";
-  }
-
-  private List<List<String>> devices() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("node", "device", "zone", "state", "size", "fill", "objects", "data"));
-    for (ClusterStatus.Device device : status.devices()) {
-      ClusterStatus.DiskSize disk = device.disk();
-      rows.add(
-          List.of(
-              device.node(),
-              device.device(),
-              "r" + device.region() + "z" + device.zone(),
-              device.state().replace('_', ' '),
-              disk == null ? "-" : Words.size(disk.sizeBytes()),
-              disk == null ? "-" : Words.percent(disk.fill()),
-              Words.count(device.objects()),
-              Words.size(device.bytes())));
-    }
-    return shortened(rows);
-  }
-
-  /// The work of devices, and when they were last checked.
-  private List<List<String>> work() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
-        List.of("node", "device", "errors", "damaged", "queue", "sync", "audited", "compared"));
-    for (ClusterStatus.Device device : status.devices()) {
-      rows.add(
-          List.of(
-              device.node(),
-              device.device(),
-              Words.count(device.errors()),
-              Words.count(device.quarantined()),
-              Words.count(device.waiting() + device.queued()),
-              sync(device),
-              ago(device.lastAudit()),
-              ago(device.lastPass())));
-    }
-    return shortened(rows);
-  }
-
-  private static String sync(ClusterStatus.Device device) {
-    Double mean = device.syncMillis();
-    Double most = device.syncMaxMillis();
-    return mean == null || most == null ? "-" : "%.1f/%.1f ms".formatted(mean, most);
-  }
-
-  private String ago(@Nullable String moment) {
-    return moment == null
-        ? "never"
-        : Words.age(Instant.parse(moment), Instant.parse(status.time())) + " ago";
-  }
-
-  private void rings(Sheet sheet) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("ring", "version", "moved", "servers behind"));
-    for (ClusterStatus.RingState ring : status.rings()) {
-      List<String> lagging = ring.lagging().stream().map(ClusterStatus.Lag::node).toList();
-      rows.add(
-          List.of(
-              ring.ring(),
-              Long.toString(ring.version()),
-              ring.settled() ? "all" : "not yet",
-              lagging.isEmpty() ? "none" : String.join(", ", lagging)));
-    }
-    sheet.section("Rings").table(rows);
-  }
-
-  private void replication(Sheet sheet) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
-        List.of("node", "device", "of", "doing", "done", "left", "to go", "handoffs", "complete"));
-    List<List<String>> traffic = new ArrayList<>();
-    traffic.add(List.of("node", "device", "of", "passes", "sent", "rate/s"));
-    Map<String, List<String>> waits = new LinkedHashMap<>();
-    for (ClusterStatus.Pass pass : status.replication()) {
-      Long eta = pass.etaSeconds();
-      rows.add(
-          List.of(
-              pass.node(),
-              pass.device(),
-              pass.ring(),
-              pass.phase(),
-              Words.count(pass.done()),
-              Words.count(pass.left()),
-              eta == null ? "-" : Words.duration(eta),
-              Words.count(pass.handoffPartitions()),
-              ago(pass.lastComplete())));
-      if (pass.movedBytes() > 0) {
-        traffic.add(
-            List.of(
-                pass.node(),
-                pass.device(),
-                pass.ring(),
-                Words.count(pass.number()),
-                Words.size(pass.movedBytes()),
-                Words.size(pass.bytesPerSecond())));
-      }
-      pass.waiting()
-          .forEach(
-              reason ->
-                  waits
-                      .computeIfAbsent(reason, first -> new ArrayList<>())
-                      .add(pass.node() + " " + pass.device() + " " + pass.ring()));
-    }
-    sheet.section("Replication").line(status.remaining().text()).table(shortened(rows));
-    table(sheet, "Sent by replication", traffic);
-    if (!waits.isEmpty()) {
-      sheet.section("Replication waits");
-      waits.entrySet().stream()
-          .limit(SHOWN)
-          .forEach(wait -> sheet.line(wait.getKey() + " (" + places(wait.getValue()) + ")"));
-    }
-  }
-
-  private static String places(List<String> places) {
-    return places.size() == 1
-        ? places.getFirst()
-        : places.getFirst() + " and " + (places.size() - 1) + " more";
-  }
-
-  private static void table(Sheet sheet, String title, List<List<String>> rows) {
-    if (rows.size() > 1) {
-      sheet.section(title).table(shortened(rows));
-    }
-  }
-
-  /// The first rows, as many as people read; `--json` has all of them.
-  private static List<List<String>> shortened(List<List<String>> rows) {
-    if (rows.size() <= SHOWN) {
-      return rows;
-    }
-    List<List<String>> some = new ArrayList<>(rows.subList(0, SHOWN));
-    some.add(List.of("and " + (rows.size() - SHOWN) + " more: --json has all"));
-    return some;
-  }
-
-  private List<List<String>> repairs() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("node", "device", "queued", "done", "dropped", "lost"));
-    for (ClusterStatus.Repairs repair : status.repairs()) {
-      if (repair.queued() + repair.done() + repair.dropped() + repair.lost() == 0) {
-        continue;
-      }
-      rows.add(
-          List.of(
-              repair.node(),
-              repair.device(),
-              Words.count(repair.queued()),
-              Words.count(repair.done()),
-              Words.count(repair.dropped()),
-              Words.count(repair.lost())));
-    }
-    return rows;
-  }
-
-  private List<List<String>> services() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("node", "service", "done", "left", "errors", "last pass"));
-    for (ClusterStatus.Service service : status.services()) {
-      rows.add(
-          List.of(
-              service.node(),
-              service.service(),
-              Words.count(service.done()),
-              Words.count(service.left()),
-              Words.count(service.errors()),
-              ago(service.lastPass())));
-    }
-    return rows;
-  }
-
-  private void listings(Sheet sheet) {
-    ClusterStatus.Outbox outbox = status.outbox();
-    sheet
-        .section("Listing updates")
-        .line(
-            "%s being sent, %s waiting to be sent again%s"
-                .formatted(
-                    Words.count(outbox.queued()),
-                    Words.count(outbox.due()),
-                    outbox.due() == 0
-                        ? ""
-                        : ", the oldest for " + Words.duration((long) outbox.oldestSeconds())));
+    String number =
+        replicas == Math.rint(replicas)
+            ? Long.toString((long) replicas)
+            : "%.2f".formatted(replicas);
+    return number + (replicas == 1 ? " replica" : " replicas");
   }
 
   /// One line for a log.

@@ -1,5 +1,6 @@
 package org.martlet.launcher.status;
 
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,10 +8,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
@@ -41,6 +45,7 @@ final class StorageNodes implements AutoCloseable {
   private static final int AT_ONCE = 64;
   private static final int MAX_ANSWER = 8 << 20;
   private static final int MAX_DEPTH = 20;
+  private static final int UNAUTHORIZED = 401;
   private static final int MAX_FAULT = 300;
   private static final String NOT_UNDERSTOOD =
       "its answer could not be read; does it run another version?";
@@ -112,7 +117,16 @@ final class StorageNodes implements AutoCloseable {
   /// @param status 0 if there is no answer
   /// @param json null if there is a fault
   /// @param fault why there is no answer; null if there is one
-  record Reply(int status, @Nullable JsonNode json, @Nullable String fault) {}
+  /// @param barrier the kind of the fault, if it is one of these
+  record Reply(
+      int status,
+      @Nullable JsonNode json,
+      @Nullable String fault,
+      Optional<Clues.Barrier> barrier) {
+    Reply(int status, @Nullable JsonNode json, @Nullable String fault) {
+      this(status, json, fault, Optional.empty());
+    }
+  }
 
   /// All servers' answers to one request, in their order.
   Map<Endpoint, Reply> ask(Collection<Endpoint> servers, String method, String target) {
@@ -138,7 +152,7 @@ final class StorageNodes implements AutoCloseable {
           question -> calls.add(client.send(question.server(), method, question.target())));
       long deadline = System.nanoTime() + patience.toNanos();
       for (int i = 0; i < some.size(); i++) {
-        answers.put(some.get(i), reply(NodeClient.await(calls.get(i), deadline, MAX_ANSWER)));
+        answers.put(some.get(i), reply(calls.get(i), deadline));
       }
     }
     return answers;
@@ -147,12 +161,17 @@ final class StorageNodes implements AutoCloseable {
   /// A part of the listing of an account or a container, from the first primary that has it. The
   /// status is 404 if one has none, otherwise 503.
   Response list(ObjectPath path, ListingPart part) {
+    return list(path, part, device -> true);
+  }
+
+  /// The same from those primaries that are worth asking.
+  Response list(ObjectPath path, ListingPart part, Predicate<RingDevice> asked) {
     Ring ring =
         (path.container() == null ? cluster.accountRing() : cluster.containerRing()).current();
     PartitionId partition = ring.partition(cluster.hasher().hash(path));
     String place = partition.value() + PercentCoding.encodePath(path.toString());
     boolean isMissing = false;
-    for (RingDevice device : ring.primaries(partition)) {
+    for (RingDevice device : ring.primaries(partition).stream().filter(asked).toList()) {
       HttpClient.Call call =
           client.send(
               new Endpoint(device.ip(), device.port()),
@@ -168,9 +187,25 @@ final class StorageNodes implements AutoCloseable {
     return Response.empty(isMissing ? 404 : 503);
   }
 
-  private Reply reply(NodeClient.Answer answer) {
+  private static Optional<Clues.Barrier> barrier(HttpClient.Call call, int status) {
+    if (call.response().state() == Future.State.FAILED) {
+      for (@Nullable Throwable e = call.response().exceptionNow(); e != null; e = e.getCause()) {
+        if (e instanceof CertificateException) {
+          return Optional.of(Clues.Barrier.CERTIFICATE);
+        }
+      }
+    }
+    return status == UNAUTHORIZED ? Optional.of(Clues.Barrier.SIGNATURE) : Optional.empty();
+  }
+
+  private Reply reply(HttpClient.Call call, long deadline) {
+    NodeClient.Answer answer = NodeClient.await(call, deadline, MAX_ANSWER);
     if (answer.fault() != null) {
-      return new Reply(answer.status(), null, Facts.shortened(answer.fault(), MAX_FAULT));
+      return new Reply(
+          answer.status(),
+          null,
+          Facts.shortened(answer.fault(), MAX_FAULT),
+          barrier(call, answer.status()));
     }
     try {
       JsonNode root = json.readTree(answer.body());

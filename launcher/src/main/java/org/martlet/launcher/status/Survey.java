@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.log.LogPage;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 
@@ -30,11 +32,15 @@ import org.martlet.launcher.terminal.UserMistake;
 /// that answered for everything else. So it waits only once for a server that is down.
 final class Survey {
   private static final String NODE = "/recon/martlet/node";
-  private static final String DEVICES = "/recon/martlet/devices";
-  private static final String OUTBOX = "/recon/martlet/outbox";
-  private static final String REPLICATION = "/recon/martlet/replication";
+  static final String DEVICES = "/recon/martlet/devices";
+  static final String OUTBOX = "/recon/martlet/outbox";
+  static final String REPLICATION = "/recon/martlet/replication";
   static final String RINGS = "/rings";
   static final String READY = "/ready";
+
+  /// A small page that needs a signature, unlike the others: it shows a secret that differs.
+  private static final String SIGNED = LogPage.PATH;
+
   private static final int UNAVAILABLE = 503;
 
   private final StorageNodes nodes;
@@ -56,17 +62,26 @@ final class Survey {
   /// @throws UserMistake if no server answers
   ClusterStatus take() {
     SortedMap<Endpoint, Set<String>> services = nodes.services();
+    // Read once: a machine may join meanwhile.
+    List<Endpoint> known = cluster.proxies();
     asked = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     who = nodes.ask(services.keySet(), "GET", NODE);
     if (who.values().stream().allMatch(reply -> reply.json() == null)) {
       throw nobody();
     }
     groupByProcess();
-    askTheRest(services);
+    askTheRest(services, known);
     List<ClusterStatus.Node> found = nodes(services);
     List<ClusterStatus.Device> devices = devices();
     List<ClusterStatus.RingState> rings = rings();
     List<ClusterStatus.Pass> passes = passes();
+    List<ProxyReading> proxies =
+        known.stream().map(proxy -> new ProxyReading(proxy, this)).toList();
+    ClusterStatus.Outbox outbox = outbox();
+    ClusterStatus.Copies copies =
+        new CopiesOnline(devices, isCompared(found, passes)).of(objectRings());
+    // While data moves, the other devices still have what a new one lacks.
+    boolean isMoving = !rings.stream().allMatch(ClusterStatus.RingState::settled);
     ClusterStatus status =
         new ClusterStatus(
             ClusterStatus.FORMAT,
@@ -74,31 +89,62 @@ final class Survey {
             true,
             List.of(),
             found,
-            cluster.proxies().stream()
-                .map(proxy -> new ProxyReading(proxy, this).status())
-                .toList(),
+            proxies.stream().map(ProxyReading::status).toList(),
             devices,
             listingDevices(),
             rings,
             passes,
             repairs(),
             services(),
-            outbox(),
-            new Capacities(devices).of(objectRings(), storedByPolicy()),
-            new CopiesOnline(devices, isCompared(found, passes)).of(objectRings()),
-            Remaining.of(passes));
-    return new Warnings(status, silences(), cluster.health(), asked).added();
+            outbox,
+            new Capacities(devices, isMoving ? List.of() : Filling.of(this))
+                .of(
+                    objectRings(),
+                    storedByPolicy(),
+                    new OwnObjects(nodes, this::hasListings).byPolicy()),
+            copies,
+            Remaining.of(passes),
+            consistency(proxies).status(copies, passes, outbox));
+    return new Warnings(status, new ClueReading(this, cluster).clues(), cluster.health(), asked)
+        .added();
   }
 
+  private ConsistencyReading consistency(List<ProxyReading> proxies) {
+    Stream<Endpoint> older =
+        Stream.concat(
+            firsts().stream().filter(node -> !Facts.of(who.get(node)).isTrue("majorities")),
+            proxies.stream()
+                .filter(proxy -> proxy.isOlder(cluster.signs()))
+                .map(ProxyReading::proxy));
+    return new ConsistencyReading(
+        cluster.policies(),
+        older.map(Endpoint::toString).toList(),
+        proxies.stream().flatMap(proxy -> proxy.continued().stream()).max(Instant::compareTo));
+  }
+
+  /// Names each machine once, with what to do.
   private UserMistake nobody() {
     StringBuilder told = new StringBuilder("no storage node answers:");
-    who.forEach(
-        (node, reply) ->
-            told.append("\n  ")
-                .append(node)
-                .append(": ")
-                .append(Sheet.shown(String.valueOf(reply.fault()))));
-    return new UserMistake(told.toString());
+    Findings.grouped(
+            who.entrySet().stream(),
+            one -> one.getKey().host() + " " + reason(one.getValue().fault()))
+        .values()
+        .stream()
+        .map(List::getFirst)
+        .forEach(
+            one ->
+                told.append(
+                    "\n  %s: %s"
+                        .formatted(one.getKey(), Sheet.shown(reason(one.getValue().fault())))));
+    boolean distrusts =
+        who.values().stream()
+            .allMatch(reply -> reply.barrier().equals(Optional.of(Clues.Barrier.CERTIFICATE)));
+    return new UserMistake(
+        told
+            + "\n"
+            + (distrusts
+                ? "Check this machine's clock, the authority in [tls] of its cluster.toml, and whether the certificates have expired."
+                : "Start Martlet there, or check the network between them and this machine."));
   }
 
   /// Maps every address to the first one of the same process.
@@ -118,7 +164,7 @@ final class Survey {
         });
   }
 
-  private void askTheRest(SortedMap<Endpoint, Set<String>> services) {
+  private void askTheRest(SortedMap<Endpoint, Set<String>> services, List<Endpoint> proxies) {
     Stream<StorageNodes.Question> ofAddresses =
         processes.keySet().stream().map(address -> new StorageNodes.Question(address, DEVICES));
     Stream<StorageNodes.Question> ofObjects =
@@ -129,10 +175,9 @@ final class Survey {
         processes.values().stream()
             .flatMap(
                 first ->
-                    Stream.of(RINGS, REPLICATION, READY)
+                    Stream.of(RINGS, REPLICATION, READY, SIGNED)
                         .map(target -> new StorageNodes.Question(first, target)));
-    Stream<StorageNodes.Question> ofProxies =
-        cluster.proxies().stream().flatMap(ProxyReading::questions);
+    Stream<StorageNodes.Question> ofProxies = proxies.stream().flatMap(ProxyReading::questions);
     rest = nodes.ask(Stream.of(ofAddresses, ofObjects, ofProcesses, ofProxies).flatMap(all -> all));
   }
 
@@ -146,6 +191,18 @@ final class Survey {
         rest.get(new StorageNodes.Question(server, target)), "a question that was asked");
   }
 
+  /// All questions so far, with their answers.
+  Map<StorageNodes.Question, StorageNodes.Reply> answers() {
+    Map<StorageNodes.Question, StorageNodes.Reply> all = new LinkedHashMap<>(rest);
+    who.forEach((server, reply) -> all.put(new StorageNodes.Question(server, NODE), reply));
+    return all;
+  }
+
+  /// Whether an address belongs to a storage node that answers.
+  boolean isNode(Endpoint server) {
+    return processes.containsKey(server);
+  }
+
   /// The first addresses of all processes that answer.
   private Set<Endpoint> firsts() {
     return new LinkedHashSet<>(processes.values());
@@ -157,7 +214,8 @@ final class Survey {
         (address, reply) -> {
           Endpoint first = processes.get(address);
           // Group addresses that do not answer by host and reason, for one report each.
-          String group = first == null ? address.host() + " " + reason(reply) : first.toString();
+          String group =
+              first == null ? address.host() + " " + reason(reply.fault()) : first.toString();
           groups.computeIfAbsent(group, begun -> new ArrayList<>()).add(address);
         });
     List<ClusterStatus.Node> found = new ArrayList<>();
@@ -173,9 +231,11 @@ final class Survey {
     return found;
   }
 
-  /// Without the address, which a fault may contain.
-  private static String reason(StorageNodes.Reply reply) {
-    return String.valueOf(reply.fault()).replaceAll("[^ ]*:[0-9]+", "");
+  /// A fault without the address, which it may contain, and without saying that it is one.
+  static String reason(@Nullable String fault) {
+    return String.valueOf(fault)
+        .replaceFirst("^no answer: (cannot connect to [^ ]+: )?", "")
+        .replaceAll(":? ?[^ ]+:[0-9]+", "");
   }
 
   private ClusterStatus.Node node(Endpoint address, List<String> services) {
@@ -245,6 +305,12 @@ final class Survey {
     return reply != null && reply.json() != null;
   }
 
+  private boolean hasListings(RingDevice device) {
+    return deviceOf(new Endpoint(device.ip(), device.port()), device.device())
+        .text("state")
+        .equals("online");
+  }
+
   private static Facts named(List<Facts> all, String device) {
     return all.stream()
         .filter(facts -> facts.text("device").equals(device))
@@ -292,7 +358,7 @@ final class Survey {
                         && Instant.parse(pass.lastComplete()).isAfter(since));
   }
 
-  private Map<StoragePolicy, Ring> objectRings() {
+  Map<StoragePolicy, Ring> objectRings() {
     Map<StoragePolicy, Ring> rings = new LinkedHashMap<>();
     cluster
         .policies()
@@ -457,29 +523,6 @@ final class Survey {
                 error.isEmpty() ? null : error));
       }
     }
-    return found;
-  }
-
-  /// The requests that a server does not answer, although it answers others: so it may have a
-  /// problem.
-  private List<Warnings.Silence> silences() {
-    List<Warnings.Silence> found = new ArrayList<>();
-    rest.forEach(
-        (question, reply) -> {
-          Warnings.Silence.Of of =
-              switch (question.target()) {
-                case DEVICES -> Warnings.Silence.Of.DEVICES;
-                case OUTBOX -> Warnings.Silence.Of.LISTING_UPDATES;
-                case RINGS -> Warnings.Silence.Of.RINGS;
-                case REPLICATION -> Warnings.Silence.Of.REPLICATION;
-                default -> null;
-              };
-          if (of != null && reply.json() == null && processes.containsKey(question.server())) {
-            found.add(
-                new Warnings.Silence(
-                    question.server().toString(), of, String.valueOf(reply.fault())));
-          }
-        });
     return found;
   }
 

@@ -1,7 +1,10 @@
 package org.martlet.launcher.up;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.martlet.proxyserver.auth.TempAuthUser;
 
 /// The text that `up` prints when it serves.
 final class Banner {
@@ -10,18 +13,24 @@ final class Banner {
   /// @param url `http://host:port` of the proxy, for clients on this machine
   /// @param console the web console's URL
   /// @param trusted the certificate that clients must trust, if the proxy uses TLS
+  /// @param users the lines to paste are left out if they lack the sample user
   static String of(
       String url,
       String console,
       Optional<Path> trusted,
+      List<TempAuthUser> users,
       DataDirectory.Identity identity,
       Path data,
       Path log) {
     String auth = url + "/auth/v1.0";
-    return """
-    Martlet is ready: %1$s  (%2$s, %3$s; data in %4$s)
+    String head =
+        """
+        Martlet is ready: %1$s  (%2$s, %3$s; data in %4$s)
 
-      console   %12$s, in a browser
+          console   %12$s, in a browser
+        """;
+    String samples =
+        """
       account   %1$s/v1/AUTH_test
       user      test:tester
       key       testing
@@ -37,9 +46,17 @@ final class Banner {
       AWS_ACCESS_KEY_ID=test:tester AWS_SECRET_ACCESS_KEY=testing aws%11$s --endpoint-url %1$s s3 ls
       rclone%10$s --s3-provider Other --s3-endpoint %1$s --s3-access-key-id test:tester --s3-secret-access-key testing lsd :s3:
       mc alias set martlet %1$s test:tester2 testing2
-
-    Ctrl-C drains and stops; the data stays.
-    """
+    """;
+    String own =
+        """
+          S3        %1$s, with account:user and the user's key
+          Swift     %6$s
+          users     %13$s
+          log       %5$s%7$s
+        """;
+    return (head
+            + (users.stream().anyMatch(Banner::isSample) ? samples : own)
+            + "\nCtrl-C drains and stops; the data stays.\n")
         .formatted(
             url,
             count(identity.devices(), "device"),
@@ -54,7 +71,18 @@ final class Banner {
             option("--os-cacert", trusted),
             option("--ca-cert", trusted),
             option("--ca-bundle", trusted),
-            console);
+            console,
+            users.isEmpty()
+                ? "none in the configuration"
+                : users.stream().map(Banner::login).collect(Collectors.joining(", ")));
+  }
+
+  private static boolean isSample(TempAuthUser user) {
+    return login(user).equals("test:tester") && user.key().equals("testing");
+  }
+
+  private static String login(TempAuthUser user) {
+    return user.account() + ":" + user.user();
   }
 
   private static String option(String name, Optional<Path> file) {

@@ -46,7 +46,8 @@ final class DataDirectory implements AutoCloseable {
   /// @param clusterId made once
   /// @param devices the number of storage devices at its creation
   /// @param replicas the number of copies at its creation
-  record Identity(UUID clusterId, int devices, int replicas) {}
+  /// @param guarded false if an older release made it, which let other machines use sample keys
+  record Identity(UUID clusterId, int devices, int replicas, boolean guarded) {}
 
   /// Opens the directory, or creates one with the devices and replicas in the options.
   ///
@@ -75,7 +76,7 @@ final class DataDirectory implements AutoCloseable {
     Identity identity =
         exists
             ? read(file)
-            : new Identity(UUID.randomUUID(), options.devices(), options.replicas());
+            : new Identity(UUID.randomUUID(), options.devices(), options.replicas(), true);
     DataDirectory directory = new DataDirectory(root, identity, !exists, lock);
     for (Path part : List.of(directory.etc(), directory.rings(), directory.logs())) {
       Files.createDirectories(part);
@@ -133,7 +134,8 @@ final class DataDirectory implements AutoCloseable {
       return new Identity(
           UUID.fromString(json.path("cluster_id").asString("")),
           json.path("devices").asInt(0),
-          json.path("replicas").asInt(0));
+          json.path("replicas").asInt(0),
+          json.path("guarded").asBoolean(false));
     } catch (IllegalArgumentException e) {
       throw new UserMistake(file + " is damaged: " + e.getMessage(), e);
     }
@@ -147,6 +149,7 @@ final class DataDirectory implements AutoCloseable {
     json.put("cluster_id", identity.clusterId().toString());
     json.put("devices", identity.devices());
     json.put("replicas", identity.replicas());
+    json.put("guarded", identity.guarded());
     byte[] text = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
     AtomicFile.write(root.resolve("martlet.json"), out -> out.write(text));
   }

@@ -22,9 +22,11 @@ import org.martlet.launcher.cluster.RingFetching;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.machine.OwnCertificate;
 import org.martlet.launcher.role.ConsoleService;
 import org.martlet.launcher.role.ProxyService;
 import org.martlet.launcher.role.Running;
+import org.martlet.launcher.role.SampleSecrets;
 import org.martlet.launcher.role.SharedRuntime;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.terminal.UserMistake;
@@ -33,9 +35,13 @@ import org.martlet.proxyserver.ConsoleConfig;
 import org.martlet.proxyserver.ListenTlsConfig;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A proxy and a storage node in this process, with one data directory.
 final class EmbeddedCluster {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
+
   /// Less memory than for a real storage machine, because this process shares a laptop.
   private static final KeyValueConfig MEMORY =
       new KeyValueConfig(ByteSize.ofMiB(48), ByteSize.ofMiB(24), 2, 256);
@@ -66,7 +72,7 @@ final class EmbeddedCluster {
       DataDirectory directory = running.add("data directory", DataDirectory.open(options));
       checkSpace(directory.root());
       Logging.toFile(directory.logFile());
-      prepare(directory);
+      prepare(directory, running.add("ports", new PortClaims()));
       Cluster cluster = ServerFiles.cluster(new EmbeddedFiles(directory).clusterFile());
       List<String> missing = new EmbeddedDevices(directory, cluster.id()).initialise();
       ProcessLog log =
@@ -87,6 +93,7 @@ final class EmbeddedCluster {
               tls,
               file.console().withBuilders(directory.rings()));
       checkConsole(config, new EmbeddedFiles(directory).proxyFile());
+      checkSamples(config, directory);
       Optional<ServerTls> shown = runtime.certificates().open(tls.server());
       ProxyServer proxy = start(config, shown, directory, cluster, runtime, running);
       int console =
@@ -107,6 +114,7 @@ final class EmbeddedCluster {
               isSecure(tls)
                   ? tls.server().files().map(TlsFiles::certificate).map(EmbeddedCluster::shown)
                   : Optional.empty(),
+              config.tempAuth().users(),
               directory.identity(),
               shown(directory.root()),
               shown(cluster.log().file().orElse(directory.logFile())));
@@ -133,6 +141,23 @@ final class EmbeddedCluster {
     }
   }
 
+  /// A directory of an older release only gets a warning.
+  private void checkSamples(ProxyServerConfig config, DataDirectory directory) {
+    Optional<String> exposure =
+        new SampleSecrets().add(config).listensAt(config.console().host()).exposure();
+    if (exposure.isEmpty()) {
+      return;
+    }
+    String text =
+        "%s. To serve other machines, use martlet serve DIR, or change the users in %s"
+            .formatted(exposure.get(), shown(new EmbeddedFiles(directory).proxyFile()));
+    if (directory.identity().guarded()) {
+      throw new UserMistake(text);
+    }
+    LOG.warn("{}", text);
+    print("WARNING: " + text + "\n\n");
+  }
+
   private void train(SharedRuntime runtime, int port) {
     int rounds =
         new TrainingLoad(
@@ -146,8 +171,8 @@ final class EmbeddedCluster {
     out.flush();
   }
 
-  private void prepare(DataDirectory directory) throws IOException {
-    EmbeddedRings rings = new EmbeddedRings(directory, options.port() != 0);
+  private void prepare(DataDirectory directory, PortClaims ports) throws IOException {
+    EmbeddedRings rings = new EmbeddedRings(directory, ports, options.port() != 0);
     rings.prepare(InstantSource.system());
     new EmbeddedFiles(directory).write(rings);
   }

@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Base64;
 import org.martlet.common.ring.AtomicFile;
+import org.martlet.launcher.cluster.NewSecret;
 import org.martlet.launcher.up.EmbeddedRings.Kind;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -18,7 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// `proxy-server.toml`, which users may change. The storage servers' files depend on the rings, and
 /// are written at every start.
 final class EmbeddedFiles {
-  private static final int SECRET_BYTES = 32;
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final DataDirectory directory;
@@ -112,14 +110,9 @@ final class EmbeddedFiles {
     hash_suffix = "%s"
     secret = "%s"
     ring_directory = "../rings"
+    consistency = "strong"
     """
-        .formatted(random(), random());
-  }
-
-  private static String random() {
-    byte[] bytes = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        .formatted(NewSecret.random(), NewSecret.random());
   }
 
   private static final String PROXY =

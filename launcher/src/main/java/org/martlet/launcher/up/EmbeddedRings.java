@@ -1,16 +1,11 @@
 package org.martlet.launcher.up;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.terminal.UserMistake;
@@ -30,12 +25,13 @@ final class EmbeddedRings {
   private static final long SEED = 1;
 
   private final DataDirectory directory;
+  private final PortClaims claims;
   private final boolean usualPorts;
   private final Map<Kind, Integer> ports = new EnumMap<>(Kind.class);
 
-  /// @param usualPorts whether to prefer the usual ports. Clusters that start at the same moment
-  ///     would choose the same ones
-  EmbeddedRings(DataDirectory directory, boolean usualPorts) {
+  /// @param usualPorts whether to prefer the usual ports
+  EmbeddedRings(DataDirectory directory, PortClaims claims, boolean usualPorts) {
+    this.claims = claims;
     this.directory = directory;
     this.usualPorts = usualPorts;
   }
@@ -57,12 +53,11 @@ final class EmbeddedRings {
 
   /// Makes missing rings, and replaces ports that are taken.
   void prepare(InstantSource clock) throws IOException {
-    Set<Integer> taken = new HashSet<>();
     try {
       for (Kind kind : Kind.values()) {
         try (BuilderFile file =
             BuilderFile.open(directory.rings().resolve(kind.ring + ".builder"))) {
-          prepare(kind, file, taken, clock);
+          prepare(kind, file, clock);
         }
       }
     } catch (RingBuilderException e) {
@@ -70,21 +65,19 @@ final class EmbeddedRings {
     }
   }
 
-  private void prepare(Kind kind, BuilderFile file, Set<Integer> taken, InstantSource clock)
+  private void prepare(Kind kind, BuilderFile file, InstantSource clock)
       throws IOException, RingBuilderException {
     // The rings of a failed first start may have been made for other options.
     boolean exists = file.exists() && !directory.created();
-    RingBuilder builder = exists ? file.load() : create(kind, taken, clock);
-    int port = portOf(builder);
-    boolean move = exists && (taken.contains(port) || !isFree(port));
+    RingBuilder builder = exists ? file.load() : create(kind, clock);
+    int port = exists ? claims.claim(portOf(builder)) : portOf(builder);
+    boolean move = port != portOf(builder);
     if (move) {
-      port = freePort(0, taken);
       movePort(builder, port);
     }
     if (!exists || move || !Files.exists(file.ringPath())) {
       file.saveWithRing(builder);
     }
-    taken.add(port);
     ports.put(kind, port);
   }
 
@@ -92,11 +85,11 @@ final class EmbeddedRings {
     return ports.getOrDefault(kind, kind.usualPort);
   }
 
-  private RingBuilder create(Kind kind, Set<Integer> taken, InstantSource clock)
+  private RingBuilder create(Kind kind, InstantSource clock)
       throws IOException, RingBuilderException {
     RingBuilder builder =
         RingBuilder.create(UpOptions.PART_POWER, directory.identity().replicas(), MIN_PART_HOURS);
-    int port = freePort(usualPorts ? kind.usualPort : 0, taken);
+    int port = claims.claim(usualPorts ? kind.usualPort : 0);
     List<String> names = directory.deviceNames();
     for (int i = 0; i < names.size(); i++) {
       builder.add(RingDevice.of(new DeviceId(i), REGION, i + 1, HOST, port, names.get(i), WEIGHT));
@@ -114,30 +107,6 @@ final class EmbeddedRings {
   private static void movePort(RingBuilder builder, int port) throws RingBuilderException {
     for (RingDevice device : builder.devices()) {
       builder.update(device.at(device.ip(), port));
-    }
-  }
-
-  /// The wanted port if it is free, otherwise one from the system.
-  private static int freePort(int wanted, Set<Integer> taken) throws IOException {
-    if (wanted != 0 && !taken.contains(wanted) && isFree(wanted)) {
-      return wanted;
-    }
-    while (true) {
-      try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        if (!taken.contains(socket.getLocalPort())) {
-          return socket.getLocalPort();
-        }
-      }
-    }
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-      return true;
-    } catch (IOException e) {
-      return false;
     }
   }
 }

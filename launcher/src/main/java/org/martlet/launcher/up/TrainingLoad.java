@@ -20,6 +20,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.launcher.user.S3Signature;
 
 /// Sends typical requests for small objects over both APIs. The JVM stores what it learns about the
 /// code from them, so that later starts reach full speed sooner.
@@ -60,7 +61,7 @@ final class TrainingLoad {
   /// @return the number of rounds
   int run(int rounds, Duration time) {
     Api swift = swift();
-    Api s3 = new TrainingSignature(proxy.toString(), clock.instant())::request;
+    Api s3 = new S3Signature("test:tester", "testing", proxy.toString(), clock.instant())::request;
     send(swift.request("PUT", CONTAINER, Body.empty()));
     Instant end = clock.instant().plus(time);
     AtomicInteger begun = new AtomicInteger();

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.martlet.launcher.log.Logging;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class UpCommand implements Callable<Integer> {
   private static final int MAX_DEVICES = 64;
+  private static final int USUAL_REPLICAS = 3;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -46,7 +48,7 @@ public final class UpCommand implements Callable<Integer> {
       defaultValue = "127.0.0.1",
       description = {
         "The address for clients; default: ${DEFAULT-VALUE}, this machine only.",
-        "Everybody knows the users' keys: let other machines connect only for a moment."
+        "Any other one is refused while users have the sample keys: see martlet serve."
       })
   private String address = "127.0.0.1";
 
@@ -60,9 +62,8 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      defaultValue = "3",
-      description = "Replicas of each object in a new cluster; default: ${DEFAULT-VALUE}.")
-  private int replicas;
+      description = "Replicas of each object in a new cluster; default: 3, or one on each device.")
+  private @Nullable Integer wantedReplicas;
 
   @Option(
       names = "--tls",
@@ -89,6 +90,7 @@ public final class UpCommand implements Callable<Integer> {
   public Integer call() {
     check(port >= 0 && port <= 65_535, "--port is not in 0..65535: " + port);
     check(devices >= 1 && devices <= MAX_DEVICES, "--devices is not in 1.." + MAX_DEVICES);
+    int replicas = wantedReplicas == null ? Math.min(USUAL_REPLICAS, devices) : wantedReplicas;
     check(replicas >= 1 && replicas <= devices, "--replicas is not in 1.." + devices);
     ParseResult given = spec.commandLine().getParseResult();
     List<String> chosen =

@@ -51,6 +51,12 @@ class StorageAccessLogTest {
   }
 
   @Test
+  void theSecondAnswerOfAReadHasNoLine() {
+    ended("/d1/12/AUTH_test/c/o", true, 0, Headers.of("X-Backend-State-Only", "true"));
+    assertThat(lines()).isEmpty();
+  }
+
+  @Test
   void aLineHasSwiftsFields() {
     ended(
         "/d1/12/AUTH_test/c/o%20p",

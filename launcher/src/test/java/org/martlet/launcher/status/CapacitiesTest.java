@@ -65,7 +65,8 @@ final class CapacitiesTest {
                 RingDevice.of(new DeviceId(2), 1, 2, "host", 6200, "d2", 1)),
             new int[][] {{0, 0, 0, 0}, {1, 1, 1, 2}},
             1);
-    ClusterStatus.Capacity found = new Capacities(devices).of(Map.of(POLICY, ring), Map.of());
+    ClusterStatus.Capacity found =
+        new Capacities(devices, List.of()).of(Map.of(POLICY, ring), Map.of(), Map.of());
     assertThat(found.rawBytes()).isEqualTo(10 * GIB);
     assertThat(found.policies().getFirst().usableBytes()).isEqualTo(4 * GIB);
   }
@@ -78,12 +79,59 @@ final class CapacitiesTest {
             device(1, 3 * GIB, "1"),
             Samples.device("10.0.0.2:6200", "d1", "unknown", null));
     assertThat(of(devices).usableBytes()).isNull();
-    assertThat(new Capacities(devices).of(Map.of(POLICY, ring()), Map.of()).complete()).isFalse();
+    assertThat(
+            new Capacities(devices, List.of())
+                .of(Map.of(POLICY, ring()), Map.of(), Map.of())
+                .complete())
+        .isFalse();
+  }
+
+  @Test
+  void neitherTheClustersOwnObjectsNorASilentDeviceChangeWhatIsStored() {
+    List<ClusterStatus.Device> devices =
+        List.of(
+            Samples.device("10.0.0.0:6200", "d1", "unknown", null),
+            device(1, GIB, "1"),
+            device(2, GIB, "1"));
+    ClusterStatus.PolicyCapacity found =
+        new Capacities(devices, List.of())
+            .of(
+                Map.of(POLICY, ring()),
+                Map.of(0, new long[] {50, 500}),
+                Map.of(0, new long[] {3, 100}))
+            .policies()
+            .getFirst();
+    assertThat(found.objects()).isEqualTo(47);
+    assertThat(found.storedBytes()).isEqualTo(400);
+  }
+
+  @Test
+  void aDiskThatIsBeingFilledDoesNotChangeWhatIsStored() {
+    Filling first = new Filling(ringDevice(0, 4), 0, 10, 100);
+    assertThat(storedBeside(first)).containsExactly(50L, 500L);
+    assertThat(storedBeside(new Filling(ringDevice(0, 4), 1, 10, 100)))
+        .as("in another policy")
+        .containsExactly(30L, 300L);
+    Filling second = new Filling(ringDevice(1, 3), 0, 40, 400);
+    Filling third = new Filling(ringDevice(2, 1), 0, 10, 100);
+    assertThat(storedBeside(first, second, third)).as("a new cluster").containsExactly(30L, 300L);
+  }
+
+  /// The objects and bytes of clients, if all devices together have 60 objects.
+  private static List<Long> storedBeside(Filling... filling) {
+    List<ClusterStatus.Device> devices =
+        List.of(device(0, GIB, "1"), device(1, GIB, "1"), device(2, GIB, "1"));
+    ClusterStatus.PolicyCapacity found =
+        new Capacities(devices, List.of(filling))
+            .of(Map.of(POLICY, ring()), Map.of(0, new long[] {60, 600}), Map.of())
+            .policies()
+            .getFirst();
+    return List.of(found.objects(), found.storedBytes());
   }
 
   private static ClusterStatus.PolicyCapacity of(List<ClusterStatus.Device> devices) {
-    return new Capacities(devices)
-        .of(Map.of(POLICY, ring()), Map.of(0, new long[] {100, 1000}))
+    return new Capacities(devices, List.of())
+        .of(Map.of(POLICY, ring()), Map.of(0, new long[] {100, 1000}), Map.of())
         .policies()
         .getFirst();
   }

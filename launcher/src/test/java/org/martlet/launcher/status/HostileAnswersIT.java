@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Response;
@@ -31,6 +33,11 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.NewerRecord;
+import org.martlet.launcher.layout.Disk;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Ports;
 import org.martlet.launcher.recon.ClientFigures;
 import org.martlet.launcher.terminal.Paint;
 
@@ -142,10 +149,33 @@ class HostileAnswersIT {
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::problem)
         .anyMatch(problem -> problem.contains("could not be read"))
-        .anyMatch(problem -> problem.contains("in time"));
-    String shown = new StatusSheet(status, null, new Paint(false)).text();
+        .anyMatch(problem -> problem.contains("in time"))
+        .contains("it is in an unknown state");
+    String shown = new StatusSheet(status, null, new Paint(false)).all();
     assertThat(shown).startsWith("The cluster is NOT healthy").doesNotContain("\u001b");
     assertThat(shown.length()).isLessThan(20_000);
+  }
+
+  @Test
+  void aMachineThatJoinsDuringASurveyIsLeftForTheNext() throws Exception {
+    Optional<Endpoint> proxy = Optional.of(new Endpoint("127.0.0.1", NOBODY_LISTENS));
+    Layout joined =
+        Layout.first(
+            Member.of("127.0.0.1", Ports.USUAL, proxy, "", List.of(Disk.of("d1", 1L << 40))));
+    CompletableFuture<Cluster> cluster = new CompletableFuture<>();
+    int port =
+        listen(
+            server -> {
+              if (server.request().rawPath().equals(Survey.RINGS)) {
+                NewerRecord.arrives(cluster.join(), joined);
+              }
+              return answering(GOOD.formatted("one")).handle(server);
+            });
+    cluster.complete(cluster(List.of(port)));
+    try (StorageNodes nodes = new StorageNodes(cluster.join(), PATIENCE)) {
+      assertThat(new Survey(nodes, InstantSource.system()).take().proxies()).isEmpty();
+      assertThat(new Survey(nodes, InstantSource.system()).take().proxies()).hasSize(1);
+    }
   }
 
   @Test
@@ -171,10 +201,8 @@ class HostileAnswersIT {
     assertThat(status.healthy()).isFalse();
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::problem)
-        .anyMatch(problem -> problem.startsWith("it does not say the state of its devices: "))
-        .anyMatch(problem -> problem.startsWith("it does not say which rings it has: "))
-        .anyMatch(problem -> problem.startsWith("it does not say how replication is doing"))
-        .anyMatch(problem -> problem.startsWith("it does not say which listing updates"))
+        .containsOnlyOnce(
+            "it does not say the state of its devices, nor which rings it has, nor which listing updates are due, nor how replication is doing: it answers 500: \\x1b[2J no")
         .noneMatch(problem -> problem.contains("\u001b"))
         .noneMatch(problem -> problem.contains("its clock"));
     assertThat(status.rings()).noneMatch(ClusterStatus.RingState::settled);

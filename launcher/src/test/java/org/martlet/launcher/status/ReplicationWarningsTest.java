@@ -29,7 +29,7 @@ class ReplicationWarningsTest {
       List<ClusterStatus.Node> nodes, List<ClusterStatus.Pass> passes) {
     ClusterStatus status =
         Samples.status(nodes, List.of(), List.of(), passes, new ClusterStatus.Outbox(0, 0, 0));
-    return new Warnings(status, List.of(), HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
+    return new Warnings(status, Samples.NO_CLUES, HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
         .added()
         .warnings();
   }
@@ -78,7 +78,7 @@ class ReplicationWarningsTest {
             passes(List.of(down("n4:6200")), List.of()),
             new ClusterStatus.Outbox(0, 0, 0));
     assertThat(
-            new Warnings(status, List.of(), HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
+            new Warnings(status, Samples.NO_CLUES, HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
                 .added()
                 .warnings())
         .singleElement()
@@ -106,7 +106,7 @@ class ReplicationWarningsTest {
             List.of(Samples.pass("n1:6200", "object-1", List.of(), down, faults)),
             new ClusterStatus.Outbox(0, 0, 0));
     assertThat(
-            new Warnings(status, List.of(), HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
+            new Warnings(status, Samples.NO_CLUES, HealthConfig.DEFAULT, Instant.parse(Samples.NOW))
                 .added()
                 .warnings())
         .singleElement()

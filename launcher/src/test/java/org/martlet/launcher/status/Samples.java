@@ -1,11 +1,15 @@
 package org.martlet.launcher.status;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Parts of a status, well unless said otherwise.
 final class Samples {
   static final String NOW = "2026-11-23T10:00:00Z";
+  static final Clues NO_CLUES =
+      new Clues(List.of(), Map.of(), Map.of(), Set.of(), List.of(), Remedies.BY_HAND);
 
   private Samples() {}
 
@@ -73,7 +77,8 @@ final class Samples {
         outbox,
         new ClusterStatus.Capacity(100, 10, 90, true, List.of()),
         new ClusterStatus.Copies("Every object has three replicas online.", "", true, List.of()),
-        Remaining.of(passes));
+        Remaining.of(passes),
+        new ClusterStatus.Reads(true, List.of(), null, List.of()));
   }
 
   static ClusterStatus well() {

@@ -78,16 +78,16 @@ class StatusSheetTest {
                         new ClusterStatus.RingState("object-12", 123, 120, false, List.of(), true)),
                     nodes.stream().map(StatusSheetTest::pass).toList(),
                     new ClusterStatus.Outbox(1_000, 1_000_000, 100_000)),
-                List.of(),
+                Samples.NO_CLUES,
                 HealthConfig.DEFAULT,
                 Instant.parse(Samples.NOW))
             .added();
-    String text = new StatusSheet(status, null, new Paint(false)).text();
+    String text = new StatusSheet(status, null, new Paint(false)).all();
     assertThat(text.lines())
         .allSatisfy(line -> assertThat(line.length()).as(line).isLessThanOrEqualTo(Sheet.WIDTH));
     assertThat(
             new StatusSheet(status, null, new Paint(true))
-                .text()
+                .all()
                 .replaceAll("\u001b\\[[0-9;]*m", ""))
         .as("colours move no word")
         .isEqualTo(text);
@@ -102,7 +102,7 @@ class StatusSheetTest {
             List.of(),
             List.of(pass("n1:6200"), pass("n2:6200"), pass("n3:6200")),
             new ClusterStatus.Outbox(0, 0, 0));
-    assertThat(new StatusSheet(status, null, new Paint(false)).text())
+    assertThat(new StatusSheet(status, null, new Paint(false)).all())
         .containsOnlyOnce("does not answer to replication")
         .containsPattern("n1:6200 d12 container\\s+and 2 more");
   }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +18,7 @@ final class WarningsTest {
   private static final ClusterStatus.Outbox EMPTY = new ClusterStatus.Outbox(0, 0, 0);
 
   private static ClusterStatus judged(ClusterStatus status) {
-    return new Warnings(status, List.of(), HealthConfig.DEFAULT, NOW).added();
+    return new Warnings(status, Samples.NO_CLUES, HealthConfig.DEFAULT, NOW).added();
   }
 
   @Test
@@ -92,7 +94,7 @@ final class WarningsTest {
             EMPTY);
     HealthConfig health =
         configured == null ? HealthConfig.DEFAULT : new HealthConfig(Optional.empty(), configured);
-    ClusterStatus status = new Warnings(figures, List.of(), health, NOW).added();
+    ClusterStatus status = new Warnings(figures, Samples.NO_CLUES, health, NOW).added();
     assertThat(status.warnings()).hasSize(warnings);
     assertThat(status.healthy()).isEqualTo(healthy);
   }
@@ -118,10 +120,16 @@ final class WarningsTest {
 
   @Test
   void whatAServerDoesNotTellIsNotTakenForWell() {
-    for (Warnings.Silence.Of of : Warnings.Silence.Of.values()) {
-      Warnings.Silence silence = new Warnings.Silence("n1:6200", of, "no whole answer in time");
+    for (Clues.Silence.Of of : Clues.Silence.Of.values()) {
+      Clues.Silence silence = new Clues.Silence("n1:6200", of, "no whole answer in time");
       ClusterStatus status =
-          new Warnings(Samples.well(), List.of(silence), HealthConfig.DEFAULT, NOW).added();
+          new Warnings(
+                  Samples.well(),
+                  new Clues(
+                      List.of(silence), Map.of(), Map.of(), Set.of(), List.of(), Remedies.BY_HAND),
+                  HealthConfig.DEFAULT,
+                  NOW)
+              .added();
       assertThat(status.healthy()).as("%s", of).isFalse();
       assertThat(status.warnings())
           .singleElement()
@@ -198,7 +206,7 @@ final class WarningsTest {
         new ClusterStatus.RingState("object", 4, here, true, List.of(), false);
     assertThat(judged(ofRing(ring)).warnings())
         .singleElement()
-        .extracting(ClusterStatus.Warning::advice)
+        .extracting(ClusterStatus.Warning::command)
         .asString()
         .contains(advice);
   }
@@ -303,7 +311,8 @@ final class WarningsTest {
             new ClusterStatus.Outbox(0, 4, 1),
             before.capacity(),
             before.copies(),
-            before.remaining());
+            before.remaining(),
+            before.consistency());
     Rates rates = Rates.between(before, after);
     assertThat(rates).isEqualTo(new Rates(2, 10, 4096, 0, 2));
     assertThat(new StatusSheet(after, rates, new Paint(false)).line())

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class UpOptionsTest {
   private static final DataDirectory.Identity FOUR =
-      new DataDirectory.Identity(UUID.randomUUID(), 4, 3);
+      new DataDirectory.Identity(UUID.randomUUID(), 4, 3, true);
 
   private static String ignored(int devices, String... chosen) {
     return new UpOptions(

@@ -1,0 +1,44 @@
+package org.martlet.launcher;
+
+import java.util.function.Supplier;
+import org.martlet.launcher.change.AdoptCommand;
+import org.martlet.launcher.change.ApplyCommand;
+import org.martlet.launcher.change.RemoveCommand;
+import org.martlet.launcher.change.ShowCommand;
+import org.martlet.launcher.membership.InitCommand;
+import org.martlet.launcher.membership.InviteCommand;
+import org.martlet.launcher.membership.JoinCommand;
+import org.martlet.launcher.serve.MachineServer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `martlet cluster`: the commands that make and change a cluster.
+@Command(
+    name = "cluster",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Make a cluster, and add or remove machines.",
+    subcommands = {
+      InitCommand.class,
+      InviteCommand.class,
+      JoinCommand.class,
+      ShowCommand.class,
+      ApplyCommand.class,
+      RemoveCommand.class,
+      AdoptCommand.class
+    })
+final class ClusterCommands implements Runnable, Supplier<MachineServer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /// The server that `init` and `join` become with `--serve`.
+  @Override
+  public MachineServer get() {
+    return MachineServices.server();
+  }
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+}

@@ -1,0 +1,44 @@
+package org.martlet.launcher;
+
+import java.util.List;
+import org.martlet.launcher.terminal.Sheet;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+
+/// Commands that `martlet --help` lists under one heading.
+record CommandGroup(String heading, List<Object> commands) {
+  private static final int INDENT = 20;
+
+  static CommandGroup of(String heading, Object... commands) {
+    return new CommandGroup(heading, List.of(commands));
+  }
+
+  static String name(Object command) {
+    return command.getClass().getAnnotation(Command.class).name();
+  }
+
+  /// The heading, and a line for each command.
+  ///
+  /// @param help of the command that has them all
+  String listed(Help help) {
+    StringBuilder text = new StringBuilder("%n%s:%n".formatted(heading));
+    for (Object command : commands) {
+      CommandLine known = help.commandSpec().subcommands().get(name(command));
+      if (known != null) {
+        String name = "  " + known.getCommandName();
+        text.append(
+            Sheet.wrapped(
+                name + " ".repeat(Math.max(1, INDENT - name.length())),
+                summary(known),
+                " ".repeat(INDENT)));
+      }
+    }
+    return text.toString();
+  }
+
+  /// The description up to its first full stop or colon.
+  private static String summary(CommandLine command) {
+    return command.getCommandSpec().usageMessage().description()[0].split("[.:]( |$)", 2)[0];
+  }
+}

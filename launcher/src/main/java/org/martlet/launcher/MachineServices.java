@@ -1,0 +1,15 @@
+package org.martlet.launcher;
+
+import java.util.List;
+import org.martlet.launcher.admission.Admission;
+import org.martlet.launcher.serve.MachineServer;
+import org.martlet.launcher.serve.ProxyEntry;
+
+/// The server of a machine, with what other packages add to it.
+final class MachineServices {
+  private MachineServices() {}
+
+  static MachineServer server() {
+    return new MachineServer(List.of(new Admission(), new ProxyEntry()));
+  }
+}

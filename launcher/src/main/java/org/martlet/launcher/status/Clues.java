@@ -1,0 +1,58 @@
+package org.martlet.launcher.status;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
+///
+/// @param barriers by the address of a process
+/// @param directories by `address device`, as far as servers tell
+/// @param withoutVote devices, as `address device`, that do not count towards majorities yet
+/// @param pending the changes that wait for `martlet cluster apply`
+record Clues(
+    List<Silence> silences,
+    Map<String, Barrier> barriers,
+    Map<String, Directory> directories,
+    Set<String> withoutVote,
+    List<String> pending,
+    Remedies remedies) {
+
+  /// Information that a server fails to give although it answers other requests.
+  ///
+  /// @param fault the reason as a text
+  record Silence(String node, Of of, String fault) {
+    /// The kinds of information.
+    enum Of {
+      DEVICES("the state of its devices"),
+      RINGS("which rings it has"),
+      LISTING_UPDATES("which listing updates are due"),
+      REPLICATION("how replication is doing");
+
+      private final String words;
+
+      Of(String words) {
+        this.words = words;
+      }
+
+      String words() {
+        return words;
+      }
+    }
+  }
+
+  /// What keeps this machine from a server that runs.
+  enum Barrier {
+    /// This machine does not accept the server's certificate.
+    CERTIFICATE,
+    /// The server does not accept this machine's signature: the secrets or the clocks differ.
+    SIGNATURE
+  }
+
+  /// Where a disk is mounted on its machine.
+  ///
+  /// @param isEmpty whether no device is there
+  record Directory(String path, boolean isEmpty) {
+    static final Directory UNKNOWN = new Directory("DIR", false);
+  }
+}

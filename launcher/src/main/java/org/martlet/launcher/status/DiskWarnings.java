@@ -1,0 +1,362 @@
+package org.martlet.launcher.status;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.martlet.launcher.cluster.HealthConfig;
+import org.martlet.launcher.status.ClusterStatus.Device;
+import org.martlet.launcher.status.ClusterStatus.Level;
+import org.martlet.launcher.status.ClusterStatus.ListingDevice;
+import org.martlet.launcher.terminal.Words;
+
+/// The problems of disks. A disk is a device in up to three kinds of rings, and all of them notice
+/// when it fails. Each disk gets one warning, for its gravest symptom.
+record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Findings found) {
+  private static final double FILL_NOTE = 0.90;
+
+  /// With more file systems short of space, the cause is that the cluster is too small.
+  private static final int FEW = 2;
+
+  /// The devices on one disk.
+  ///
+  /// @param objects null if it is in no object ring
+  private record Disk(
+      String node, String name, @Nullable Device objects, List<ListingDevice> listings) {
+    String about() {
+      return node + " " + name;
+    }
+
+    String state() {
+      return objects == null ? "unknown" : objects.state();
+    }
+
+    Optional<ListingDevice> brokenListings() {
+      return listings.stream()
+          .filter(device -> !Set.of("online", "opening", "unknown").contains(device.state()))
+          .findFirst();
+    }
+
+    ClusterStatus.@Nullable DiskSize size() {
+      return objects == null ? null : objects.disk();
+    }
+
+    double fill() {
+      ClusterStatus.DiskSize size = size();
+      return size == null ? 0 : size.fill();
+    }
+
+    /// The same for devices that share their space.
+    String fileSystem() {
+      ClusterStatus.DiskSize size = size();
+      return size == null || size.fileSystem().isEmpty()
+          ? about()
+          : Findings.host(node) + " " + size.fileSystem();
+    }
+  }
+
+  private record Symptom(Disk disk, Level level, String problem, Remedy remedy) {}
+
+  void find() {
+    List<Symptom> shortages = new ArrayList<>();
+    for (Disk disk : disks()) {
+      Optional<Symptom> failure = failure(disk);
+      boolean isOut = failure.isPresent() || isOutOfSpace(disk);
+      Optional<Symptom> worst =
+          isOut ? failure : wear(disk).or(() -> listings(disk)).or(() -> damage(disk));
+      worst.ifPresent(symptom -> add(disk.about(), symptom));
+      if (failure.isEmpty()) {
+        shortage(disk).ifPresent(shortages::add);
+      }
+      if (isOut) {
+        found.hinder();
+      }
+      if (isOut || worst.filter(symptom -> symptom.level() != Level.NOTE).isPresent()) {
+        found.ail(disk.node(), disk.name());
+        disk.listings().forEach(device -> found.ail(device.node(), device.device()));
+      }
+    }
+    shortages(shortages);
+    withoutVote();
+  }
+
+  private void add(String about, Symptom symptom) {
+    found.add(symptom.level(), about, symptom.problem(), symptom.remedy());
+  }
+
+  /// Listings belong to the disk of that name in their own process, or else on their machine.
+  private List<Disk> disks() {
+    List<Disk> disks = new ArrayList<>();
+    status
+        .devices()
+        .forEach(
+            device ->
+                disks.add(new Disk(device.node(), device.device(), device, new ArrayList<>())));
+    Map<String, Disk> byPlace = new HashMap<>();
+    for (Disk disk : disks) {
+      byPlace.putIfAbsent(found.process(disk.node()) + " " + disk.name(), disk);
+      byPlace.putIfAbsent(Findings.host(disk.node()) + " " + disk.name(), disk);
+    }
+    for (ListingDevice device : status.listingDevices()) {
+      String onMachine = Findings.host(device.node()) + " " + device.device();
+      Disk disk =
+          byPlace.getOrDefault(
+              found.process(device.node()) + " " + device.device(), byPlace.get(onMachine));
+      if (disk == null) {
+        disk = new Disk(device.node(), device.device(), null, new ArrayList<>());
+        disks.add(disk);
+        byPlace.put(onMachine, disk);
+      }
+      disk.listings().add(device);
+    }
+    return disks;
+  }
+
+  private static boolean isOutOfSpace(Disk disk) {
+    return disk.state().equals("full") || disk.state().equals("low_space");
+  }
+
+  /// Why a disk does not serve. One whose state is unknown belongs to a server that has a warning.
+  private Optional<Symptom> failure(Disk disk) {
+    if (isOutOfSpace(disk)) {
+      return Optional.empty();
+    }
+    Device objects = disk.objects();
+    if (objects != null && !Set.of("online", "unknown").contains(objects.state())) {
+      return Optional.of(failure(disk, "it is ", objects.state(), objects.reason()));
+    }
+    Optional<ListingDevice> listings = disk.brokenListings();
+    if (listings.isPresent()) {
+      return listings.map(
+          device -> failure(disk, "its listings are ", device.state(), device.reason()));
+    }
+    return Optional.ofNullable(objects)
+        .map(Device::reason)
+        .map(
+            reason ->
+                critical(
+                    disk,
+                    "it is online, but its disk reports: " + reason,
+                    replace(disk)
+                        .after(
+                            "look at the kernel's log and at its mount. If the disk is broken, ")));
+  }
+
+  private Symptom failure(Disk disk, String subject, String state, @Nullable String reason) {
+    String why = reason == null ? "" : ": " + reason;
+    String reopen = clues.remedies().reopen(named(disk));
+    Remedy mount =
+        clues
+            .remedies()
+            .initialize(named(disk))
+            .after("if the disk is only not mounted, mount it. If it is a new one, ");
+    if (directory(disk).isEmpty()) {
+      return critical(
+          disk, "it is offline: " + directory(disk).path() + " holds no data of Martlet", mount);
+    }
+    return switch (state) {
+      // The server's reason has remedies of its own, and only an older one does not name the place.
+      case "not_mounted" ->
+          critical(
+              disk,
+              "it is offline, because it is not mounted"
+                  + (directory(disk).equals(Clues.Directory.UNKNOWN)
+                      ? why
+                      : " on " + directory(disk).path()),
+              mount);
+      case "missing" -> critical(disk, "the rings name it, but its server does not have it", mount);
+      case "hung", "no_answer" ->
+          critical(
+              disk,
+              "the disk does not answer" + why,
+              replace(disk)
+                  .after(
+                      "look at the kernel's log, check the cables, and "
+                          + reopen
+                          + ". If the disk is broken, "));
+      case "refused" ->
+          critical(
+              disk,
+              "it is offline, because its server refuses it" + why,
+              replace(disk)
+                  .after("correct that, and " + reopen + ". To give the disk up instead, "));
+      default ->
+          critical(
+              disk,
+              subject + (state.isEmpty() ? "in an unknown state" : state) + why,
+              replace(disk)
+                  .after(
+                      "if the disk is sound, mount it again and "
+                          + reopen
+                          + ". If it is broken, "));
+    };
+  }
+
+  private Remedies.Disk named(Disk disk) {
+    return new Remedies.Disk(Findings.host(disk.node()), disk.name(), directory(disk).path());
+  }
+
+  private static Symptom critical(Disk disk, String problem, Remedy remedy) {
+    return new Symptom(disk, Level.CRITICAL, problem, remedy);
+  }
+
+  private Clues.Directory directory(Disk disk) {
+    return clues.directories().getOrDefault(disk.about(), Clues.Directory.UNKNOWN);
+  }
+
+  private Remedy replace(Disk disk) {
+    Remedy remedy = clues.remedies().replace(named(disk));
+    boolean mayBeTheLast =
+        status.copies().policies().stream().anyMatch(policy -> policy.online().getFirst() > 0);
+    return mayBeTheLast
+        ? remedy.after("keep it, because some objects have no replica online; ")
+        : remedy;
+  }
+
+  private Optional<Symptom> shortage(Disk disk) {
+    Remedy remedy = clues.remedies().moreSpace();
+    if (disk.state().equals("full")) {
+      return Optional.of(
+          critical(disk, "it is full and accepts nothing, not even deletes", remedy));
+    }
+    if (disk.state().equals("low_space")) {
+      Level level = disk.brokenListings().isPresent() ? Level.CRITICAL : Level.WARNING;
+      return Optional.of(
+          new Symptom(disk, level, "it is nearly full and accepts no more objects", remedy));
+    }
+    boolean isTooFull = disk.fill() > health.fillWarningPercent() / 100;
+    if (!disk.state().equals("online") || !(isTooFull || disk.fill() >= FILL_NOTE)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Symptom(
+            disk,
+            isTooFull ? Level.WARNING : Level.NOTE,
+            "it is " + Words.percent(disk.fill()) + " full",
+            remedy));
+  }
+
+  /// One warning for each file system, or one for all if there are many.
+  private void shortages(List<Symptom> all) {
+    Comparator<Symptom> worstFirst =
+        Comparator.comparing(Symptom::level).thenComparingDouble(symptom -> -symptom.disk().fill());
+    List<Symptom> sorted = all.stream().sorted(worstFirst).toList();
+    Collection<List<Symptom>> fileSystems =
+        Findings.grouped(sorted.stream(), symptom -> symptom.disk().fileSystem()).values();
+    if (fileSystems.size() > FEW) {
+      Symptom worst = sorted.getFirst();
+      found.add(
+          worst.level(),
+          worst.disk().about(),
+          "%s; %d more disks are short of space".formatted(worst.problem(), sorted.size() - 1),
+          worst.remedy());
+      return;
+    }
+    for (List<Symptom> shared : fileSystems) {
+      Symptom worst = shared.getFirst();
+      add(
+          worst.disk().node()
+              + " "
+              + Findings.some(shared.stream().map(symptom -> symptom.disk().name()).toList()),
+          worst);
+    }
+  }
+
+  /// Signs that a disk which still serves may fail.
+  private Optional<Symptom> wear(Disk disk) {
+    Device device = disk.objects();
+    if (device != null && device.errors() > 0) {
+      return Optional.of(
+          new Symptom(
+              disk,
+              Level.WARNING,
+              "the disk has failed " + device.errors() + " operations since the server started",
+              replace(disk).after("look at the kernel's log and at smartctl. If it fails more, ")));
+    }
+    if (device != null && !device.auditAlarms().isEmpty()) {
+      return Optional.of(
+          new Symptom(
+              disk,
+              Level.WARNING,
+              "its audit reports: " + Findings.some(device.auditAlarms()),
+              Remedy.locally(
+                  "rebuild its index: stop the server, and run this there as its user",
+                  "martlet object-server rebuild-index " + directory(disk).path())));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Symptom> listings(Disk disk) {
+    for (ListingDevice device : disk.listings()) {
+      if (device.state().equals("online") && device.reason() != null) {
+        return Optional.of(
+            new Symptom(
+                disk,
+                Level.WARNING,
+                "its listings are served, but " + device.reason(),
+                Remedy.of(
+                    "no data is in danger, but replication works harder, the more so for large containers")));
+      }
+    }
+    if (disk.listings().stream().anyMatch(device -> device.state().equals("opening"))) {
+      return note(disk, "its listings are being opened", "wait");
+    }
+    long movedAside = disk.listings().stream().mapToLong(ListingDevice::movedAside).max().orElse(0);
+    return movedAside == 0
+        ? Optional.empty()
+        : note(
+            disk,
+            "%d corrupt listing databases were moved aside, to listings.corrupt-…"
+                .formatted(movedAside),
+            "nothing to do: replication fills the new database, and the first start after 30 days removes the corrupt ones");
+  }
+
+  private static Optional<Symptom> damage(Disk disk) {
+    Device device = disk.objects();
+    if (device != null && device.quarantined() > 0) {
+      return note(
+          disk,
+          Words.count(device.quarantined())
+              + " objects were found damaged since the server started",
+          "replication restores them; if their number keeps growing, replace the disk");
+    }
+    if (device != null && device.quarantineBytes() > 0) {
+      return note(
+          disk,
+          "its quarantine/ holds " + Words.size(device.quarantineBytes()),
+          "nothing to do: the server removes them after quarantine_age (object-server.toml)");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Symptom> note(Disk disk, String problem, String advice) {
+    return Optional.of(new Symptom(disk, Level.NOTE, problem, Remedy.of(advice)));
+  }
+
+  private void withoutVote() {
+    Set<String> waiting = clues.withoutVote();
+    List<String> names =
+        disks().stream()
+            .filter(disk -> failure(disk).isEmpty())
+            .filter(
+                disk ->
+                    waiting.contains(disk.about())
+                        || disk.listings().stream()
+                            .anyMatch(
+                                device -> waiting.contains(device.node() + " " + device.device())))
+            .map(Disk::about)
+            .toList();
+    if (!names.isEmpty()) {
+      found.add(
+          Level.NOTE,
+          Findings.some(names),
+          "being filled, with no vote yet: a disk counts towards majorities once it has all its data",
+          Remedy.of("keep all machines running until this note is gone"));
+    }
+  }
+}

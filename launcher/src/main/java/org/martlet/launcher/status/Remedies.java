@@ -1,0 +1,65 @@
+package org.martlet.launcher.status;
+
+/// The remedies that depend on how a cluster was set up.
+enum Remedies {
+  /// Operators make the rings with `martlet ring-builder`.
+  BY_HAND,
+  /// The cluster has a record, and `martlet cluster apply` makes the rings.
+  BY_RECORD;
+
+  static final String APPLY = "martlet cluster apply";
+
+  /// A disk as commands name it.
+  record Disk(String host, String name, String directory) {}
+
+  /// For a disk that is broken.
+  Remedy replace(Disk disk) {
+    return initialize(disk).after("mount an empty one in its place, and ");
+  }
+
+  /// For an empty disk.
+  Remedy initialize(Disk disk) {
+    return Remedy.locally("run this on " + disk.host(), "martlet disk replace " + disk.name());
+  }
+
+  /// How a server takes a disk again that is sound after all.
+  String reopen(Disk disk) {
+    return "run martlet disk add " + disk.directory();
+  }
+
+  Remedy moreSpace() {
+    return Remedy.of(
+        switch (this) {
+          case BY_HAND ->
+              "free some space; or add disks or lower the weight, then rebalance and push the rings";
+          case BY_RECORD ->
+              "free some space; or add a disk (martlet disk add DIR) or a machine (martlet cluster invite), then run "
+                  + APPLY;
+        });
+  }
+
+  /// What to do if a machine does not come back.
+  String giveUp(String machine) {
+    return switch (this) {
+      case BY_HAND -> "remove it from the rings";
+      case BY_RECORD -> "run martlet cluster remove " + machine + " --dead, then " + APPLY;
+    };
+  }
+
+  String certificate() {
+    return switch (this) {
+      case BY_HAND ->
+          "give it a valid certificate for its address from the cluster's authority; it reads the new file by itself";
+      case BY_RECORD ->
+          "check its clock, and restart it: if the cluster has its own authority, it makes a new certificate. Otherwise give it a valid one";
+    };
+  }
+
+  Remedy awaitMove() {
+    return switch (this) {
+      case BY_HAND ->
+          Remedy.anywhere("wait before you change the rings again", "martlet ring wait");
+      case BY_RECORD -> Remedy.anywhere("this shows the progress, and finishes the change", APPLY);
+    };
+  }
+}

@@ -1,0 +1,99 @@
+package org.martlet.launcher.status;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.martlet.launcher.status.ClusterStatus.Lag;
+import org.martlet.launcher.status.ClusterStatus.Level;
+import org.martlet.launcher.status.ClusterStatus.RingState;
+
+/// The problems of rings. One change concerns all rings and all servers, so each kind of problem is
+/// one warning.
+record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
+  private static final String PUSH = "martlet ring push";
+  private static final String PULL = "martlet ring pull";
+
+  void find() {
+    lagging(
+        Level.CRITICAL,
+        Lag::differs,
+        "it has another file than the other servers for the same version of the ",
+        Remedy.anywhere("give the ring a new version, and send it to all servers", PUSH));
+    lagging(
+        Level.WARNING,
+        lag -> !lag.differs() && lag.version() >= 0,
+        "it has an old version of the ",
+        Remedy.anywhere("wait until it fetches the new one by itself, or send it", PUSH));
+    // Normal while an operator adds a storage policy to one server after the other.
+    lagging(
+        Level.NOTE,
+        lag -> !lag.differs() && lag.version() < 0,
+        "it does not have the ",
+        Remedy.of(
+            "give it the ring and a cluster.toml that has its policy, and restart it, before containers use the policy"));
+    here(
+        Level.WARNING,
+        RingState::differsHere,
+        "it has another file than the servers for the same version of the ",
+        Remedy.anywhere(
+            "compare the two with martlet ring-builder, or fetch the servers' file", PULL));
+    here(
+        Level.NOTE,
+        ring -> ring.here() > ring.version(),
+        "it has a newer version than the servers of the ",
+        Remedy.anywhere("send it to the servers", PUSH));
+    here(
+        Level.NOTE,
+        ring -> ring.here() < ring.version(),
+        "it has an older version than the servers of the ",
+        Remedy.anywhere("fetch theirs, so that commands here ask the right devices", PULL));
+    changes();
+  }
+
+  private List<RingState> rings(Predicate<RingState> which) {
+    return status.rings().stream().filter(which).toList();
+  }
+
+  private static String names(List<RingState> rings) {
+    return (rings.size() == 1 ? "ring " : "rings ")
+        + Findings.some(rings.stream().map(RingState::ring).toList());
+  }
+
+  /// A server that is cut off cannot get rings.
+  private void lagging(Level level, Predicate<Lag> kind, String problem, Remedy remedy) {
+    Predicate<Lag> which = kind.and(lag -> !found.isCutOff(lag.node()));
+    List<RingState> rings = rings(ring -> ring.lagging().stream().anyMatch(which));
+    List<String> servers =
+        rings.stream()
+            .flatMap(ring -> ring.lagging().stream())
+            .filter(which)
+            .map(Lag::node)
+            .toList();
+    if (!servers.isEmpty()) {
+      found.add(level, Findings.some(servers), problem + names(rings), remedy);
+    }
+  }
+
+  private void here(Level level, Predicate<RingState> which, String problem, Remedy remedy) {
+    List<RingState> rings = rings(which);
+    if (!rings.isEmpty()) {
+      found.add(level, Warnings.HERE, problem + names(rings), remedy);
+    }
+  }
+
+  private void changes() {
+    List<RingState> moving = rings(ring -> !ring.settled());
+    if (!clues.pending().isEmpty()) {
+      found.add(
+          Level.NOTE,
+          "cluster",
+          "changes wait to be applied: " + Findings.some(clues.pending()),
+          Remedy.anywhere("this shows the plan, and asks before it moves data", Remedies.APPLY));
+    } else if (!moving.isEmpty()) {
+      found.add(
+          Level.NOTE,
+          names(moving),
+          "not all data is in its place yet. " + status.remaining().text(),
+          clues.remedies().awaitMove());
+    }
+  }
+}
