@@ -83,7 +83,7 @@ groups:
           severity: critical
         annotations:
           summary: "device {{ $labels.device }} of {{ $labels.instance }} is offline"
-          description: "A write, a sync or the index failed. The server does not use the device until you restart it. If the disk is damaged, replace it."
+          description: "A write, a sync or the index failed. The server does not use the device until it is opened again. If the disk is damaged, replace it."
           runbook_url: docs/run/alerts.md#martletdeviceoffline
 
       - alert: MartletDeviceHung
@@ -344,6 +344,17 @@ groups:
           summary: "{{ $labels.instance }} avoids devices"
           description: "{{ $value }} devices have failed recently, so the proxy asks them last. Its log says which ones and why."
           runbook_url: docs/run/alerts.md#martletdeviceserrorlimited
+
+      - alert: MartletNoMajority
+        expr: |
+          sum by (instance, result) (increase(martlet_proxy_without_majority_total[5m])) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} finds no majority for some names"
+          description: "Most primaries of these names do not answer or have no vote. The requests were {{ $labels.result }}."
+          runbook_url: docs/run/alerts.md#martletnomajority
 
       - alert: MartletConnectionsNearLimit
         expr: |
