@@ -38,7 +38,7 @@ ARG ID=10001
 RUN groupadd --system --gid $ID martlet \
     && useradd --system --uid $ID --gid $ID --home-dir /var/lib/martlet --shell /usr/sbin/nologin martlet \
     && install -d -o martlet -g martlet /etc/martlet /etc/martlet/rings /srv/martlet /srv/martlet/d1 \
-        /var/lib/martlet /var/lib/martlet/rings /run/martlet \
+        /var/lib/martlet /var/lib/martlet/rings /run/martlet /data /data1 /data2 /data3 /data4 \
     && install -d /usr/local/bin
 COPY --from=build /martlet/launcher/target/dist /opt/martlet
 COPY martlet LICENSE /opt/martlet/
@@ -57,11 +57,11 @@ ENV MARTLET_PROXY_SERVER__LISTEN__BIND_IP=0.0.0.0 \
     MARTLET_CONTAINER_SERVER__SERVER__HOST=0.0.0.0
 
 USER martlet
-# 8080: the API for clients. 6200, 6201, 6202: objects, containers and accounts, only for other servers.
-EXPOSE 8080 6200 6201 6202
+# 8080: the API for clients. 8090: the console. 6200, 6201, 6202: objects, containers and accounts, only for other servers.
+EXPOSE 8080 8090 6200 6201 6202
 STOPSIGNAL SIGTERM
 # A slow start does not count as a failure: the start period lasts until the first good answer.
 HEALTHCHECK --interval=5s --timeout=5s --start-period=300s --retries=3 CMD ["/opt/martlet/docker/healthcheck"]
 # The script executes the JVM in its place: so the JVM is process 1 and gets the signals.
 ENTRYPOINT ["/opt/martlet/martlet"]
-CMD ["--help"]
+CMD ["serve", "/data"]

@@ -20,7 +20,7 @@ x-server: &server
 x-environment: &environment
   MARTLET_HEAP: ${MARTLET_HEAP:-256m}
   MARTLET_JVM_OPTS: ${MARTLET_CONTAINER_JVM_OPTS:-}
-  # Each server has its own copies of the rings. "martlet ring push" replaces them.
+  # Each server has its own copies of the rings. "martlet cluster apply" replaces them.
   MARTLET_CLUSTER__CLUSTER__RING_DIRECTORY: /var/lib/martlet/rings
   # How often each device is compared with the others. Commands that wait for data to move wait for two passes.
   MARTLET_REPLICATOR__REPLICATION__INTERVAL: ${MARTLET_REPLICATION_INTERVAL:-30 s}
@@ -134,6 +134,8 @@ services:
     environment:
       MARTLET_HEAP: 256m
       MARTLET_JVM_OPTS: ${MARTLET_CONTAINER_JVM_OPTS:-}
+      # No ring names the proxy, which keeps the cluster's record for the commands.
+      MARTLET_CLUSTER__CLUSTER__PROXIES: proxy:8080
       # The volumes share a disk with the other files of this machine.
       MARTLET_CLUSTER__HEALTH__FILL_WARNING_PERCENT: ${MARTLET_FILL_WARNING_PERCENT:-95}
     volumes: ["config:/etc/martlet"]

@@ -1,0 +1,67 @@
+{{/* Rings name the pods by it, so it must never change. */}}
+{{- define "martlet.name" -}}
+{{- $name := ternary .Release.Name (printf "%s-martlet" .Release.Name) (contains "martlet" .Release.Name) -}}
+{{- if gt (len $name) 48 }}{{ fail (printf "the name %s has more than 48 characters: choose a shorter name for the release" $name) }}{{ end -}}
+{{- $name -}}
+{{- end }}
+
+{{/* What follows a pod's name in its address. */}}
+{{- define "martlet.domain" -}}
+{{ include "martlet.name" . }}-pods.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "martlet.labels" -}}
+app.kubernetes.io/name: martlet
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "martlet.serverLabels" -}}
+{{ include "martlet.labels" . }}
+app.kubernetes.io/component: server
+{{- end }}
+
+{{/* What the pods of the servers and of the Job have in common. */}}
+{{- define "martlet.pod" -}}
+automountServiceAccountToken: false
+# They would be variables that begin with MARTLET_.
+enableServiceLinks: false
+securityContext: {{ toJson .Values.podSecurityContext }}
+nodeSelector: {{ toJson .Values.nodeSelector }}
+tolerations: {{ toJson .Values.tolerations }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "martlet.container" -}}
+image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{- define "martlet.env" -}}
+- {name: MARTLET_HOME, value: /var/lib/martlet}
+- {name: MARTLET_JVM_OPTS, value: {{ quote .Values.jvmOptions }}}
+{{- end }}
+
+{{/* The rest is for direct memory, the indexes and the JVM itself. */}}
+{{- define "martlet.heap" -}}
+{{- $mib := mul (regexFind "[0-9]+" .Values.memory | atoi) (ternary 1024 1 (hasSuffix "Gi" .Values.memory)) -}}
+{{- if lt $mib 1024 }}{{ fail (printf "memory is %s, but a pod needs at least 1Gi" .Values.memory) }}{{ end -}}
+{{- div (mul $mib 3) 8 }}Mi
+{{- end }}
+
+{{- define "martlet.claim" -}}
+accessModes: [ReadWriteOnce]
+resources: {requests: {storage: {{ quote .size }}}}
+{{- with .storageClass }}
+storageClassName: {{ quote . }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,19 @@
+{{- if not .Values.existingSecret }}
+{{- fail "existingSecret is missing: make a Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and JOIN_SECRET, and give its name; see docs/run/kubernetes.md" }}
+{{- end }}
+
+{{- if eq (int .Values.replicas) 2 }}
+{{- fail "replicas is 2, so every restart of a pod would stop the cluster: choose 1, or 3 and more" }}
+{{- end }}
+
+{{- range concat .Values.users .Values.keys }}
+{{- if or (hasKey . "key") (hasKey . "secret") }}
+{{- fail (printf "the values have a secret of %s, which would go into a ConfigMap: use existingSecret" (.name | default .user)) }}
+{{- end }}
+{{- end }}
+
+{{- /* Claims outlive an uninstallation, so this also stops a new installation with too few pods. */}}
+{{- $next := printf "%s-%d" (include "martlet.name" .) (int .Values.replicas) }}
+{{- if and (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "home-%s" $next)) (not .Values.podsAreRemoved) }}
+{{- fail (printf "replicas is %v, but the claims of %s exist and may have data: raise replicas, or empty the last pods with martlet cluster remove and apply, and set podsAreRemoved; see docs/run/kubernetes.md" .Values.replicas $next) }}
+{{- end }}

@@ -1,0 +1,111 @@
+{{- $name := include "martlet.name" . }}
+{{- $domain := include "martlet.domain" . }}
+{{- $service := printf "%s.%s" $name .Release.Namespace }}
+{{- $disks := untilStep 1 (int (add1 .Values.disks.count)) 1 }}
+# The pods' template does not depend on "replicas" or on what is declared: changing these restarts no pod.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  labels: {{- include "martlet.labels" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  serviceName: {{ $name }}-pods
+  podManagementPolicy: Parallel
+  minReadySeconds: {{ .Values.minReadySeconds }}
+  selector:
+    matchLabels: {{- include "martlet.serverLabels" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "martlet.serverLabels" . | nindent 8 }}
+      annotations: {{ toJson .Values.podAnnotations }}
+    spec:
+      {{- include "martlet.pod" . | nindent 6 }}
+      terminationGracePeriodSeconds: 60
+      {{- if .Values.onePodPerNode }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "martlet.serverLabels" . | nindent 18 }}
+      {{- end }}
+      containers:
+        - name: martlet
+          {{- include "martlet.container" . | nindent 10 }}
+          command:
+            - bash
+            - -c
+            - |
+              if [ "$POD" = {{ $name }}-0 ]; then
+                export MARTLET_ACCESS_KEY_FILE=/secret/AWS_ACCESS_KEY_ID MARTLET_SECRET_KEY_FILE=/secret/AWS_SECRET_ACCESS_KEY
+                exec martlet cluster init --or-join {{ $name }}-1.{{ $domain }},{{ $name }}-2.{{ $domain }} {{ if .Values.acceptPlain }}--accept-plain {{ end }}"$@"
+              fi
+              exec martlet cluster join {{ $name }}-0.{{ $domain }},{{ $name }}-1.{{ $domain }},{{ $name }}-2.{{ $domain }} "$@"
+            - start
+          args:
+            - --serve
+            - --address=$(POD).{{ $domain }}
+            {{- range concat (list $name $service (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) (printf "%s-console" $name)) .Values.names }}
+            - {{ printf "--name=%s" . | quote }}
+            {{- end }}
+            {{- range $disks }}
+            - --disk=/srv/martlet/d{{ . }}
+            {{- end }}
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            {{- include "martlet.env" . | nindent 12 }}
+            - {name: MARTLET_HEAP, value: {{ include "martlet.heap" . }}}
+            - {name: MARTLET_JOIN_SECRET_FILE, value: /secret/JOIN_SECRET}
+            - {name: MARTLET_PROXY_SERVER__METRICS__BIND_IP, value: 0.0.0.0}
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          ports:
+            - {name: api, containerPort: 8080}
+            - {name: console, containerPort: 8090}
+            - {name: metrics, containerPort: 6203}
+          # A new pod waits for the first one, and a device may have a long log to read after a crash.
+          startupProbe:
+            httpGet: {path: /healthcheck, port: api}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 900
+          # Not at the port whose connections clients can use up.
+          livenessProbe:
+            httpGet: {path: /healthcheck, port: 6200, scheme: HTTPS}
+            timeoutSeconds: 10
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /ready, port: metrics}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          # The Service still sends clients for a moment.
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
+          resources:
+            requests: {memory: {{ .Values.memory }}, cpu: {{ quote .Values.cpu }}}
+            limits: {memory: {{ .Values.memory }}}
+          volumeMounts:
+            - {name: home, mountPath: /var/lib/martlet}
+            {{- range $disks }}
+            - {name: d{{ . }}, mountPath: /srv/martlet/d{{ . }}}
+            {{- end }}
+            - {name: secret, mountPath: /secret, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: secret
+          secret:
+            secretName: {{ quote .Values.existingSecret }}
+            items:
+              - {key: AWS_ACCESS_KEY_ID, path: AWS_ACCESS_KEY_ID}
+              - {key: AWS_SECRET_ACCESS_KEY, path: AWS_SECRET_ACCESS_KEY}
+              - {key: JOIN_SECRET, path: JOIN_SECRET}
+        - {name: tmp, emptyDir: {}}
+  volumeClaimTemplates:
+    - metadata: {name: home}
+      spec: {{- include "martlet.claim" .Values.home | nindent 8 }}
+    {{- range $disks }}
+    - metadata: {name: d{{ . }}}
+      spec: {{- include "martlet.claim" $.Values.disks | nindent 8 }}
+    {{- end }}

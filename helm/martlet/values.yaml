@@ -1,0 +1,74 @@
+# See docs/run/kubernetes.md.
+
+# Required: the name of a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY of the operator main:admin, and
+# JOIN_SECRET, 32 or more random characters with which pods join the cluster.
+existingSecret: ""
+
+# The number of pods: 1, or 3 and more. Raise it to grow; the data moves by itself.
+replicas: 1
+# Set it to lower the number, after "martlet cluster remove" and "martlet cluster apply" have emptied the last pods.
+podsAreRemoved: false
+# Martlet takes each pod for a machine. Pods that share a node fail together, and so do their replicas.
+onePodPerNode: true
+
+image:
+  repository: martlet
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# The claims of each pod. Kubernetes does not let a StatefulSet change them.
+disks:
+  count: 1
+  size: 10Gi
+  storageClass: ""
+# Secrets, rings and certificates.
+home:
+  size: 1Gi
+  storageClass: ""
+
+# The request and the limit of each pod, in Mi or Gi; at least 1Gi. The Java heap gets three eighths.
+memory: 2Gi
+# The request of each pod; there is no limit.
+cpu: 500m
+
+# The tables of "martlet apply" (docs/run/apply.md), with the name of a Secret in place of each secret.
+# - {name: "photos:ann", owner: true, existingSecret: ann}   the Secret is optional, and has KEY for logging in
+users: []
+# - {user: "photos:ann", existingSecret: photos-s3}          it has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+keys: []
+# - {account: photos, name: pictures, versioning: true}
+buckets: []
+# - {name: photos, quota: 1 TiB}
+accounts: []
+
+service:
+  type: ClusterIP
+  annotations: {}
+# The port for clients always speaks HTTPS, with a certificate of the cluster's own authority. This adds plain HTTP.
+# Only the first installation reads it.
+acceptPlain: true
+# Names for the certificates beside those of the Service.
+names: []
+clusterDomain: cluster.local
+
+# How long an upgrade waits after each pod: other pods must have learned its new address from DNS.
+minReadySeconds: 35
+# Variables for the servers, such as MARTLET_PROXY_SERVER__S3__DOMAINS, as in a container's "env".
+env: []
+# More flags for the JVM.
+jvmOptions: ""
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  # Else each start walks through all files.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
