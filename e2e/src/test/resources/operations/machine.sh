@@ -15,7 +15,8 @@ mount --bind /sys "$root/sys"
 for place in run dev srv; do
   mount -t tmpfs tmpfs "$root/$place"
 done
-mkdir "$root/dev/shm" "$root/run/machines"
+# By /run/systemd/system, programs know that they may call systemctl.
+mkdir -p "$root/dev/shm" "$root/run/machines" "$root/run/systemd/system"
 for node in null zero full random urandom tty; do
   touch "$root/dev/$node"
   mount --bind "/dev/$node" "$root/dev/$node"
@@ -31,6 +32,6 @@ while read -r disk loop; do
 done <"$dir/$name.disks"
 mount --bind "$dir/shared" "$root/run/machines"
 # What a real machine may have of another Martlet or Swift is not part of the trial.
-rm -rf "$root/etc/martlet" "$root/etc/default/martlet" "$root/etc/fstab"
+rm -rf "$root/etc/martlet" "$root/etc/default/martlet" "$root/etc/fstab" "$root/var/lib/martlet"
 echo up >"$dir/$name.up"
 exec chroot "$root" sleep infinity

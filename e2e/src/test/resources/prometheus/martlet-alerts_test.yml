@@ -701,6 +701,26 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 8m
         exp_samples: []
+  - name: MartletNoMajority fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_without_majority_total{job="martlet-proxy",instance="p1",work="read",result="refused"}'
+        values: '0+1x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{alertname="MartletNoMajority"}'
+            value: 1
+  - name: MartletNoMajority is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_without_majority_total{job="martlet-proxy",instance="p1",work="read",result="refused"}'
+        values: '7x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
   - name: MartletConnectionsNearLimit fires
     interval: 1m
     input_series:

@@ -88,7 +88,7 @@ class InstallIT {
       Files.writeString(unit, here);
       command.add(unit.toString());
     }
-    assertThat(command).hasSize(3 + 4);
+    assertThat(command).hasSize(3 + 5);
     assertThat(run(command.toArray(String[]::new))).isEmpty();
   }
 

@@ -34,10 +34,12 @@ public final class MartletProcess implements AutoCloseable {
       Map.ofEntries(
           Map.entry("MARTLET_PROXY_SERVER__BACKEND__CONN_TIMEOUT", "10 s"),
           Map.entry("MARTLET_PROXY_SERVER__BACKEND__NODE_TIMEOUT", "60 s"),
-          Map.entry("MARTLET_PROXY_SERVER__BACKEND__POST_QUORUM_TIMEOUT", "10 s"),
+          // A write waits at least a sixteenth of this for the last replica.
+          Map.entry("MARTLET_PROXY_SERVER__BACKEND__POST_QUORUM_TIMEOUT", "160 s"),
           Map.entry("MARTLET_PROXY_SERVER__OBJECTS__STALL_TIMEOUT", "20 s"),
           Map.entry("MARTLET_OBJECT_SERVER__REQUESTS__QUEUE_WAIT", "10 s"),
           Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__ANSWER_WAIT", "10 s"),
+          Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__ANSWER_WAIT_MIN", "10 s"),
           Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__CONNECT_TIMEOUT", "10 s"),
           Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__RESPONSE_TIMEOUT", "10 s"),
           Map.entry("MARTLET_CONTAINER_SERVER__REQUESTS__QUEUE_WAIT", "10 s"),
@@ -88,6 +90,11 @@ public final class MartletProcess implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(home().resolve("martlet").toString());
     command.addAll(List.of(arguments));
+    return start(variables, command);
+  }
+
+  /// The same for a command that runs another copy of the script.
+  static MartletProcess start(Map<String, String> variables, List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     prepare(builder);
     builder.environment().putIfAbsent("MARTLET_HEAP", "320m");

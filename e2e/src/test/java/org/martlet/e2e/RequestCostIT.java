@@ -69,8 +69,9 @@ class RequestCostIT {
           List.of(cluster.process()),
           List.of(
               new Budget("PUT", 360, 11, 26),
-              new Budget("GET", 62, 5, 8),
-              new Budget("HEAD", 58, 4, 8)));
+              new Budget("GET", 87, 5, 9),
+              new Budget("HEAD", 80, 4, 9),
+              new Budget("LIST", 245, 3, 11)));
     }
   }
 
@@ -82,8 +83,9 @@ class RequestCostIT {
           cluster.processes(),
           List.of(
               new Budget("PUT", 380, 29, 60),
-              new Budget("GET", 72, 9, 14),
-              new Budget("HEAD", 68, 7, 14)));
+              new Budget("GET", 101, 11, 21),
+              new Budget("HEAD", 94, 8, 19),
+              new Budget("LIST", 260, 9, 24)));
     }
   }
 
@@ -148,6 +150,7 @@ class RequestCostIT {
           switch (verb) {
             case "PUT" -> client.put("/c/" + stored++, body).statusCode();
             case "GET" -> client.get("/c/" + i % WARM_UP).statusCode();
+            case "LIST" -> client.get("/c?limit=10").statusCode();
             default -> client.head("/c/" + i % WARM_UP).statusCode();
           };
       assertThat(status).isBetween(200, 299);

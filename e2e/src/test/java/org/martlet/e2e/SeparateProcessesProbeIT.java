@@ -42,7 +42,7 @@ class SeparateProcessesProbeIT {
       MartletProcess.Finished well = awaitHealth(cluster);
       assertThat(well.output())
           .contains("The cluster is healthy.", "Every object has three replicas online.")
-          .contains("127.0.0.4:");
+          .containsPattern("127.0.0.4 +up +[0-9]+ online");
 
       cluster.kill("node3");
       for (int i = 0; i < OBJECTS; i++) {

@@ -88,6 +88,9 @@ class StatusIT {
   void aClusterThatIsWellSaysSoInWordsAndInJson() {
     assertThat(well("status").output())
         .startsWith("The cluster is healthy.")
+        .contains("Capacity", "in 2 objects", "4 online")
+        .doesNotContain("Replication\n");
+    assertThat(well("status", "--all").output())
         .contains("Capacity", "Nodes", "Devices", "Rings", "Replication")
         .doesNotContain("\u001b");
     JsonNode status = json(well("status", "--json"));

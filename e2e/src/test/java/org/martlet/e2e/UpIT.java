@@ -108,6 +108,21 @@ class UpIT {
   }
 
   @Test
+  void theSampleUsersAreRefusedWhereOthersCanConnect() {
+    // If the check were missing, the start would fail at these files, before a port opens.
+    String none = work.resolve("none.pem").toString();
+    Map<String, String> tls =
+        Map.of(
+            "MARTLET_PROXY_SERVER__TLS__CERTIFICATE", none, "MARTLET_PROXY_SERVER__TLS__KEY", none);
+    try (MartletProcess process =
+        MartletProcess.start(
+            tls, "up", "--data=" + work.resolve("data"), "--devices=1", "--address=0.0.0.0")) {
+      assertThat(process.exitCode()).isEqualTo(1);
+      assertThat(process.output()).contains("everybody knows", "admin:admin", "martlet serve DIR");
+    }
+  }
+
+  @Test
   void aSecondUpOnTheSameDataIsOneClearLine() throws IOException {
     Path data = work.resolve("data");
     try (LocalCluster first = LocalCluster.up(data);

@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.BackendSignature;
 
@@ -57,13 +58,17 @@ final class Backend {
     }
   }
 
-  /// Whether a server is ready there. One that only answers may still be opening its devices, and
+  /// Empty if a server is ready there. One that only answers may still be opening its devices, and
   /// refuses requests for them.
-  boolean isWell(String address) {
+  Optional<String> whyNotReady(String address) {
     try {
-      return get(address, "/ready").statusCode() == 200;
+      HttpResponse<byte[]> answer = get(address, "/ready");
+      return answer.statusCode() == 200
+          ? Optional.empty()
+          : Optional.of(
+              answer.statusCode() + " " + new String(answer.body(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      return false;
+      return Optional.of(e.toString());
     }
   }
 }

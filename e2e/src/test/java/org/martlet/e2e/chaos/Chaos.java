@@ -3,16 +3,21 @@ package org.martlet.e2e.chaos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.martlet.common.protocol.Consistency;
 
 /// The command behind `e2e/chaos`.
 final class Chaos {
   private static final String USAGE =
       """
-      usage: e2e/chaos [--seed N] [--minutes M] [--namespaces] [--work DIRECTORY]
+      usage: e2e/chaos [--seed N] [--minutes M] [--slow F] [--available] [--namespaces] [--work DIR]
 
         --seed N        the schedule, the clients and the rings follow from it [the time of day]
-        --minutes M     minutes of faults, without what checks take [10]; 600 for a night
+        --minutes M     no round begins after so many minutes [10]; 600 for a night
+        --slow F        clients rest and faults last F times as long [1], which spares the processors;
+                        below 1, only the clients are faster
+        --available     consistency = "available" instead of "strong": anomalies are only reported
         --namespaces    every member in a network namespace of its own, so that it can be cut off
                         from others, both ways and one way (needs root)
         --work DIR      where devices, logs and the history are written [a new one in /tmp]
@@ -23,12 +28,16 @@ final class Chaos {
   public static void main(String[] arguments) throws IOException {
     long seed = System.currentTimeMillis() % 1_000_000;
     int minutes = 10;
+    double slow = 1;
+    Consistency consistency = Consistency.STRONG;
     boolean namespaces = false;
     Path work = null;
     for (int i = 0; i < arguments.length; i++) {
       switch (arguments[i]) {
         case "--seed" -> seed = Long.parseLong(arguments[++i]);
         case "--minutes" -> minutes = Integer.parseInt(arguments[++i]);
+        case "--slow" -> slow = Double.parseDouble(arguments[++i]);
+        case "--available" -> consistency = Consistency.AVAILABLE;
         case "--namespaces" -> namespaces = true;
         case "--work" -> work = Files.createDirectories(Path.of(arguments[++i]));
         default -> {
@@ -46,7 +55,9 @@ final class Chaos {
               });
     }
     Path directory = work == null ? Files.createTempDirectory("martlet-chaos") : work;
-    ChaosOptions options = ChaosOptions.of(seed, minutes * 60, namespaces, directory);
+    ChaosOptions options =
+        new ChaosOptions(
+            seed, Duration.ofMinutes(minutes), consistency, slow, namespaces, directory);
     List<String> problems = new ChaosRun(options, System.out).run();
     System.exit(problems.isEmpty() ? 0 : 1);
   }

@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.protocol.Consistency;
 
-/// A short run of what `e2e/chaos` does for hours. `mvn verify -Pchaos` for a long one,
+/// One round of what `e2e/chaos` does for hours. `mvn verify -Pchaos` for a long one,
 /// `-Dchaos.seed=` for another.
+@Order(3)
 @Tag("long")
 @Tag("chaos")
 class ChaosIT {
-  private static final int SECONDS = Integer.getInteger("chaos.seconds", 25);
-  private static final long SEED = Long.getLong("chaos.seed", 20261123L);
+  private static final int SECONDS = Integer.getInteger("chaos.seconds", 0);
+  private static final long SEED = Long.getLong("chaos.seed", 20270525L);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path work;
@@ -23,7 +27,9 @@ class ChaosIT {
   @Test
   void acknowledgedWritesAreKeptAndNothingElseIsServedWhateverBreaks() throws IOException {
     boolean namespaces = NamespaceNetwork.missing().isEmpty();
-    ChaosOptions options = ChaosOptions.of(SEED, SECONDS, namespaces, work);
+    ChaosOptions options =
+        new ChaosOptions(
+            SEED, Duration.ofSeconds(SECONDS), Consistency.STRONG, 1, namespaces, work);
     assertThat(new ChaosRun(options, System.out).run())
         .as("seed %d; replay: %s", SEED, options.replay())
         .isEmpty();

@@ -1,5 +1,6 @@
 package org.martlet.e2e.chaos;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +17,13 @@ final class ChaosNode implements AutoCloseable {
 
   private final int number;
   private final ClusterFiles files;
-  private final List<String> prefix;
   private final Medium medium;
   private final boolean separate;
   private final Map<String, ServerProcess> processes = new TreeMap<>();
 
-  ChaosNode(int number, ClusterFiles files, List<String> prefix, Medium medium, boolean separate) {
+  ChaosNode(int number, ClusterFiles files, Medium medium, boolean separate) {
     this.number = number;
     this.files = files;
-    this.prefix = prefix;
     this.medium = medium;
     this.separate = separate;
   }
@@ -51,16 +50,14 @@ final class ChaosNode implements AutoCloseable {
   }
 
   Path log() {
-    return files.root().resolve("node" + number + ".log");
+    return files.log(number);
   }
 
   /// Starts what is not running and does not wait.
   void launch(Map<String, String> environment) {
     for (String which : separate ? List.of(OBJECTS, LISTINGS) : List.of(ALL)) {
       if (!processes.containsKey(which) || !processes.get(which).isAlive()) {
-        processes.put(
-            which,
-            ServerProcess.start(prefix, environment, log(), List.of(which, argument(which))));
+        processes.put(which, files.start(number, environment, which, argument(which)));
       }
     }
   }
@@ -72,6 +69,13 @@ final class ChaosNode implements AutoCloseable {
 
   void kill() {
     processes.values().forEach(ServerProcess::kill);
+  }
+
+  /// Kills it, and puts an empty disk in the place of its first one.
+  void wipe() throws IOException {
+    kill();
+    medium.replace();
+    files.initDevices(List.of(medium.path()));
   }
 
   boolean isAlive() {

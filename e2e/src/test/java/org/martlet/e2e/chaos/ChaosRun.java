@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.FaultKind.Need;
 
@@ -19,11 +21,18 @@ import org.martlet.e2e.chaos.FaultKind.Need;
 final class ChaosRun {
   private static final Duration CONVERGENCE = Duration.ofSeconds(120);
   private static final int CALM_MILLIS = 1_500;
+  private static final int ROUND_MILLIS = 25_000;
+  private static final int STRIDE_WHILE_STARTING = 4;
+  private static final int ANOMALIES_SHOWN = 10;
+
+  /// Between two comparisons of all devices, which take thirty requests.
+  private static final Duration COMPARING = Duration.ofMillis(500);
 
   private final ChaosOptions options;
   private final PrintStream out;
   private final Map<FaultKind, Integer> done = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<String> anomalies = new ArrayList<>();
   private final long began = System.nanoTime();
   private int rounds;
   private long slowestConvergence;
@@ -36,25 +45,25 @@ final class ChaosRun {
   /// What was found; empty if every promise held.
   List<String> run() throws IOException {
     say("seed %d, replay: %s, files: %s", options.seed(), options.replay(), options.work());
-    try (ChaosCluster cluster =
-        ChaosCluster.start(
-            options.work(),
-            network(),
-            new ClusterShape(options.nodes(), 1, false, true, options.seed(), 4))) {
-      say("%d nodes are up", options.nodes());
+    try (ChaosCluster cluster = ChaosCluster.start(options.work(), network(), options.shape())) {
+      say("%d nodes and two proxies are up", cluster.size());
       // Whoever ends this process early must not find servers, mounts and namespaces left behind.
       Thread mender = new Thread(cluster::close, "mender");
       Runtime.getRuntime().addShutdownHook(mender);
       try (CheckerProcess checker = CheckerProcess.start(cluster, options)) {
         rounds(cluster, checker, new Convergence(cluster));
-        say("operations: %s", checker.figures());
+        checker.tell("figures");
+        checker.reports().forEach(report -> say("%s", report));
       } finally {
         Runtime.getRuntime().removeShutdownHook(mender);
       }
     }
     say(
-        "%d rounds, faults %s, slowest convergence %d ms, %d findings",
-        rounds, done, slowestConvergence, problems.size());
+        "%d rounds, faults %s, slowest convergence %d ms, %d findings, %d anomalies",
+        rounds, done, slowestConvergence, problems.size(), anomalies.size());
+    if (options.consistency() == Consistency.STRONG) {
+      problems.addAll(anomalies);
+    }
     if (!problems.isEmpty()) {
       problems.forEach(problem -> say("FOUND %s", problem));
       say("replay: %s; logs and history: %s", options.replay(), options.work());
@@ -62,9 +71,9 @@ final class ChaosRun {
     return List.copyOf(problems);
   }
 
-  private Network network() {
+  private Network network() throws IOException {
     return options.namespaces()
-        ? NamespaceNetwork.create(options.nodes() + 1)
+        ? NamespaceNetwork.create(options.shape().members())
         : new LoopbackNetwork();
   }
 
@@ -75,7 +84,7 @@ final class ChaosRun {
     if (convergence.isComplete()) {
       present.add(Need.REPAIR);
     }
-    Schedule schedule = new Schedule(options.seed(), options.nodes(), present);
+    Schedule schedule = new Schedule(options.seed(), cluster.size(), present);
     say(
         "faults: %s; not possible here: %s",
         schedule.kinds(),
@@ -84,18 +93,18 @@ final class ChaosRun {
                 ? EnumSet.noneOf(FaultKind.class)
                 : EnumSet.copyOf(schedule.kinds())));
     Faults faults = new Faults(cluster);
-    long left = options.seconds() * 1000L;
-    while (left > 0 && problems.isEmpty()) {
-      int length = (int) Math.min(left, options.round() * 1000L);
-      List<Step> steps = schedule.round(rounds, length);
-      checker.tell("resume");
-      Waiting.pause(Duration.ofMillis(CALM_MILLIS));
-      breakThings(cluster, checker, faults, steps);
+    Evidence evidence = new Evidence(options.work());
+    long end = System.nanoTime() + options.length().toNanos();
+    do {
+      evidence.rotate();
+      checker.tell("resume " + rounds);
+      Waiting.pause(options.stretched(CALM_MILLIS));
+      breakThings(cluster, checker, faults, schedule.round(rounds, ROUND_MILLIS));
       checker.tell("pause");
       check(checker, convergence);
-      left -= steps.stream().mapToLong(step -> step.length() + step.rest()).sum();
+      report(checker, evidence);
       rounds++;
-    }
+    } while (problems.isEmpty() && System.nanoTime() < end);
   }
 
   private void breakThings(
@@ -108,17 +117,21 @@ final class ChaosRun {
         resting = Grade.LOSS;
       }
       checker.grade(step.grade().worse(resting));
+      checker.tell("beat");
       for (Fault fault : step.faults()) {
         faults.begin(fault);
         done.merge(fault.kind(), 1, Integer::sum);
       }
-      Waiting.pause(Duration.ofMillis(step.length()));
+      Waiting.pause(options.stretched(step.length()));
       for (Fault fault : step.faults()) {
         faults.end(fault);
       }
+      // Clients must not starve the processes that start, nor do more work on a slower machine.
+      checker.tell("stride " + STRIDE_WHILE_STARTING);
       cluster.awaitWell();
+      checker.tell("stride 1");
       checker.grade(resting);
-      Waiting.pause(Duration.ofMillis(step.rest()));
+      Waiting.pause(options.stretched(step.rest()));
     }
   }
 
@@ -134,8 +147,26 @@ final class ChaosRun {
       checker.tell("verify-listings");
     }
     checker.grade(Grade.CALM);
+    checker.tell("verify-history");
+  }
+
+  /// A finding ends the run, since the next round would build on it. An anomaly does not.
+  private void report(CheckerProcess checker, Evidence evidence) throws IOException {
     problems.addAll(checker.findings().stream().map(f -> "round " + rounds + ": " + f).toList());
-    say("round %d: checked", rounds);
+    List<String> found = checker.anomalies();
+    found.stream()
+        .limit(ANOMALIES_SHOWN)
+        .forEach(each -> say("round %d: ANOMALY %s", rounds, each));
+    found.forEach(
+        each -> anomalies.add("round " + rounds + ": " + each.lines().findFirst().orElse("")));
+    say(
+        "round %d: checked, %d anomalies; %s",
+        rounds, found.size(), String.join("; ", checker.reports()));
+    if (!found.isEmpty() || !problems.isEmpty()) {
+      evidence
+          .keep(rounds, Stream.concat(problems.stream(), found.stream()).toList())
+          .ifPresent(directory -> say("round %d: logs and history are in %s", rounds, directory));
+    }
   }
 
   private void converge(Convergence convergence) {
@@ -145,6 +176,7 @@ final class ChaosRun {
         Waiting.until(
             CONVERGENCE,
             () -> {
+              Waiting.pause(last.isEmpty() ? Duration.ZERO : COMPARING);
               last.clear();
               last.add(differences(convergence));
               return last.getFirst().isEmpty();

@@ -6,86 +6,121 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.runtime.Waiting;
 
 /// The process that writes, reads and judges: it has the history and breaks nothing.
 ///
-/// Commands come on standard input, one a line: `grade NAME`, `pause`, `resume`, `verify-newest`,
-/// `read-copies`, `verify-copies`, `verify-listings`, `figures`, `quit`. Each is answered with a
-/// line that begins with `done`; findings come in between, as `finding …`.
+/// Commands come on standard input, one a line: `grade NAME`, `pause`, `resume ROUND`, `beat`,
+/// `stride BEATS`, `verify-newest`, `read-copies`, `verify-copies`, `verify-listings`,
+/// `verify-history`, `figures`, `quit`. Each is answered with a line that begins with `done`. In
+/// between come lines that begin with `finding`, `anomaly` or `report`.
 final class Checker {
-  private static final Duration THINK = Duration.ofMillis(4);
+  private static final int OWNERS = 8;
+  private static final int NAMES_OF_EACH = 16;
+  private static final int RIVALS = 5;
 
-  private final Client.Environment shared;
+  /// So long after a beat, requests are under way.
+  private static final int BUSY_MILLIS = 50;
+
+  private final Environment shared;
+  private final Pace pace;
+  private final long seed;
+  private final Random random;
+  private final World world = new World(OWNERS, NAMES_OF_EACH);
+  private final Registers registers;
   private final Verification verification;
   private final ReentrantReadWriteLock running = new ReentrantReadWriteLock(true);
-  private final List<Thread> clients = new ArrayList<>();
+  private volatile @Nullable Contest contest;
   private volatile boolean ended;
 
-  private Checker(Client.Environment shared, Path rings) {
+  private Checker(Environment shared, Path rings, long seed, Pace pace) {
+    Gateway first = shared.gateways().getFirst();
     this.shared = shared;
-    this.verification = new Verification(shared.proxy(), shared.world(), shared.findings(), rings);
+    this.pace = pace;
+    this.seed = seed;
+    this.random = new Random(seed);
+    this.registers = new Registers(first.s3(), shared.findings());
+    this.verification = new Verification(first.swift(), world, shared.findings(), rings);
   }
 
-  /// Arguments: URL of the proxy, directory of the rings, file for the history, seed, clients,
-  /// objects of each client.
+  /// Arguments: URLs of two proxies, directory of the rings, file for the journal, seed, beat.
   public static void main(String[] arguments) throws IOException {
-    int clients = Integer.parseInt(arguments[4]);
-    World world = new World(clients, Integer.parseInt(arguments[5]));
-    try (Journal journal = new Journal(Path.of(arguments[2]))) {
-      Findings findings = new Findings(System.out);
-      Client.Environment shared =
-          new Client.Environment(
-              new ProxyClient(arguments[0]),
-              world,
-              new Registers(new S3Client(arguments[0]), findings),
-              findings,
+    try (Journal journal = new Journal(Path.of(arguments[3]))) {
+      Environment shared =
+          new Environment(
+              List.of(Gateway.at(1, arguments[0]), Gateway.at(2, arguments[1])),
+              new Findings(System.out),
               journal,
-              new GradeBook(Grade.CALM));
-      Checker checker = new Checker(shared, Path.of(arguments[1]));
-      checker.begin(clients, Long.parseLong(arguments[3]));
+              new GradeBook(Grade.CALM),
+              new Tally());
+      Pace pace = new Pace(Duration.parse(arguments[5]));
+      Checker checker =
+          new Checker(shared, Path.of(arguments[2]), Long.parseLong(arguments[4]), pace);
+      checker.begin();
       checker.obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
   }
 
-  private void begin(int count, long seed) throws IOException {
+  private void begin() {
     for (int i = 0; i < World.SHARED; i++) {
       create("c" + i);
     }
     create(Registers.BUCKET);
     running.writeLock().lock();
-    for (int number = 0; number < count; number++) {
-      Client client = new Client(number, shared, seed);
-      clients.add(Thread.ofPlatform().daemon().name("client-" + number).start(() -> run(client)));
+    for (int number = 0; number < OWNERS; number++) {
+      Client client = new Client(number, shared, world, registers, seed);
+      start("owner-" + number, beat -> client.act());
+    }
+    for (int number = 0; number < RIVALS; number++) {
+      Random own = new Random(random.nextLong());
+      start("rival-" + number, beat -> contest().act(own, beat));
     }
     shared.findings().say("done begin");
   }
 
-  private void create(String container) throws IOException {
-    int status = shared.proxy().send("PUT", "/" + container, new byte[0]).statusCode();
-    if (status / 100 != 2) {
-      throw new IOException("PUT of container " + container + " answered " + status);
-    }
+  private void create(String container) {
+    ProxyClient proxy = shared.gateways().getFirst().swift();
+    Waiting.await(
+        container, () -> proxy.send("PUT", "/" + container, Call.NOTHING).statusCode() / 100 == 2);
   }
 
-  private void run(Client client) {
+  private Contest contest() {
+    return Objects.requireNonNull(contest, "no round has begun");
+  }
+
+  private void start(String name, IntConsumer client) {
+    Thread.ofPlatform().daemon().name(name).start(() -> run(client));
+  }
+
+  private void run(IntConsumer client) {
     Lock turn = running.readLock();
     while (!ended) {
+      int beat = pace.next();
       turn.lock();
       try {
-        client.act();
+        client.accept(beat);
       } catch (RuntimeException | Error e) {
         shared.findings().add("CHECKER", "a client ends: " + e);
         throw e;
       } finally {
         turn.unlock();
       }
-      Waiting.pause(THINK);
     }
+  }
+
+  private void resume(int round) {
+    if (contest != null) {
+      contest().clear();
+    }
+    contest = new Contest(shared, round, seed);
+    running.writeLock().unlock();
   }
 
   /// This thread alone locks and unlocks against the clients.
@@ -95,15 +130,27 @@ final class Checker {
       switch (words[0]) {
         case "grade" -> shared.grades().set(Grade.valueOf(words[1]));
         case "pause" -> running.writeLock().lock();
-        case "resume" -> running.writeLock().unlock();
+        case "resume" -> resume(Integer.parseInt(words[1]));
+        case "stride" -> pace.stride(Integer.parseInt(words[1]));
+        case "beat" -> {
+          pace.next();
+          Waiting.pause(Duration.ofMillis(random.nextInt(BUSY_MILLIS)));
+        }
         case "verify-newest" -> verification.readsAreNewest();
         case "read-copies" -> verification.readCopies();
         case "verify-copies" -> {
           verification.copiesAreEqualAndInPlace();
-          shared.registers().check();
+          registers.check();
         }
         case "verify-listings" -> verification.listingsAreTrue();
-        case "figures" -> shared.findings().say("figures " + shared.findings().figures());
+        case "verify-history" -> {
+          contest().judge();
+          shared.findings().say("report " + shared.tally().sums());
+        }
+        case "figures" -> {
+          shared.findings().say("report operations of owners: " + shared.findings().figures());
+          shared.findings().say("report requests of rivals:\n" + shared.tally().table());
+        }
         default -> ended = true;
       }
       shared.findings().say("done " + words[0]);

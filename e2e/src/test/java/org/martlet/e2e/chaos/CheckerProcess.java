@@ -6,7 +6,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,8 +20,9 @@ final class CheckerProcess implements AutoCloseable {
 
   private final Process process;
   private final BlockingQueue<String> done = new LinkedBlockingQueue<>();
-  private final List<String> findings = Collections.synchronizedList(new ArrayList<>());
-  private volatile String figures = "";
+  private final BlockingQueue<String> findings = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> anomalies = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();
 
   private CheckerProcess(Process process) {
     this.process = process;
@@ -40,13 +40,13 @@ final class CheckerProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Checker.class.getName(),
-                cluster.url(),
+                cluster.proxy(1).url(),
+                cluster.proxy(2).url(),
                 cluster.files().rings().toString(),
                 root.resolve("history.log").toString(),
                 Long.toString(options.seed()),
-                Integer.toString(options.clients()),
-                Integer.toString(options.names()))
-            .redirectError(root.resolve("checker.log").toFile())
+                options.beat().toString())
+            .redirectError(ProcessBuilder.Redirect.appendTo(root.resolve("checker.log").toFile()))
             .start();
     CheckerProcess checker = new CheckerProcess(process);
     try {
@@ -63,12 +63,12 @@ final class CheckerProcess implements AutoCloseable {
         new BufferedReader(
             new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith("finding ")) {
-          findings.add(line.substring("finding ".length()));
-        } else if (line.startsWith("figures ")) {
-          figures = line.substring("figures ".length());
-        } else {
-          done.add(line);
+        String text = line.substring(line.indexOf(' ') + 1).replace('\t', '\n');
+        switch (line.split(" ", 2)[0]) {
+          case "finding" -> findings.add(text);
+          case "anomaly" -> anomalies.add(text);
+          case "report" -> reports.add(text);
+          default -> done.add(line);
         }
       }
     } catch (IOException e) {
@@ -77,7 +77,7 @@ final class CheckerProcess implements AutoCloseable {
     done.add(END);
   }
 
-  /// Returns once the checker has done it; [#findings] has all that it found.
+  /// Returns once the checker has done it; [#findings] and the like have all that it said.
   void tell(String command) {
     try {
       process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
@@ -103,15 +103,23 @@ final class CheckerProcess implements AutoCloseable {
     tell("grade " + grade);
   }
 
+  /// Those since the last call, as with the next two.
   List<String> findings() {
-    synchronized (findings) {
-      return List.copyOf(findings);
-    }
+    return drain(findings);
   }
 
-  String figures() {
-    tell("figures");
-    return figures;
+  List<String> anomalies() {
+    return drain(anomalies);
+  }
+
+  List<String> reports() {
+    return drain(reports);
+  }
+
+  private static List<String> drain(BlockingQueue<String> said) {
+    List<String> all = new ArrayList<>();
+    said.drainTo(all);
+    return all;
   }
 
   @Override

@@ -3,46 +3,47 @@ package org.martlet.e2e.chaos;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ObjectTruth.Change;
 import org.martlet.e2e.chaos.ObjectTruth.Outcome;
 import org.martlet.e2e.chaos.ObjectTruth.State;
 
 /// One client: one operation after the other on objects of its own, and reads of everybody's.
+/// It writes through the first proxy, and reads through any.
 final class Client {
   private static final byte[] NOTHING = new byte[0];
-  private static final Duration UNSENT = Duration.ofMillis(200);
 
   private final int number;
   private final Environment to;
+  private final World world;
+  private final Registers registers;
   private final Random random;
   private final ObjectReads reads;
   private final Listing listing;
 
-  /// What all clients share.
-  record Environment(
-      ProxyClient proxy,
-      World world,
-      Registers registers,
-      Findings findings,
-      Journal journal,
-      GradeBook grades) {}
-
-  Client(int number, Environment to, long seed) {
+  Client(int number, Environment to, World world, Registers registers, long seed) {
     this.number = number;
     this.to = to;
+    this.world = world;
+    this.registers = registers;
     this.random = new Random(seed * 31 + number);
     this.reads = new ObjectReads(to.findings());
     this.listing = new Listing(to.findings());
   }
 
+  private ProxyClient writer() {
+    return to.gateways().getFirst().swift();
+  }
+
+  private ProxyClient reader() {
+    return to.gateways().get(random.nextInt(to.gateways().size())).swift();
+  }
+
   /// One operation, drawn by lot.
   void act() {
-    List<ObjectTruth> own = to.world().ofClient(number);
+    List<ObjectTruth> own = world.ofClient(number);
     ObjectTruth object = own.get(random.nextInt(own.size()));
     int dice = random.nextInt(100);
     if (dice < 35) {
@@ -54,12 +55,12 @@ final class Client {
     } else if (dice < 72) {
       read(object, dice < 66);
     } else if (dice < 88) {
-      List<ObjectTruth> all = to.world().all();
+      List<ObjectTruth> all = world.all();
       readOfAnother(all.get(random.nextInt(all.size())));
     } else if (dice < 92) {
       list("c" + random.nextInt(World.SHARED));
     } else if (dice < 95) {
-      to.registers().act(random);
+      registers.act(random);
     } else {
       passing();
     }
@@ -72,13 +73,14 @@ final class Client {
     long began = System.nanoTime();
     int status = -1;
     try {
-      status = send(object, change, operation).statusCode();
+      HttpResponse<byte[]> answer = send(object, change, operation);
+      status = answer.statusCode();
+      what += " " + ObjectReads.header(answer, "X-Trans-Id");
     } catch (ConnectException e) {
       // The proxy is down: nothing was sent.
       object.end(operation, change, Outcome.NOT_DONE);
       to.journal().add("unsent " + what);
       to.findings().count("unsent");
-      Waiting.pause(UNSENT);
       return;
     } catch (IOException e) {
       // No answer: it may have happened.
@@ -96,7 +98,7 @@ final class Client {
     String number = Integer.toString(operation);
     return switch (change) {
       case PUT ->
-          to.proxy()
+          writer()
               .send(
                   "PUT",
                   path,
@@ -105,8 +107,8 @@ final class Client {
                   Content.type(operation),
                   "X-Object-Meta-Operation",
                   number);
-      case POST -> to.proxy().send("POST", path, NOTHING, "X-Object-Meta-Operation", number);
-      case DELETE -> to.proxy().send("DELETE", path, NOTHING);
+      case POST -> writer().send("POST", path, NOTHING, "X-Object-Meta-Operation", number);
+      case DELETE -> writer().send("DELETE", path, NOTHING);
     };
   }
 
@@ -148,6 +150,8 @@ final class Client {
     } else if (newest && grade == Grade.CALM && !object.possible().contains(found.get())) {
       to.findings()
           .add("STALE", name(object) + " is " + found.get() + ", may be " + object.possible());
+    } else if (!object.possible().contains(found.get())) {
+      to.findings().anomaly(name(object) + " is " + found.get() + ", may be " + object.possible());
     }
   }
 
@@ -160,8 +164,16 @@ final class Client {
     try {
       HttpResponse<byte[]> answer =
           newest
-              ? to.proxy().send("GET", path, NOTHING, "X-Newest", "true")
-              : to.proxy().send("GET", path, NOTHING);
+              ? reader().send("GET", path, NOTHING, "X-Newest", "true")
+              : reader().send("GET", path, NOTHING);
+      to.journal()
+          .add(
+              "read "
+                  + path
+                  + " "
+                  + answer.statusCode()
+                  + " "
+                  + ObjectReads.header(answer, "X-Trans-Id"));
       return reads.state(newest ? "newest" : "proxy", object, answer, true);
     } catch (IOException e) {
       // The connection was cut: a client knows that this is not the body.
@@ -177,11 +189,10 @@ final class Client {
   private void list(String container) {
     long began = System.nanoTime();
     try {
-      HttpResponse<byte[]> answer =
-          to.proxy().send("GET", "/" + container + "?format=json", NOTHING);
+      HttpResponse<byte[]> answer = reader().send("GET", "/" + container + "?format=json", NOTHING);
       Grade grade = to.grades().worstSince(began);
       if (answer.statusCode() == 200) {
-        listing.rows("proxy", container, answer.body(), to.world());
+        listing.rows("proxy", container, answer.body(), world);
         to.findings().count("list");
       } else if (answer.statusCode() == 404 && grade != Grade.MANY) {
         to.findings().add("UNREADABLE", "container " + container + " is 404, grade " + grade);
@@ -195,7 +206,7 @@ final class Client {
 
   /// The next thing in the life of a container that comes and goes.
   private void passing() {
-    World.Passing own = to.world().passing(number);
+    World.Passing own = world.passing(number);
     ContainerTruth container = own.container();
     if (!container.isSurelyThere()) {
       container("PUT", container, true);
@@ -215,7 +226,7 @@ final class Client {
     to.journal().add("begin " + method + " " + container.name());
     int status = -1;
     try {
-      status = to.proxy().send(method, "/" + container.name(), NOTHING).statusCode();
+      status = writer().send(method, "/" + container.name(), NOTHING).statusCode();
     } catch (IOException e) {
       to.journal().add("lost " + method + " " + container.name() + " " + e);
     }

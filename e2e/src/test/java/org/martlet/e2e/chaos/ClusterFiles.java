@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.RingBuilding;
 
@@ -40,17 +43,15 @@ final class ClusterFiles {
   private final Path root;
   private final Network network;
   private final Ports ports;
-  private final int nodes;
-  private final int policies;
-  private final int patience;
+  private final ClusterShape shape;
+  private final Map<String, String> variables;
 
-  ClusterFiles(Path root, Network network, Ports ports, ClusterShape shape) {
+  ClusterFiles(Path root, Network network, ClusterShape shape, Map<String, String> variables) {
     this.root = root;
     this.network = network;
-    this.ports = ports;
-    this.nodes = shape.nodes();
-    this.policies = shape.policies();
-    this.patience = shape.patience();
+    this.ports = network.ports();
+    this.shape = shape;
+    this.variables = Map.copyOf(variables);
   }
 
   Path root() {
@@ -63,7 +64,23 @@ final class ClusterFiles {
   }
 
   Path member(int member) {
-    return root.resolve(member == 0 ? "proxy" : "node" + member);
+    return root.resolve(name(member));
+  }
+
+  Path log(int member) {
+    return root.resolve(name(member) + ".log");
+  }
+
+  /// Starts a process of a member, and does not wait.
+  ServerProcess start(int member, Map<String, String> environment, String... arguments) {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(environment);
+    return ServerProcess.start(network.prefix(member), all, log(member), List.of(arguments));
+  }
+
+  private String name(int member) {
+    int proxy = shape.proxyMembers().indexOf(member);
+    return proxy < 0 ? "node" + member : "proxy" + (proxy + 1);
   }
 
   Path device(int node, String name) {
@@ -88,7 +105,7 @@ final class ClusterFiles {
   /// One ring for each service, and for each further policy another of objects.
   private List<String> ringNames() {
     List<String> names = new ArrayList<>(SERVICES);
-    for (int policy = 1; policy < policies; policy++) {
+    for (int policy = 1; policy < shape.policies().size(); policy++) {
       names.add(ringName(policy));
     }
     return names;
@@ -110,8 +127,9 @@ final class ClusterFiles {
       ringBuilder(service, "create", "" + PART_POWER, "3", "0");
       List<String> add = new ArrayList<>(List.of("add"));
       for (String device : List.of("d1", "d2")) {
-        for (int n = 1; n <= nodes; n++) {
-          String address = network.address(n) + ":" + ports.of(service);
+        for (int n = 1; n <= shape.nodes(); n++) {
+          String port = ":" + ports.of(service);
+          String address = network.address(n) + port + "R" + network.replicationAddress(n) + port;
           add.addAll(
               List.of("r1z" + n + "-" + address + "/" + device, device.equals("d1") ? "100" : "0"));
         }
@@ -119,7 +137,7 @@ final class ClusterFiles {
       ringBuilder(service, add.toArray(String[]::new));
       ringBuilder(service, "rebalance", "" + seed);
     }
-    for (int member = 0; member <= nodes; member++) {
+    for (int member = 0; member < shape.members(); member++) {
       giveRings(member);
     }
   }
@@ -152,7 +170,7 @@ final class ClusterFiles {
   }
 
   void writeConfig() throws IOException {
-    for (int member = 0; member <= nodes; member++) {
+    for (int member = 0; member < shape.members(); member++) {
       Files.createDirectories(member(member));
       Files.writeString(
           member(member).resolve("cluster.toml"),
@@ -166,17 +184,20 @@ final class ClusterFiles {
                   .formatted(HASH_SUFFIX, SECRET)
               + policyTables());
     }
-    Files.writeString(member(0).resolve("proxy-server.toml"), proxy());
-    for (int n = 1; n <= nodes; n++) {
+    for (int member : shape.proxyMembers()) {
+      Files.writeString(member(member).resolve("proxy-server.toml"), proxy(member));
+    }
+    for (int n = 1; n <= shape.nodes(); n++) {
       Files.writeString(member(n).resolve("object-server.toml"), objects(n));
       Files.writeString(member(n).resolve("container-server.toml"), listings(n));
-      Files.writeString(member(n).resolve("replicator.toml"), REPLICATION.formatted(patience + 1));
+      Files.writeString(
+          member(n).resolve("replicator.toml"), REPLICATION.formatted(shape.patience() + 1));
     }
   }
 
   private String policyTables() {
     StringBuilder tables = new StringBuilder();
-    for (int policy = 0; policy < policies; policy++) {
+    for (int policy = 0; policy < shape.policies().size(); policy++) {
       tables.append(
           """
           [[storage_policy]]
@@ -185,22 +206,27 @@ final class ClusterFiles {
           default = %b
           """
               .formatted(policy, policyName(policy), policy == 0));
+      if (shape.policies().get(policy) == Consistency.STRONG) {
+        tables.append("consistency = \"strong\"\n");
+      }
     }
     return tables.toString();
   }
 
-  private String proxy() {
+  private String proxy(int member) {
     return """
         [listen]
-        bind_ip = "%s"
-        bind_port = %d
+        bind_ip = "%1$s"
+        bind_port = %2$d
         max_connections = 256
+        [metrics]
+        bind_ip = "%1$s"
+        bind_port = %3$d
         [client_api]
-        access_log = false
         allow_account_management = true
         [backend]
-        node_timeout = "%d s"
-        post_quorum_timeout = "%d ms"
+        node_timeout = "%4$d s"
+        post_quorum_timeout = "%5$d ms"
         error_suppression_interval = "5 s"
         [tempauth]
         [[tempauth.user]]
@@ -214,13 +240,18 @@ final class ClusterFiles {
         key = "admin"
         groups = [".reseller_admin"]
         """
-        .formatted(network.address(0), ports.proxy(), patience, graceMillis());
+        .formatted(
+            network.address(member),
+            ports.proxy(),
+            ports.metrics(),
+            shape.patience(),
+            graceMillis());
   }
 
-  /// How long an acknowledgement waits for the last replica. Tests read from any of them afterwards
-  /// where servers are patient.
+  /// An acknowledgement waits at least a sixteenth of this for the last replica. Tests read from
+  /// any of them afterwards where servers are patient.
   private int graceMillis() {
-    return patience < ClusterShape.PATIENT ? 500 : 10_000;
+    return shape.patience() < ClusterShape.PATIENT ? 500 : 160_000;
   }
 
   private String objects(int n) {

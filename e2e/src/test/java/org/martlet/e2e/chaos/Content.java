@@ -1,5 +1,6 @@
 package org.martlet.e2e.chaos;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -46,6 +47,10 @@ final class Content {
   static int operation(String type) {
     String digits = type.startsWith(TYPE) ? type.substring(TYPE.length()) : "";
     return digits.matches("[0-9]{1,9}") ? Integer.parseInt(digits) : -1;
+  }
+
+  static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   static String etag(byte[] body) {

@@ -2,7 +2,7 @@ package org.martlet.e2e.chaos;
 
 import java.util.Set;
 
-/// What the controller can do to a node, to the proxy, or to the rings.
+/// What the controller can do to a node, to a proxy, or to the rings.
 enum FaultKind {
   /// SIGKILL, started again at the end.
   KILL,
@@ -18,6 +18,8 @@ enum FaultKind {
   MUTE(Need.NAMESPACES),
   /// Cut off from the next node only, one way.
   ESTRANGE(Need.NAMESPACES),
+  /// Cut off from one proxy only, both ways: the proxies disagree about who is there.
+  HIDE(Need.NAMESPACES),
   /// No byte is left on its disk.
   FULL(Need.IMAGE),
   /// Its file system finds an error and goes read-only; checked and mounted anew at the end.
@@ -32,8 +34,13 @@ enum FaultKind {
   ROT(Need.REPAIR),
   /// Killed, and its disk replaced by an empty one.
   WIPE(Need.REPAIR),
-  /// The proxy is killed and started again.
+  /// A proxy is killed and started again.
   PROXY(),
+  /// A proxy gets SIGSTOP, and SIGCONT at the end: it goes on with what it knew before.
+  PROXY_FREEZE(),
+  /// The second proxy is killed, and started again with its clock seconds or minutes off. That
+  /// lasts until it is started the next time.
+  PROXY_SKEW(Need.FAKETIME),
   /// Weights in all rings change, and the files reach the machines one after the other.
   RING(Need.REPAIR);
 
@@ -62,8 +69,11 @@ enum FaultKind {
     return this == ROT || this == WIPE;
   }
 
-  /// Whether there is nothing to undo at the end of it.
-  boolean isInstant() {
-    return this == RING || this == ROT;
+  boolean isOfProxy() {
+    return this == PROXY || this == PROXY_FREEZE || this == PROXY_SKEW;
+  }
+
+  boolean isOfNode() {
+    return this != RING && !isOfProxy();
   }
 }

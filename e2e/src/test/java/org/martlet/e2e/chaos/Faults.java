@@ -52,13 +52,14 @@ final class Faults {
       case KILL, WIPE, POWER -> process(fault).kill();
       case RESTART -> process(fault).stop();
       case FREEZE -> process(fault).freeze();
-      case ISOLATE, DEAF, MUTE, ESTRANGE -> cut(fault);
+      case ISOLATE, DEAF, MUTE, ESTRANGE, HIDE -> cut(fault);
       case FULL -> node(fault).medium().fill();
       case READ_ONLY -> node(fault).medium().breakFileSystem();
       case EIO -> injecting.put(fault, failSyncs(fault));
       case SKEW -> skew(fault);
       case ROT -> rot(fault);
-      case PROXY -> cluster.killProxy();
+      case PROXY, PROXY_SKEW -> proxy(fault).process().kill();
+      case PROXY_FREEZE -> proxy(fault).process().freeze();
       case RING -> rings.change(fault.seed());
     }
   }
@@ -68,7 +69,7 @@ final class Faults {
     switch (fault.kind()) {
       case KILL, RESTART, ROT -> launch(fault);
       case FREEZE -> process(fault).thaw();
-      case ISOLATE, DEAF, MUTE, ESTRANGE -> cluster.network().heal();
+      case ISOLATE, DEAF, MUTE, ESTRANGE, HIDE -> cluster.network().heal();
       case FULL -> node(fault).medium().release();
       case READ_ONLY -> {
         process(fault).kill();
@@ -89,11 +90,12 @@ final class Faults {
         launch(fault);
       }
       case WIPE -> {
-        node(fault).medium().replace();
-        cluster.files().initDevices(List.of(node(fault).medium().path()));
+        node(fault).wipe();
         launch(fault);
       }
-      case PROXY -> cluster.launchProxy();
+      case PROXY -> proxy(fault).launch(Map.of());
+      case PROXY_FREEZE -> proxy(fault).process().thaw();
+      case PROXY_SKEW -> proxy(fault).launch(wrongClock(fault, 1));
       case RING -> {
         // The rings stay as they are now.
       }
@@ -102,6 +104,10 @@ final class Faults {
 
   private ChaosNode node(Fault fault) {
     return cluster.node(fault.node());
+  }
+
+  private ChaosProxy proxy(Fault fault) {
+    return cluster.proxy(fault.proxy());
   }
 
   private ServerProcess process(Fault fault) {
@@ -120,7 +126,12 @@ final class Faults {
       cluster.network().cut(victim, victim % cluster.size() + 1);
       return;
     }
-    for (int other = 0; other <= cluster.size(); other++) {
+    if (fault.kind() == FaultKind.HIDE) {
+      cluster.network().cut(victim, proxy(fault).member());
+      cluster.network().cut(proxy(fault).member(), victim);
+      return;
+    }
+    for (int other = 0; other < cluster.members(); other++) {
       if (other != victim && fault.kind() != FaultKind.DEAF) {
         cluster.network().cut(victim, other);
       }
@@ -130,12 +141,18 @@ final class Faults {
     }
   }
 
-  /// Two servers may be five minutes apart, so each may be two away from the right time.
   private void skew(Fault fault) {
     process(fault).kill();
-    int seconds = new Random(fault.seed()).nextInt(30, SKEW_SECONDS);
+    node(fault).launch(wrongClock(fault, 30));
+  }
+
+  /// Two servers may be five minutes apart, so each may be two away from the right time.
+  private static Map<String, String> wrongClock(Fault fault, int leastSeconds) {
+    Random random = new Random(fault.seed());
+    // Small errors are as likely as large ones.
+    double spread = Math.pow((double) SKEW_SECONDS / leastSeconds, random.nextDouble());
     String sign = fault.seed() % 2 == 0 ? "+" : "-";
-    node(fault).launch(FakeClock.environment(sign + seconds + "s"));
+    return FakeClock.environment(sign + (int) (leastSeconds * spread) + "s");
   }
 
   private Process failSyncs(Fault fault) throws IOException {

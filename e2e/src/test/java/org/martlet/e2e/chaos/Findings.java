@@ -24,13 +24,19 @@ final class Findings {
   /// @param what which promise is broken, in a word
   void add(String what, String details) {
     if (found.incrementAndGet() <= TOLD) {
-      say("finding " + what + ": " + details.replace('\n', ' '));
+      say("finding " + what + ": " + details);
     }
   }
 
-  void say(String line) {
+  /// What must not be if the cluster is strongly consistent.
+  void anomaly(String details) {
+    say("anomaly " + details);
+  }
+
+  /// In one line: tabs stand for line ends.
+  void say(String text) {
     synchronized (out) {
-      out.println(line);
+      out.println(text.replace('\n', '\t'));
       out.flush();
     }
   }

@@ -6,16 +6,19 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
-/// Every change with its outcome, a line each, on a disk that nobody breaks: for whoever looks for
-/// the cause of a finding.
+/// Every request with its outcome, a line each, on a disk that nobody breaks: for whoever looks for
+/// the cause of a finding. [Evidence] empties the file after each round.
 ///
 /// Threads: any.
 final class Journal implements AutoCloseable {
   private final BufferedWriter writer;
 
   Journal(Path file) throws IOException {
-    this.writer = Files.newBufferedWriter(file, StandardCharsets.UTF_8);
+    this.writer =
+        Files.newBufferedWriter(
+            file, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
   synchronized void add(String line) {

@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -21,7 +23,10 @@ import org.martlet.e2e.chaos.ProbeCluster.Place;
 
 /// Listings and counts after a failure: every replica of a container and of the account comes to
 /// say the same, whatever it missed. Objects are processes of their own here, so that they go on.
+///
+/// The nested probes run afterwards on the same cluster.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(4)
 @Tag("long")
 class ListingRepairProbeIT {
   private static final byte[] BODY = "content".getBytes(StandardCharsets.UTF_8);
@@ -31,8 +36,8 @@ class ListingRepairProbeIT {
 
   @BeforeAll
   void start(@TempDir Path work) throws IOException {
-    cluster = ProbeCluster.start(work, true);
-    otherProxy = new ProxyClient(cluster.cluster().addProxy());
+    cluster = ProbeCluster.start(work, 2, 2, true);
+    otherProxy = new ProxyClient(cluster.cluster().proxy(2).url());
   }
 
   @AfterEach
@@ -43,6 +48,13 @@ class ListingRepairProbeIT {
   @AfterAll
   void stop() {
     cluster.close();
+  }
+
+  @Nested
+  class OfServices extends ServiceProbes {
+    OfServices() {
+      super(cluster);
+    }
   }
 
   private void killListings(Place place) {
@@ -176,9 +188,7 @@ class ListingRepairProbeIT {
       mustKeepVersions(container);
     }
 
-    cluster.node(node).kill();
-    cluster.node(node).medium().replace();
-    cluster.cluster().files().initDevices(List.of(cluster.node(node).medium().path()));
+    cluster.node(node).wipe();
     cluster.startAll();
     for (String container : containers) {
       assertThat(otherProxy.send("PUT", container, new byte[0]).statusCode()).isEqualTo(202);

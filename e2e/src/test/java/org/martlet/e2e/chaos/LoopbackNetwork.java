@@ -1,9 +1,23 @@
 package org.martlet.e2e.chaos;
 
+import java.io.IOException;
 import java.util.List;
+import org.martlet.e2e.FreePorts;
 
 /// Every member has an address of its own on the loopback interface. Nothing can be cut.
-final class LoopbackNetwork implements Network {
+sealed class LoopbackNetwork implements Network permits GatedNetwork {
+  private final Ports ports;
+
+  LoopbackNetwork() throws IOException {
+    List<Integer> free = FreePorts.find(4);
+    this.ports = new Ports(free.get(0), free.get(1), free.get(2), free.get(3));
+  }
+
+  @Override
+  public Ports ports() {
+    return ports;
+  }
+
   @Override
   public String address(int member) {
     return "127.0.0." + (member + 1);

@@ -59,7 +59,7 @@ final class NamespaceNetwork implements Network {
     }
   }
 
-  /// @param members with the proxy
+  /// @param members with the proxies
   static NamespaceNetwork create(int members) {
     long pid = ProcessHandle.current().pid();
     NamespaceNetwork network = new NamespaceNetwork("mt" + pid, 1 + (int) (pid % 250), members);
@@ -95,6 +95,11 @@ final class NamespaceNetwork implements Network {
   @Override
   public String address(int member) {
     return "10.177." + subnet + "." + (10 + member);
+  }
+
+  @Override
+  public Ports ports() {
+    return new Ports(6200, 6201, 6202, 8080);
   }
 
   @Override

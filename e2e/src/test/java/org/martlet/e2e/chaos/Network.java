@@ -2,10 +2,18 @@ package org.martlet.e2e.chaos;
 
 import java.util.List;
 
-/// Where the members of a cluster live: member 0 is the proxy, the others are storage nodes.
+/// Where the members of a cluster live: [ClusterShape] says which is which.
 interface Network extends AutoCloseable {
   /// The member's address.
   String address(int member);
+
+  /// The address at which replication reaches a node.
+  default String replicationAddress(int member) {
+    return address(member);
+  }
+
+  /// The same on all members.
+  Ports ports();
 
   /// What a command of that member begins with.
   List<String> prefix(int member);

@@ -6,27 +6,37 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
 
 /// Objects after a failure: what was written without a primary reaches it by itself, what stood in
 /// gives it away, and what was lost or damaged comes back.
+///
+/// The nested probes run afterwards on the same cluster.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Order(2)
 @Tag("long")
 class ObjectRepairProbeIT {
   private ProbeCluster cluster;
 
   @BeforeAll
   void start(@TempDir Path work) throws IOException {
-    cluster = ProbeCluster.start(work, false);
+    cluster = ProbeCluster.start(work, 1, 1, false);
     cluster.does(201, "PUT", "/c");
   }
 
@@ -38,6 +48,23 @@ class ObjectRepairProbeIT {
   @AfterAll
   void stop() {
     cluster.close();
+  }
+
+  @Nested
+  @Order(1)
+  class OfVersions extends VersionRepairProbes {
+    OfVersions() {
+      super(cluster);
+    }
+  }
+
+  /// The last ones: they change the ring.
+  @Nested
+  @Order(2)
+  class OfPartPower extends PartPowerProbes {
+    OfPartPower() {
+      super(cluster.cluster());
+    }
   }
 
   private static byte[] content(String of, int size) {
@@ -78,17 +105,22 @@ class ObjectRepairProbeIT {
 
   @Test
   void whatWasPutWithoutAPrimaryReachesItAndLeavesTheHandoff() throws IOException {
+    int down = cluster.primaries("/c/put").getFirst().node();
+    Map<String, byte[]> bodies = new HashMap<>();
     for (int size : List.of(0, 4096, 3_000_000)) {
-      String path = "/c/put-" + size;
-      Place primary = cluster.primaries(path).getFirst();
-      Place handoff = cluster.handoff(path);
-      cluster.node(primary.node()).kill();
-      put(path, content(path, size));
-      awaitBody(handoff, content(path, size));
-      assertThat(has(cluster.send("GET", path, new byte[0]), content(path, size))).isTrue();
-      cluster.startAll();
-      awaitBody(primary, content(path, size));
-      cluster.awaitEmpty(handoff);
+      String path = cluster.firstOn(down, "/c/put-" + size + "-");
+      bodies.put(path, content(path, size));
+    }
+    cluster.node(down).kill();
+    for (String path : bodies.keySet()) {
+      put(path, bodies.get(path));
+      awaitBody(cluster.handoff(path), bodies.get(path));
+      assertThat(has(cluster.send("GET", path, new byte[0]), bodies.get(path))).isTrue();
+    }
+    cluster.startAll();
+    for (String path : bodies.keySet()) {
+      awaitBody(cluster.primaries(path).getFirst(), bodies.get(path));
+      cluster.awaitEmpty(cluster.handoff(path));
     }
   }
 
@@ -166,8 +198,7 @@ class ObjectRepairProbeIT {
     for (int i = 0; i < 60; i++) {
       put("/c/refill-" + i, content("refill-" + i, 100 + 3000 * i));
     }
-    cluster.node(lost).kill();
-    replaceDisk(lost);
+    cluster.node(lost).wipe();
     cluster.startAll();
     for (int i = 0; i < 60; i++) {
       String path = "/c/refill-" + i;
@@ -176,12 +207,6 @@ class ObjectRepairProbeIT {
         awaitBody(each, body);
       }
     }
-  }
-
-  private void replaceDisk(int node) throws IOException {
-    Medium disk = cluster.node(node).medium();
-    disk.replace();
-    cluster.cluster().files().initDevices(List.of(disk.path()));
   }
 
   @Test

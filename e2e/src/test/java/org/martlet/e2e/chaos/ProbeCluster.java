@@ -7,15 +7,20 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -26,7 +31,7 @@ import org.martlet.common.runtime.Waiting;
 /// until every replica is as it should be. Each path has three primaries and one handoff.
 final class ProbeCluster implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(180);
-  private static final int NODES = 4;
+  static final int NODES = 4;
   private static final byte[] NOTHING = new byte[0];
 
   /// A server to be asked directly.
@@ -45,14 +50,17 @@ final class ProbeCluster implements AutoCloseable {
     this.rings = rings;
   }
 
-  static ProbeCluster start(Path root, boolean separate) throws IOException {
-    return start(root, separate, 1);
+  /// Its policies go on without a majority.
+  static ProbeCluster start(Path root, int proxies, int policies, boolean separate)
+      throws IOException {
+    List<Consistency> all = Collections.nCopies(policies, Consistency.AVAILABLE);
+    ClusterShape shape =
+        new ClusterShape(NODES, proxies, all, separate, false, 7, ClusterShape.PATIENT);
+    return around(ChaosCluster.start(root, new LoopbackNetwork(), shape), policies);
   }
 
-  static ProbeCluster start(Path root, boolean separate, int policies) throws IOException {
-    ClusterShape shape =
-        new ClusterShape(NODES, policies, separate, false, 7, ClusterShape.PATIENT);
-    ChaosCluster cluster = ChaosCluster.start(root, new LoopbackNetwork(), shape);
+  /// @param cluster of four nodes
+  static ProbeCluster around(ChaosCluster cluster, int policies) throws IOException {
     Map<String, Ring> rings = new TreeMap<>();
     for (String service : List.of("container", "account")) {
       rings.put(service, ring(cluster, service));
@@ -110,6 +118,45 @@ final class ProbeCluster implements AutoCloseable {
     Ring ring = ring(path, policy);
     PartitionId partition = ring.partition(hasher.hash(path));
     return ring.primaries(partition).stream().map(d -> place(d, partition, path, policy)).toList();
+  }
+
+  /// A path with that prefix whose first primary is on that node.
+  String firstOn(int node, String prefix) {
+    for (int i = 0; ; i++) {
+      if (primaries(prefix + i).getFirst().node() == node) {
+        return prefix + i;
+      }
+    }
+  }
+
+  /// The nodes of the primaries of a path below the account.
+  Set<Integer> nodesOf(String path, int policy) {
+    return primaries(of(path), policy).stream().map(Place::node).collect(Collectors.toSet());
+  }
+
+  /// Waits until the devices of a new cluster have compared themselves, and so have a vote.
+  void awaitVotes() {
+    for (Map.Entry<String, Ring> ring : rings.entrySet()) {
+      int policy =
+          ring.getKey().contains("-") ? Integer.parseInt(ring.getKey().split("-", 2)[1]) : 0;
+      ObjectPath path =
+          of(
+              switch (ring.getKey()) {
+                case "account" -> "";
+                case "container" -> "/any";
+                default -> "/any/any";
+              });
+      PartitionId partition = ring.getValue().partition(hasher.hash(path));
+      for (RingDevice device : ring.getValue().devices()) {
+        if (device.weight() > 0) {
+          await(
+              place(device, partition, path, policy),
+              "",
+              "a vote",
+              answer -> !ObjectReads.header(answer, BackendHeaders.STANDING).equals("filling"));
+        }
+      }
+    }
   }
 
   /// Where a primary that is down is stood in for.

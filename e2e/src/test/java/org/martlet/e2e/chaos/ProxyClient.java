@@ -72,6 +72,14 @@ final class ProxyClient {
     return response;
   }
 
+  HttpResponse<byte[]> sendAnonymously(String method, String path) throws IOException {
+    return exchange(
+        HttpRequest.newBuilder(URI.create(url + "/v1/" + account + path))
+            .method(method, BodyPublishers.noBody())
+            .timeout(PATIENCE)
+            .build());
+  }
+
   private HttpResponse<byte[]> attempt(String method, String path, byte[] body, String... headers)
       throws IOException {
     HttpRequest.Builder request =

@@ -52,10 +52,10 @@ final class Registers {
     String[] condition =
         seen.get().isEmpty()
             ? new String[] {"If-None-Match", "*"}
-            : new String[] {"If-Match", Content.etag(bytes(seen.get()))};
+            : new String[] {"If-Match", Content.etag(Content.bytes(seen.get()))};
     int status = -1;
     try {
-      status = s3.send("PUT", path(name), bytes(content), condition).statusCode();
+      status = s3.send("PUT", path(name), Content.bytes(content), condition).statusCode();
     } catch (IOException e) {
       // No answer: it may have happened.
     }
@@ -119,9 +119,5 @@ final class Registers {
 
   private static String path(String name) {
     return "/" + BUCKET + "/" + name;
-  }
-
-  private static byte[] bytes(String content) {
-    return content.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -34,8 +34,7 @@ final class RingChanges {
       cluster.files().ringBuilder(service, "set_weight", "d" + device, weight);
       cluster.files().ringBuilder(service, "rebalance", "--force", "" + (seed & 0xffff));
     }
-    List<Integer> members =
-        new ArrayList<>(IntStream.rangeClosed(0, cluster.size()).boxed().toList());
+    List<Integer> members = new ArrayList<>(IntStream.range(0, cluster.members()).boxed().toList());
     Collections.shuffle(members, random);
     boolean pushed = random.nextBoolean();
     if (pushed) {
@@ -56,7 +55,7 @@ final class RingChanges {
     String martlet = MartletProcess.home() + "/martlet";
     command.addAll(List.of(martlet, "ring", "push", "--force", "--cluster"));
     command.add(cluster.files().member(0).resolve("cluster.toml").toString());
-    command.addAll(List.of("--server", cluster.url().replace("http://", "")));
+    command.addAll(List.of("--server", cluster.proxy(1).address()));
     for (String service : ClusterFiles.SERVICES) {
       command.add(cluster.files().rings().resolve(service + ".ring.gz").toString());
     }

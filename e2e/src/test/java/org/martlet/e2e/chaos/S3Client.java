@@ -14,6 +14,12 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -24,6 +30,8 @@ import javax.crypto.spec.SecretKeySpec;
 final class S3Client {
   private static final String KEY_ID = "test:tester";
   private static final String SECRET = "testing";
+  private static final String MD5 = "Content-MD5";
+  private static final Set<String> UNSIGNED = Set.of("list-type", "prefix");
 
   private final HttpClient http =
       HttpClient.newBuilder()
@@ -36,31 +44,49 @@ final class S3Client {
     this.url = url;
   }
 
-  /// @param path bucket and key, which need no encoding
+  /// @param path bucket, key and query, which need no encoding
+  /// @param headers names and values; those of Amazon in lower case
   HttpResponse<byte[]> send(String method, String path, byte[] body, String... headers)
       throws IOException {
-    String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
+    Map<String, String> all = new TreeMap<>();
+    for (int i = 0; i < headers.length; i += 2) {
+      all.put(headers[i], headers[i + 1]);
+    }
+    all.put(
+        "x-amz-date",
+        DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+    if (body.length > 0) {
+      all.put(MD5, Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Content.etag(body))));
+    }
+    URI uri = URI.create(url + path);
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + path))
+        HttpRequest.newBuilder(uri)
             .method(
                 method,
-                method.equals("PUT") ? BodyPublishers.ofByteArray(body) : BodyPublishers.noBody())
+                method.startsWith("P") ? BodyPublishers.ofByteArray(body) : BodyPublishers.noBody())
             .timeout(Duration.ofSeconds(120))
-            .header("x-amz-date", date)
-            .header(
-                "Authorization",
-                "AWS "
-                    + KEY_ID
-                    + ":"
-                    + signature(method + "\n\n\n\nx-amz-date:" + date + "\n" + path));
-    for (int i = 0; i < headers.length; i += 2) {
-      request.header(headers[i], headers[i + 1]);
-    }
+            .header("Authorization", "AWS " + KEY_ID + ":" + signature(toSign(method, uri, all)));
+    all.forEach(request::header);
     try {
       return http.send(request.build(), BodyHandlers.ofByteArray());
     } catch (InterruptedException e) {
       throw new AssertionError("interrupted", e);
     }
+  }
+
+  /// @param headers sorted by name
+  private static String toSign(String method, URI uri, Map<String, String> headers) {
+    StringBuilder text =
+        new StringBuilder(method + "\n" + headers.getOrDefault(MD5, "") + "\n\n\n");
+    headers.forEach(
+        (name, value) -> text.append(name.startsWith("x-amz-") ? name + ":" + value + "\n" : ""));
+    String query =
+        Stream.ofNullable(uri.getRawQuery())
+            .flatMap(parameters -> Stream.of(parameters.split("&")))
+            .filter(parameter -> !UNSIGNED.contains(parameter.split("=", 2)[0]))
+            .sorted()
+            .collect(Collectors.joining("&"));
+    return text + uri.getRawPath() + (query.isEmpty() ? "" : "?" + query);
   }
 
   private static String signature(String text) {

@@ -11,12 +11,14 @@ import java.util.stream.IntStream;
 /// Which faults come in which round: the same for the same seed and the same means.
 ///
 /// A round is a row of steps that ends with at most one lossy fault, since the controller waits
-/// until replicas are equal at the end of each round. Most steps break one node, some break most.
-/// At most one change of the rings is in a round, for the same reason.
+/// until replicas are equal at the end of each round. Most steps break one node or a proxy, or
+// both;
+/// some break most nodes. At most one change of the rings is in a round, for the same reason.
 final class Schedule {
   private static final int SHORTEST = 1_500;
   private static final int SPREAD = 6_000;
   private static final int CROWDS_IN_TEN = 3;
+  private static final int WITH_PROXY_IN_TEN = 2;
 
   private final long seed;
   private final int nodes;
@@ -77,7 +79,13 @@ final class Schedule {
       bag.addAll(bag(random));
     }
     FaultKind kind = bag.removeLast();
-    return new Step(List.of(fault(kind, random)), length(random), 300 + random.nextInt(1_200));
+    List<Fault> faults = new ArrayList<>(List.of(fault(kind, random)));
+    if (kind.isOfNode() && random.nextInt(10) < WITH_PROXY_IN_TEN) {
+      // First, so that it meets the writes that are under way.
+      faults.addFirst(
+          fault(random.nextBoolean() ? FaultKind.PROXY : FaultKind.PROXY_FREEZE, random));
+    }
+    return new Step(faults, length(random), 300 + random.nextInt(1_200));
   }
 
   /// Most nodes at once, each in its own way.
@@ -85,7 +93,7 @@ final class Schedule {
     List<Integer> victims = new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
     Collections.shuffle(victims, random);
     int count = 2 + random.nextInt(nodes - 1);
-    List<FaultKind> choice = harmless().stream().filter(kind -> kind != FaultKind.PROXY).toList();
+    List<FaultKind> choice = harmless().stream().filter(FaultKind::isOfNode).toList();
     List<Fault> faults =
         victims.subList(0, count).stream()
             .map(

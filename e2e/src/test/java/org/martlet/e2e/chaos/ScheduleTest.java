@@ -41,8 +41,9 @@ class ScheduleTest {
   void noNodeHasTwoFaultsAtATime() {
     for (int seed = 0; seed < 200; seed++) {
       for (Step step : new Schedule(seed, 5, ALL).round(0, 30_000)) {
-        assertThat(step.faults()).extracting(Fault::node).doesNotHaveDuplicates();
-        assertThat(step.grade()).isEqualTo(step.faults().size() > 1 ? Grade.MANY : Grade.ONE);
+        List<Fault> ofNodes = step.faults().stream().filter(f -> f.kind().isOfNode()).toList();
+        assertThat(ofNodes).extracting(Fault::node).doesNotHaveDuplicates();
+        assertThat(step.grade().away()).isEqualTo(Math.min(2, ofNodes.size()));
       }
     }
   }
@@ -61,6 +62,11 @@ class ScheduleTest {
   @Test
   void withoutMeansThereAreOnlyKindsThatNeedNone() {
     assertThat(new Schedule(1, 5, Set.of()).kinds())
-        .containsExactly(FaultKind.KILL, FaultKind.RESTART, FaultKind.FREEZE, FaultKind.PROXY);
+        .containsExactly(
+            FaultKind.KILL,
+            FaultKind.RESTART,
+            FaultKind.FREEZE,
+            FaultKind.PROXY,
+            FaultKind.PROXY_FREEZE);
   }
 }

@@ -12,9 +12,18 @@ record Step(List<Fault> faults, int length, int rest) {
     faults = List.copyOf(faults);
   }
 
+  /// How many nodes it breaks.
+  private int away() {
+    return (int) faults.stream().filter(fault -> fault.kind().isOfNode()).count();
+  }
+
   /// What the checker may expect meanwhile.
   Grade grade() {
-    return faults.size() > 1 ? Grade.MANY : Grade.ONE;
+    return switch (away()) {
+      case 0 -> Grade.CALM;
+      case 1 -> Grade.ONE;
+      default -> Grade.MANY;
+    };
   }
 
   @Override

@@ -10,8 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -23,6 +26,7 @@ import org.openqa.selenium.Keys;
 
 /// What operators see and do at the console.
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT extends ConsoleCase {
   @Test
   void operatorsSeeHowTheClusterIs() {
@@ -32,6 +36,20 @@ class ClusterIT extends ConsoleCase {
     browser.awaitText("Every object has three replicas online.");
     browser.await("/Since (today|yesterday), /.test(document.body.innerText)");
     browser.picture("cluster");
+    assertThat(browser.barriers()).isEmpty();
+  }
+
+  /// The last test, because the disk stays away.
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aMissingDiskIsOneProblemWithOneRemedy() throws IOException {
+    Files.delete(cluster.data().resolve("devices/d2/device.json"));
+    browser.press("Sign out");
+    browser.press("Open as admin:admin");
+    browser.press("Cluster");
+    browser.await(
+        "[...document.querySelectorAll('.wrongs > li:not(:has(.level.note))')]"
+            + ".map(one => one.innerText.includes('martlet disk replace d2')).join() === 'true'");
     assertThat(browser.barriers()).isEmpty();
   }
 

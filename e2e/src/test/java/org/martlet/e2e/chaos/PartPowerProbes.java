@@ -3,17 +3,11 @@ package org.martlet.e2e.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -25,23 +19,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The part power of the object ring is raised while clients write and read: one command of the
 /// builder, one push.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
-class PartPowerProbeIT {
-  private static final int NODES = 4;
+abstract class PartPowerProbes {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 
-  private ChaosCluster cluster;
+  private final ChaosCluster cluster;
 
-  @BeforeAll
-  void start(@TempDir Path work) throws IOException {
-    ClusterShape shape = new ClusterShape(NODES, 1, false, false, 7, ClusterShape.PATIENT);
-    cluster = ChaosCluster.start(work, new LoopbackNetwork(), shape);
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
+  PartPowerProbes(ChaosCluster cluster) {
+    this.cluster = cluster;
   }
 
   @Test
@@ -66,11 +50,11 @@ class PartPowerProbeIT {
   void aServerThatWasDownDuringThePushGetsTheRingLater() throws Exception {
     try (SteadyLoad load = SteadyLoad.start(cluster.url(), "late", 4)) {
       load.awaitMore(200);
-      cluster.node(NODES).kill();
+      cluster.node(cluster.size()).kill();
       increase();
       assertThat(push().exitCode()).as("one is missing").isEqualTo(1);
       load.awaitMore(100);
-      cluster.node(NODES).launch(Map.of());
+      cluster.node(cluster.size()).launch(Map.of());
       cluster.awaitWell();
       load.awaitMore(100);
       assertThat(show().exitCode()).as("one is behind").isEqualTo(1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,16 +14,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
@@ -34,31 +29,24 @@ import org.martlet.e2e.chaos.ProbeCluster.Place;
 /// meanwhile.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-class ServiceProbeIT {
+abstract class ServiceProbes {
   private static final byte[] NOTHING = new byte[0];
   private static final byte[] BODY = "content".getBytes(StandardCharsets.UTF_8);
 
-  private ProbeCluster cluster;
+  private final ProbeCluster cluster;
   private long endOfExpiring;
 
+  /// @param cluster with two policies, and separate processes for objects and listings
+  ServiceProbes(ProbeCluster cluster) {
+    this.cluster = cluster;
+  }
+
   @BeforeAll
-  void start(@TempDir Path work) throws IOException {
-    cluster = ProbeCluster.start(work, true, 2);
+  void putWhatExpires() throws IOException {
     cluster.does(201, "PUT", "/expiring");
     cluster.does(201, "PUT", "/expiring/stays", BODY);
     endOfExpiring = secondsFromNow(20);
     cluster.does(201, "PUT", "/expiring/ends", BODY, "X-Delete-At", "" + endOfExpiring);
-  }
-
-  @AfterEach
-  void mend() {
-    cluster.startAll();
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
   }
 
   private static byte[] content(String of, int size) {
@@ -148,7 +136,7 @@ class ServiceProbeIT {
     cluster.does(201, "PUT", "/extending");
     String extended = "/extending/extended";
     Place late = cluster.primaries(extended).getFirst();
-    String ended = anotherOn(late, "/extending/ended");
+    String ended = cluster.firstOn(late.node(), "/extending/ended");
     long end = secondsFromNow(25);
     cluster.does(201, "PUT", extended, BODY, "X-Delete-At", "" + end);
     cluster.does(201, "PUT", ended, BODY, "X-Delete-At", "" + end);
@@ -168,15 +156,6 @@ class ServiceProbeIT {
             has(answer, BODY) && ObjectReads.header(answer, "X-Object-Meta-V").equals("longer"));
     assertThat(has(cluster.send("GET", extended, NOTHING), BODY)).isTrue();
     awaitListed("/extending", BODY.length, "extended");
-  }
-
-  /// A path whose first primary is the same.
-  private String anotherOn(Place first, String prefix) {
-    for (int i = 0; ; i++) {
-      if (cluster.primaries(prefix + i).getFirst().node() == first.node()) {
-        return prefix + i;
-      }
-    }
   }
 
   private void awaitServicePass(Place objects) {
@@ -234,7 +213,7 @@ class ServiceProbeIT {
       awaitAll(
           cluster.primaries(object, policy).stream().filter(at -> at.node() != down).toList(),
           "a tombstone",
-          ServiceProbeIT::isTombstone);
+          ServiceProbes::isTombstone);
     }
   }
 
@@ -388,7 +367,7 @@ class ServiceProbeIT {
   private void awaitDeleted() {
     for (int policy = 0; policy < 2; policy++) {
       awaitAll(
-          cluster.primaries(split("deleted"), policy), "a tombstone", ServiceProbeIT::isTombstone);
+          cluster.primaries(split("deleted"), policy), "a tombstone", ServiceProbes::isTombstone);
     }
   }
 }

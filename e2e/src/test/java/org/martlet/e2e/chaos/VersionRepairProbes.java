@@ -5,46 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Versions of an object whose servers fail in turn: every replica of the object, and of its
 /// container, comes to tell the same of them.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
-class VersionRepairProbeIT {
+abstract class VersionRepairProbes {
   private static final String OBJECT = "/v/o";
   private static final String VERSION = "X-Object-Version-Id";
   private static final String ASKED = "X-Backend-Object-Version";
 
   private final JsonMapper json = new JsonMapper();
-  private ProbeCluster cluster;
+  private final ProbeCluster cluster;
 
-  @BeforeAll
-  void start(@TempDir Path work) throws IOException {
-    cluster = ProbeCluster.start(work, false);
-  }
-
-  @AfterEach
-  void mend() {
-    cluster.startAll();
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
+  VersionRepairProbes(ProbeCluster cluster) {
+    this.cluster = cluster;
   }
 
   private String change(int status, String method, String query, String body) throws IOException {

@@ -1,0 +1,78 @@
+package org.martlet.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What Helm makes of the chart, without a Kubernetes: `helm/test` needs one. `e2e/clients`
+/// installs Helm.
+class HelmChartIT {
+  private static final Path HOME = MartletProcess.home();
+  private static final Path HELM =
+      Path.of(System.getProperty("user.home"), ".cache/martlet-clients/helm/bin/helm");
+  private static final String DECLARED =
+      "users[0].name=photos:ann,keys[0].user=photos:ann,keys[0].existingSecret=photos-s3,"
+          + "buckets[0].account=photos,buckets[0].name=pictures";
+
+  @Test
+  void theChartPassesTheLinter() {
+    succeeds(helm("lint", "replicas=3," + DECLARED, "--strict"));
+  }
+
+  @Test
+  void growingAndDeclaringRestartNoPod() {
+    String one = succeeds(helm("template", "replicas=1", "-s", "templates/servers.yaml"));
+    String four =
+        succeeds(helm("template", "replicas=4," + DECLARED, "-s", "templates/servers.yaml"));
+    assertThat(four).isEqualTo(one.replace("replicas: 1", "replicas: 4"));
+    assertThat(one).contains("{name: MARTLET_HEAP, value: 768Mi}");
+  }
+
+  @Test
+  void theJobReadsKeysFromTheirSecrets() {
+    assertThat(succeeds(helm("template", "replicas=3," + DECLARED)))
+        .contains(
+            "\"secret_file\": \"/secrets/photos-s3/AWS_SECRET_ACCESS_KEY\"",
+            "mountPath: /secrets/photos-s3,",
+            "\"name\": \"pictures\"",
+            "--machines 3")
+        .doesNotContain("kind: Secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "existingSecret=                 | existingSecret is missing",
+        "replicas=2                      | choose 1, or 3 and more",
+        "replica=3                       | replica",
+        "memory=512Mi                    | at least 1Gi",
+        "users[0].name=a:b,users[0].key=x | would go into a ConfigMap"
+      })
+  void valuesThatCannotWorkAreRefused(String values, String reason) {
+    MartletProcess.Finished refused = helm("template", values);
+    assertThat(refused.exitCode()).isNotZero();
+    assertThat(refused.output()).contains(reason);
+  }
+
+  private static MartletProcess.Finished helm(String command, String values, String... more) {
+    assumeTrue(Files.isExecutable(HELM), "helm is not installed");
+    List<String> words = new ArrayList<>(List.of(HELM.toString(), command, "helm/martlet"));
+    words.addAll(List.of("--set", "existingSecret=martlet", "--set", values));
+    words.addAll(List.of("--kube-version", "1.30.0"));
+    words.addAll(List.of(more));
+    return MartletProcess.run(words, HOME);
+  }
+
+  private static String succeeds(MartletProcess.Finished finished) {
+    assertThat(finished.exitCode()).as(finished.output()).isZero();
+    return finished.output();
+  }
+}

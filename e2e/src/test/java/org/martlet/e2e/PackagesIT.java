@@ -1,0 +1,194 @@
+package org.martlet.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/// The tarball and the Debian package of `packaging/pack`, outside the checkout.
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PackagesIT {
+  private static final Path HOME = MartletProcess.home();
+
+  /// The limit is 100 MB. The JVM's cache, which `--quick` leaves out, takes less than 20.
+  private static final long LARGEST = 80_000_000;
+
+  private Path tarball;
+  private Path debian;
+
+  @TempDir Path machine;
+
+  @BeforeAll
+  void pack(@TempDir Path made) {
+    assumeTrue(Ext4Image.isInstalled("dpkg-deb"), "dpkg-deb is not installed");
+    tarball = made.resolve("martlet.tar.gz");
+    debian = made.resolve("martlet.deb");
+    run(HOME.resolve("packaging/pack"), "--quick", "--tar", tarball, "--deb", debian);
+  }
+
+  @Test
+  void theFilesThatBothContainAreSmall() throws IOException {
+    assertThat(Files.size(tarball)).isLessThan(LARGEST);
+  }
+
+  @Test
+  void theTarballServesWhereItIsUnpackedAndInstallsItself() throws IOException {
+    Path unpacked = Files.createDirectory(machine.resolve("with a space"));
+    run("tar", "-xzf", tarball, "-C", unpacked, "--strip-components=1");
+    List<String> up =
+        withoutJava(unpacked.resolve("martlet"), "up", "--data", machine + "/data", "--port", "0");
+    try (MartletProcess server = MartletProcess.start(Map.of(), up)) {
+      server.await(Pattern.compile("java.home = " + Pattern.quote(unpacked + "/runtime")));
+      String url = server.await(Pattern.compile("ready: (http://127.0.0.1:\\d+)")).group(1);
+      try (S3Client s3 = new Tenant(url, "test").s3()) {
+        s3.createBucket(request -> request.bucket("photos"));
+        s3.putObject(request -> request.bucket("photos").key("cat"), RequestBody.fromString("a"));
+        assertThat(
+                s3.getObjectAsBytes(request -> request.bucket("photos").key("cat")).asUtf8String())
+            .isEqualTo("a");
+        assertThat(s3.listObjectsV2(request -> request.bucket("photos")).contents()).hasSize(1);
+      }
+    }
+    assertThat(Files.readString(unpacked.resolve("runtime/release"))).contains(modulesInUse());
+
+    run(unpacked.resolve("etc/install"), "--destdir", machine);
+    assertRunsItsOwnJava();
+  }
+
+  @Test
+  void anUpgradeFromAPackageWithConffilesAsksNothingAndKeepsTheOperatorsFiles() throws IOException {
+    assumeRoot();
+    Path edited = machine.resolve("etc/martlet/proxy-server.toml");
+    Path untouched = machine.resolve("etc/martlet/object-server.toml");
+    Path deleted = machine.resolve("etc/martlet/replicator.toml");
+    dpkg("--install", packageWithConffiles(edited, untouched, deleted));
+    Files.writeString(edited, "# mine\n");
+    Files.delete(deleted);
+
+    dpkg("--install", debian);
+    assertThat(edited).hasContent("# mine\n");
+    assertThat(untouched).hasContent("# old\n");
+    try (Stream<Path> files = Files.list(edited.getParent())) {
+      assertThat(files.filter(Files::isRegularFile)).containsExactlyInAnyOrder(edited, untouched);
+    }
+    assertRunsItsOwnJava();
+  }
+
+  @Test
+  void aFirstInstallationCopiesTheSamplesAndAPurgeLeavesTheSecret() throws IOException {
+    assumeRoot();
+    Path sample = machine.resolve("etc/martlet/proxy-server.toml");
+    dpkg("--install", debian);
+    assertThat(dpkg("--status", "martlet")).doesNotContain("Conffiles");
+    assertThat(sample).hasSameTextualContentAs(HOME.resolve("etc/proxy-server.toml"));
+    assertThat(machine.resolve("etc/default/martlet")).isRegularFile();
+    assertThat(Files.readString(machine.resolve("etc/passwd"))).contains("martlet:x:");
+
+    Path secret = Files.writeString(sample.resolveSibling("cluster.toml"), "# mine\n");
+    dpkg("--purge", "martlet");
+    assertThat(secret).exists();
+    assertThat(sample).doesNotExist();
+    assertThat(machine.resolve("usr/share/martlet")).doesNotExist();
+  }
+
+  private static void assumeRoot() {
+    assumeTrue("root".equals(System.getProperty("user.name")), "making a user needs root");
+    assumeTrue(Ext4Image.isInstalled("systemd-sysusers"), "systemd-sysusers is not installed");
+  }
+
+  private void assertRunsItsOwnJava() throws IOException {
+    assertThat(run(withoutJava(machine.resolve("usr/bin/martlet"), "--version").toArray()))
+        .contains("java.home = " + machine.resolve("usr/share/martlet/runtime"), "\nmartlet ");
+  }
+
+  /// The modules of Java that Martlet's own classes refer to.
+  private static List<String> modulesInUse() throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("--ignore-missing-deps", "--list-deps"));
+    try (Stream<Path> jars = Files.list(HOME.resolve("launcher/target/dist/lib"))) {
+      jars.filter(jar -> jar.getFileName().toString().startsWith("martlet"))
+          .forEach(jar -> arguments.add(jar.toString()));
+    }
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    ToolProvider jdeps = ToolProvider.findFirst("jdeps").orElseThrow();
+    assertThat(jdeps.run(out, out, arguments.toArray(String[]::new))).as("%s", said).isZero();
+    return said.toString().lines().map(line -> line.strip().split("/")[0]).toList();
+  }
+
+  /// Packages of earlier releases had the samples as conffiles.
+  private Path packageWithConffiles(Path... files) throws IOException {
+    Path root = debian.resolveSibling("earlier");
+    Path control = Files.createDirectories(root.resolve("DEBIAN"));
+    Files.writeString(
+        control.resolve("control"),
+        """
+        Package: martlet
+        Version: 0.0.1
+        Architecture: all
+        Maintainer: Martlet <martlet@localhost>
+        Description: an earlier release
+        """);
+    List<String> names = new ArrayList<>();
+    for (Path file : files) {
+      Path name = machine.relativize(file);
+      Files.createDirectories(root.resolve(name).getParent());
+      Files.writeString(root.resolve(name), "# old\n");
+      names.add("/" + name);
+    }
+    Files.write(control.resolve("conffiles"), names);
+    run("chmod", "755", control);
+    run("dpkg-deb", "--build", root);
+    return debian.resolveSibling("earlier.deb");
+  }
+
+  /// Without input: a question makes it fail.
+  private String dpkg(String action, Object subject) throws IOException {
+    Files.createDirectories(machine.resolve("var/lib/dpkg"));
+    return run(
+        "dpkg",
+        "--root=" + machine,
+        "--log=" + machine.resolve("dpkg.log"),
+        "--force-script-chrootless,depends,unsafe-io",
+        action,
+        subject);
+  }
+
+  /// The command with a `PATH` of only the programs that the script needs. Java prints its
+  /// settings.
+  private List<String> withoutJava(Path martlet, String... arguments) throws IOException {
+    Path path = Files.createTempDirectory(machine, "path");
+    String programs = "bash dirname find nproc numfmt readlink sed tail tr wc";
+    run("sh", "-c", "for p in " + programs + "; do ln -s $(command -v $p) \"$0\"; done", path);
+    List<String> command = new ArrayList<>(List.of("env", "--unset=JAVA_HOME", "PATH=" + path));
+    command.add("MARTLET_JAVA_HOME=");
+    command.add("MARTLET_JVM_OPTS=-XshowSettings:properties " + MartletProcess.QUICK_START);
+    command.add(martlet.toString());
+    command.addAll(List.of(arguments));
+    return command;
+  }
+
+  private static String run(Object... words) {
+    List<String> command = Stream.of(words).map(Object::toString).toList();
+    MartletProcess.Finished finished = MartletProcess.run(command, null);
+    assertThat(finished.exitCode()).as(command + "\n" + finished.output()).isZero();
+    return finished.output();
+  }
+}

@@ -1,0 +1,50 @@
+package org.martlet.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// `packaging/release` and the workflow that runs it. A whole release takes minutes: `PackagesIT`
+/// and `docker/test` run the scripts that make its files.
+class ReleaseIT {
+  private static final Path HOME = MartletProcess.home();
+
+  /// `e2e/clients` installs it.
+  private static final Path ACTIONLINT =
+      Path.of(System.getProperty("user.home"), ".cache/martlet-clients/packaging/bin/actionlint");
+
+  @Test
+  void theWorkflowPassesItsLinter() {
+    assumeTrue(Files.isExecutable(ACTIONLINT), "actionlint is not installed");
+    MartletProcess.Finished linted =
+        MartletProcess.run(List.of(ACTIONLINT.toString(), ".github/workflows/release.yml"), HOME);
+    assertThat(linted.exitCode()).as(linted.output()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "v1.2.3                  | is not a version",
+        "1.2                     | is not a version",
+        "1.2.3 1.2.4             | give one version",
+        "1.2.3 --image martlet:1 | without a tag",
+        "1.2.3 --to              | needs a value",
+        "1.2.3 --to docs         | exists already"
+      })
+  void mistakesAreRefusedBeforeAnythingIsBuilt(String arguments, String reason) {
+    List<String> command =
+        Stream.concat(Stream.of(HOME + "/packaging/release"), Stream.of(arguments.split(" ")))
+            .toList();
+    MartletProcess.Finished refused = MartletProcess.run(command, HOME);
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.output()).contains(reason);
+  }
+}

@@ -1,0 +1,107 @@
+package org.martlet.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Bucket;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/// `martlet serve`, at a loopback address that no other test uses.
+@Tag("long")
+class ServeIT {
+  private static final String ADDRESS = "127.0.1.26";
+  private static final String URL = "http://" + ADDRESS + ":18026";
+  private static final Pattern READY = Pattern.compile("^  home ");
+
+  private final Tenant tenant = new Tenant(URL, "main");
+
+  @TempDir Path work;
+
+  private MartletProcess serve(Map<String, String> variables) {
+    return start(variables, "serve");
+  }
+
+  private MartletProcess start(Map<String, String> variables, String... command) {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(MartletProcess.NO_RESERVE);
+    all.putAll(MartletProcess.UNHURRIED);
+    List<String> arguments = new ArrayList<>(List.of(command));
+    arguments.addAll(List.of("--address", ADDRESS));
+    arguments.addAll(List.of("--port=18026", "--console-port=18027", "--storage-port=18028"));
+    List.of("d1", "d2", "d3").forEach(disk -> arguments.add(work.resolve(disk).toString()));
+    return MartletProcess.start(all, arguments.toArray(String[]::new));
+  }
+
+  private static int status(int port, String path) throws IOException {
+    String host = ADDRESS + ":" + port;
+    String request = "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n";
+    return RawHttp.exchange("http://" + host, request.formatted(path, host)).status();
+  }
+
+  @Test
+  void keysAndDataOutliveTheDiskWithTheHomeAndTheFoundingOfACluster() throws IOException {
+    String id;
+    String secret;
+    try (MartletProcess first = serve(Map.of("MARTLET_BUCKETS", "photos"))) {
+      id = first.await(Pattern.compile("AWS_ACCESS_KEY_ID=(\\S+)")).group(1);
+      secret = first.await(Pattern.compile("AWS_SECRET_ACCESS_KEY=(\\S+)")).group(1);
+      try (S3Client s3 = tenant.s3(id, secret);
+          S3Client sample = tenant.s3("test:tester", "testing")) {
+        s3.putObject(put -> put.bucket("photos").key("cat"), RequestBody.fromString("miaow"));
+        assertThatThrownBy(sample::listBuckets).isInstanceOf(S3Exception.class);
+      }
+      assertThat(status(18_031, "/ready")).as("the image's health check").isEqualTo(200);
+      assertThat(status(18_027, "/")).as("the console").isEqualTo(200);
+      assertThat(first.stop()).as(first.output()).isZero();
+    }
+
+    Files.move(work.resolve("d1"), work.resolve("lost"));
+    Files.createDirectory(work.resolve("d1"));
+    Path file = Files.writeString(work.resolve("secret"), "a secret of the app\n");
+    Map<String, String> variables =
+        Map.of(
+            "MARTLET_ACCESS_KEY", "app",
+            "MARTLET_SECRET_KEY_FILE", file.toString(),
+            "MARTLET_BUCKETS", "photos,logs");
+    try (MartletProcess second = serve(variables)) {
+      second.await(Pattern.compile("main:admin has its key and buckets"));
+      second.await(READY);
+      try (S3Client old = tenant.s3(id, secret);
+          S3Client app = tenant.s3("app", "a secret of the app")) {
+        assertThat(old.getObjectAsBytes(get -> get.bucket("photos").key("cat")).asUtf8String())
+            .isEqualTo("miaow");
+        assertThat(app.listBuckets().buckets())
+            .extracting(Bucket::name)
+            .containsExactly("logs", "photos");
+      }
+      assertThat(SwiftClient.login(URL, "main:admin", "a secret of the app").list("photos"))
+          .containsExactly("cat");
+      assertThat(second.output())
+          .contains("disk d1 is missing", "martlet disk replace")
+          .doesNotContain("AWS_SECRET", secret, "a secret of the app");
+      assertThat(work.resolve("d1")).isEmptyDirectory();
+      assertThat(second.stop()).as(second.output()).isZero();
+    }
+
+    // Its clients go on with plain HTTP.
+    try (MartletProcess third = start(Map.of(), "cluster", "init", "--serve");
+        S3Client app = tenant.s3("app", "a secret of the app")) {
+      third.await(Pattern.compile("S3, Swift +https://"));
+      assertThat(app.getObjectAsBytes(get -> get.bucket("photos").key("cat")).asUtf8String())
+          .isEqualTo("miaow");
+    }
+  }
+}

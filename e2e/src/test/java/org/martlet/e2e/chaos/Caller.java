@@ -1,0 +1,73 @@
+package org.martlet.e2e.chaos;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import org.martlet.common.runtime.Waiting;
+
+/// A client that draws lots for the proxy and the API of each request.
+///
+/// Threads: one at a time.
+final class Caller {
+  /// The proxy passes longer bodies on as they arrive.
+  static final int STREAMED = 65_536;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final int STREAMED_IN_TEN = 2;
+
+  private final Recording recording;
+  private final Random random;
+
+  Caller(Recording recording, Random random) {
+    this.recording = recording;
+    this.random = random;
+  }
+
+  Call any(String kind) {
+    Call.Api api = random.nextBoolean() ? Call.Api.S3 : Call.Api.SWIFT;
+    return new Call(recording, kind, recording.number(), oneOf(gateways()), api);
+  }
+
+  Call s3(String kind) {
+    return any(kind).via(Call.Api.S3);
+  }
+
+  Call swift(String kind) {
+    return any(kind).via(Call.Api.SWIFT);
+  }
+
+  List<Gateway> gateways() {
+    return recording.gateways();
+  }
+
+  Gateway otherThan(Gateway gateway) {
+    return gateways().get(gateway.number() % gateways().size());
+  }
+
+  /// From 0 to one less than the sides.
+  int dice(int sides) {
+    return random.nextInt(sides);
+  }
+
+  <T> T oneOf(List<T> choice) {
+    return choice.get(dice(choice.size()));
+  }
+
+  /// One that no other request has.
+  byte[] body() {
+    byte[] body =
+        new byte[dice(10) < STREAMED_IN_TEN ? STREAMED + 1 + dice(200_000) : 16 + dice(2_000)];
+    random.nextBytes(body);
+    return body;
+  }
+
+  /// For what a round needs before it begins: tries until it has succeeded.
+  static void prepare(String what, BooleanSupplier attempt) {
+    Waiting.await(what, PATIENCE, attempt::getAsBoolean);
+  }
+
+  void makeBucket(String bucket, String... headers) {
+    prepare(bucket, () -> swift("prepare").send("PUT", "/" + bucket, headers).isSuccess());
+  }
+}
