@@ -38,8 +38,8 @@ final class HoldingWorker {
   /// The pause doubles each time, up to the interval.
   private static final Duration OTHER_RING_PAUSE = Duration.ofSeconds(2);
 
-  /// How soon an incomplete pass is repeated if the device does not vote yet. The pause doubles
-  /// each time, up to the interval, and begins again when a peer is back.
+  /// How soon a pass is repeated if the device does not vote yet. The pause doubles each time, up
+  /// to the interval, and begins again when a peer is back.
   private static final Duration VOTE_PAUSE = Duration.ofMillis(250);
 
   private final ReplicatorConfig config;
@@ -152,7 +152,7 @@ final class HoldingWorker {
     Duration passed = Duration.between(last, clock.instant());
     return passed.isNegative()
         || passed.compareTo(pause) >= 0
-        || (awaitsVote() && passed.compareTo(votePause) >= 0);
+        || (mayLackSome() && passed.compareTo(votePause) >= 0);
   }
 
   private void pass(Ring ring) throws LocalFault {

@@ -212,6 +212,18 @@ class ReplicatorTest {
     assertThat(replaced.device.knowsAll).isTrue();
   }
 
+  @Test
+  void aDeviceThatOthersHaveFilledDoesNotWaitForTheIntervalToVote() {
+    ModelState large = ModelState.put(world.now() * 100, 1 << 30, 1);
+    List.of(primary(0), primary(1)).forEach(node -> node.device.write(HASH, large));
+    replace(primary(2));
+    step(primary(2), "pass-");
+    assertThat(primary(2).device.knowsAll).as("it is too large to fetch").isFalse();
+    primary(2).device.write(HASH, large);
+    pass(2 * SECOND);
+    assertThat(primary(2).device.knowsAll).isTrue();
+  }
+
   /// As in a new cluster, whose nodes start one after the other.
   @Test
   void newDevicesVoteAsSoonAsTheLastOneIsThereAndNotBefore() {
