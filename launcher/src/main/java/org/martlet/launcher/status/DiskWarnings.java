@@ -353,10 +353,17 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
             .toList();
     if (!names.isEmpty()) {
       found.add(
-          Level.NOTE,
+          wouldAStopFailRequests() ? Level.WARNING : Level.NOTE,
           Findings.some(names),
           "being filled, with no vote yet: a disk counts towards majorities once it has all its data",
-          Remedy.of("keep all machines running until this note is gone"));
+          Remedy.of("wait; stop no machine until this message is gone"));
     }
+  }
+
+  /// While a disk has no vote. Scripts take the exit code 0 for leave to stop the next machine.
+  private boolean wouldAStopFailRequests() {
+    return disks().stream().map(disk -> Findings.host(disk.node())).distinct().count() > 1
+        && status.consistency().policies().stream()
+            .anyMatch(policy -> policy.consistency().equals("strong"));
   }
 }

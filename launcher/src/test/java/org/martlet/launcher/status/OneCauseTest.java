@@ -45,6 +45,7 @@ class OneCauseTest {
   private ClusterStatus.Outbox outbox = new ClusterStatus.Outbox(0, 0, 0);
   private List<Long> online = List.of(0L, 0L, 0L, 8L);
   private Remedies remedies = Remedies.BY_RECORD;
+  private String consistency = "available";
 
   OneCauseTest() {
     HOSTS.forEach(this::add);
@@ -136,7 +137,11 @@ class OneCauseTest {
                 true,
                 List.of(new ClusterStatus.PolicyCopies(0, "gold", online, null, online))),
             well.remaining(),
-            well.consistency());
+            new ClusterStatus.Reads(
+                true,
+                List.of(),
+                null,
+                List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))));
     Clues clues = new Clues(List.of(), barriers, directories, withoutVote, pending, remedies);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
@@ -279,6 +284,24 @@ class OneCauseTest {
   void disksWithoutAVoteAreNamedAndNoFault() {
     withoutVote.addAll(List.of("m1:6200 d1", "m1:6201 d1", "m2:6202 d1"));
     theOne(Level.NOTE, "m1:6200 d1, m2:6200 d1", "no vote yet");
+  }
+
+  /// Scripts stop the next machine as soon as the exit code is 0.
+  @Test
+  void aDiskWithoutAVoteIsAFaultIfRequestsWouldFailWithoutAnotherMachine() {
+    consistency = "strong";
+    withoutVote.add("m1:6201 d1");
+    assertThat(theOne(Level.WARNING, "m1:6200 d1", "no vote yet").advice())
+        .contains("stop no machine");
+  }
+
+  @Test
+  void onTheOnlyMachineADiskWithoutAVoteIsNoFault() {
+    consistency = "strong";
+    List.of(nodes, proxies, devices, listings)
+        .forEach(some -> some.keySet().retainAll(Set.of("m1")));
+    withoutVote.add("m1:6201 d1");
+    theOne(Level.NOTE, "m1:6200 d1", "no vote yet");
   }
 
   @Test
