@@ -19,6 +19,7 @@ import org.martlet.launcher.layout.Pending;
 import org.martlet.launcher.layout.Presence;
 import org.martlet.launcher.layout.Steps;
 import org.martlet.launcher.ring.RingLook;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// Carries out the cluster's record: waits until all data is where its rings place it, stores the
@@ -194,12 +195,7 @@ final class Rollout {
     if (deadline.filter(Instant.now()::isAfter).isPresent()) {
       throw new UserMistake("the time is over, but " + why);
     }
-    try {
-      Thread.sleep(pause);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UserMistake("interrupted", e);
-    }
+    Pause.of(pause);
     Duration longer = pause.plus(pause.dividedBy(10));
     pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
   }

@@ -17,6 +17,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// Reads and changes the cluster's record, through any machine that answers.
@@ -201,12 +202,7 @@ public final class LayoutStore {
               e);
         }
       }
-      try {
-        Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new UserMistake("interrupted", e);
-      }
+      Pause.of(Duration.ofMillis(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS)));
     }
   }
 

@@ -9,6 +9,7 @@ import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.DurationText;
 import org.martlet.common.config.LoadedConfig;
 import org.martlet.launcher.declare.Plan.Step;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.launcher.user.ApiCommand;
@@ -75,7 +76,7 @@ public final class ApplyFileCommand extends ApiCommand {
           tell("waiting: " + e.getMessage());
           hasTold = true;
         }
-        pause();
+        Pause.of(PAUSE);
       }
     }
   }
@@ -105,15 +106,6 @@ public final class ApplyFileCommand extends ApiCommand {
       return DurationText.parse(wait);
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--wait: " + e.getMessage(), e);
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UserMistake("interrupted", e);
     }
   }
 

@@ -13,6 +13,7 @@ import org.martlet.common.runtime.Failures;
 import org.martlet.launcher.admission.Credential;
 import org.martlet.launcher.admission.JoinSecret;
 import org.martlet.launcher.admission.JoinToken;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -15,6 +15,7 @@ import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeOption;
 import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// `martlet.service`, which serves the installed home.

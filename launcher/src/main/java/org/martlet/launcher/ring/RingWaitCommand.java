@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.Ring;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,7 +86,7 @@ final class RingWaitCommand extends RingServersCommand {
                 + " s; the servers continue to move it");
         return heard ? 1 : 2;
       }
-      pause();
+      Pause.of(PERIOD);
     }
   }
 
@@ -93,14 +94,5 @@ final class RingWaitCommand extends RingServersCommand {
     Map<String, Ring> rings = new TreeMap<>();
     cluster.inbox().rings().forEach((name, ring) -> rings.put(name, ring.holder().current()));
     return rings;
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PERIOD);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UserMistake("interrupted", e);
-    }
   }
 }

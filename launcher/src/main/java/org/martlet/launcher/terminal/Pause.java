@@ -1,13 +1,13 @@
-package org.martlet.launcher.membership;
+package org.martlet.launcher.terminal;
 
 import java.time.Duration;
-import org.martlet.launcher.terminal.UserMistake;
 
 /// Waits between the attempts of a command.
-final class Pause {
+public final class Pause {
   private Pause() {}
 
-  static void of(Duration time) {
+  /// @throws UserMistake if the thread is interrupted
+  public static void of(Duration time) {
     try {
       Thread.sleep(time);
     } catch (InterruptedException e) {
