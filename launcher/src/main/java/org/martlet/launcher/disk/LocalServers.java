@@ -7,6 +7,7 @@ import java.util.List;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.device.DevicePage;
+import org.martlet.launcher.terminal.Pause;
 import org.martlet.launcher.terminal.UserMistake;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -92,12 +93,12 @@ record LocalServers(NodeClient client) {
               "Waiting for the server: it is opening " + bay.name() + ", or the old disk hangs.");
           told = true;
         }
-        pause();
+        Pause.of(PAUSE);
       }
     }
     State state = state(bay);
     while (state instanceof State.Opening) {
-      pause();
+      Pause.of(PAUSE);
       state = state(bay);
     }
     return state;
@@ -120,7 +121,7 @@ record LocalServers(NodeClient client) {
                 + " hangs, so the server cannot close its files. Pull the disk, so that its calls"
                 + " fail, and run this again; if that does not help, restart the machine");
       }
-      pause();
+      Pause.of(PAUSE);
     }
   }
 
@@ -128,7 +129,9 @@ record LocalServers(NodeClient client) {
     NodeClient.Answer answer = NodeClient.await(client.send(server, "POST", action + bay.name()));
     return switch (answer.status()) {
       case 202 -> true;
-      case 0, 204, 404 -> false;
+      case 204, 404 -> false;
+      // Only this answer may be lost, while the server goes on.
+      case 0 -> !(state(server, bay.name()) instanceof State.Silent);
       // The storage API takes the path for that of an object.
       case 400 ->
           throw new UserMistake(
@@ -149,14 +152,5 @@ record LocalServers(NodeClient client) {
         .map(server -> client.send(server, "POST", "/replication/pass"))
         .toList()
         .forEach(call -> NodeClient.await(call, System.nanoTime() + PAUSE.toNanos() * 20, 1 << 20));
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UserMistake("interrupted", e);
-    }
   }
 }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.PartitionId;
@@ -17,18 +19,33 @@ import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
 import tools.jackson.databind.JsonNode;
 
-/// Finds out whether the objects of a disk keep a majority of voters without it (ADR 25).
+/// Finds out whether the objects and listings of a disk keep a majority of voters without it (ADR
+/// 25). A server of an older release does not tell who votes, and its devices count.
 final class Majorities {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int MAX_BYTES = 8 << 20;
 
-  private Majorities() {}
+  /// @param votes whether a device votes in the ring, by what its server reports of it
+  private record Poll(Ring ring, Predicate<JsonNode> votes) {}
+
+  private final Bay bay;
+  private final Map<Endpoint, List<JsonNode>> reports;
+
+  private Majorities(Bay bay, Map<Endpoint, List<JsonNode>> reports) {
+    this.bay = bay;
+    this.reports = reports;
+  }
 
   /// What requests would lack without the disk, in words; empty if nothing.
   static Optional<String> lostWithout(Bay bay, Cluster cluster, NodeClient client) {
+    Majorities majorities = new Majorities(bay, reports(Rings.of(cluster), client));
+    return polls(cluster).flatMap(poll -> majorities.lost(poll).stream()).findFirst();
+  }
+
+  private static Map<Endpoint, List<JsonNode>> reports(Rings rings, NodeClient client) {
     Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
-    cluster.policies().all().stream()
-        .flatMap(policy -> cluster.objectRing(policy).current().devices().stream())
+    rings
+        .devices()
         .map(Majorities::server)
         .distinct()
         .forEach(server -> calls.put(server, client.send(server, "GET", LocalServers.REPORT)));
@@ -37,40 +54,41 @@ final class Majorities {
     calls.forEach(
         (server, call) ->
             reports.put(server, LocalServers.devices(NodeClient.await(call, deadline, MAX_BYTES))));
-    for (StoragePolicy policy : cluster.policies().all()) {
-      Ring ring = cluster.objectRing(policy).current();
-      Set<RingDevice> voters =
-          ring.devices().stream()
-              .filter(device -> !bay.is(device))
-              .filter(
-                  device -> votes(device, policy, reports.getOrDefault(server(device), List.of())))
-              .collect(Collectors.toSet());
-      Optional<String> lost = lost(ring, bay, voters);
-      if (lost.isPresent()) {
-        return lost;
-      }
-    }
-    return Optional.empty();
+    return reports;
   }
 
   private static Endpoint server(RingDevice device) {
     return new Endpoint(device.ip(), device.port());
   }
 
-  /// A server of an older release does not tell, and its devices count.
-  private static boolean votes(RingDevice device, StoragePolicy policy, List<JsonNode> report) {
-    return report.stream()
-        .filter(one -> one.path("device").asString("").equals(device.device()))
-        .filter(LocalServers::isServing)
-        .map(one -> one.path("votes_in"))
-        .anyMatch(
-            in ->
-                in.isMissingNode()
-                    || in.valueStream().anyMatch(i -> i.asInt(-1) == policy.index()));
+  private static Stream<Poll> polls(Cluster cluster) {
+    return Stream.concat(
+        cluster.policies().all().stream()
+            .map(policy -> new Poll(cluster.objectRing(policy).current(), votesIn(policy))),
+        Stream.of(cluster.containerRing(), cluster.accountRing())
+            .map(ring -> new Poll(ring.current(), one -> !one.path("filling").asBoolean(false))));
   }
 
-  private static Optional<String> lost(Ring ring, Bay bay, Set<RingDevice> voters) {
-    for (int partition = 0; partition < 1 << ring.partPower(); partition++) {
+  private static Predicate<JsonNode> votesIn(StoragePolicy policy) {
+    return one ->
+        !one.has("votes_in")
+            || one.path("votes_in").valueStream().anyMatch(i -> i.asInt(-1) == policy.index());
+  }
+
+  private boolean votes(RingDevice device, Poll poll) {
+    return reports.getOrDefault(server(device), List.of()).stream()
+        .filter(one -> one.path("device").asString("").equals(device.device()))
+        .filter(LocalServers::isServing)
+        .anyMatch(poll.votes());
+  }
+
+  private Optional<String> lost(Poll poll) {
+    Ring ring = poll.ring();
+    Set<RingDevice> voters =
+        ring.devices().stream()
+            .filter(device -> !bay.is(device) && votes(device, poll))
+            .collect(Collectors.toSet());
+    for (int partition = 0; partition < ring.partitionCount(); partition++) {
       List<RingDevice> primaries = ring.primaries(new PartitionId(partition));
       if (primaries.stream().anyMatch(bay::is)
           && primaries.stream().filter(voters::contains).count() <= primaries.size() / 2) {
