@@ -88,7 +88,7 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
     out.println(
         rings.hasSingleReplicas()
             ? "It begins empty. Data of which the old disk had the only replica is lost."
-            : "The other replicas fill it now; martlet status has a note until they are done.");
+            : "The other replicas fill it now; martlet status names it until they are done.");
   }
 
   /// Brings the record up to date. A disk of the same size needs no majority for that.

@@ -59,6 +59,9 @@ public final class Progress implements DevicePass.Report {
   private boolean complete;
   private boolean knowsAll;
 
+  /// Whether a pass with this ring has left the device without a vote.
+  private boolean filling;
+
   /// The space of the pass.
   public Space space() {
     return space;
@@ -90,6 +93,7 @@ public final class Progress implements DevicePass.Report {
   /// Notes what the local device said at the end of a pass ([Replica#inTouch]).
   synchronized void knowsAll(boolean said) {
     knowsAll = said;
+    filling = !said;
   }
 
   synchronized boolean knowsAll() {
@@ -118,6 +122,7 @@ public final class Progress implements DevicePass.Report {
     localFault = null;
     settled &= ring.version() == ringVersion;
     complete &= ring.version() == ringVersion;
+    filling &= ring.version() == ringVersion;
     ringVersion = ring.version();
   }
 
@@ -202,7 +207,7 @@ public final class Progress implements DevicePass.Report {
             down),
         new Moved(objects, bytes, phase == Phase.IDLE ? lastRate : rate(now)),
         new Backlog(handoffPartitions, handoffsKept, handoffsHeld, tombstonesKept),
-        new RingState(ringVersion, settled, complete),
+        new RingState(ringVersion, settled, complete && !filling),
         faults.entrySet().stream()
             .map(
                 entry ->

@@ -112,7 +112,7 @@ public record ReplicationStatus(
   /// @param version of the ring in the current or the last pass
   /// @param settled whether this device has given away all data that the ring moved
   /// @param complete whether a pass with this ring has reached every peer, and all of them had the
-  ///     same ring
+  ///     same ring; and whether this device has its vote
   public record RingState(long version, boolean settled, boolean complete) {}
 
   /// @param last as a text

@@ -219,9 +219,11 @@ class ReplicatorTest {
     replace(primary(2));
     step(primary(2), "pass-");
     assertThat(primary(2).device.knowsAll).as("it is too large to fetch").isFalse();
+    assertThat(status(primary(2)).ring().complete()).isFalse();
     primary(2).device.write(HASH, large);
     pass(2 * SECOND);
     assertThat(primary(2).device.knowsAll).isTrue();
+    assertThat(status(primary(2)).ring().complete()).isTrue();
   }
 
   /// As in a new cluster, whose nodes start one after the other.
