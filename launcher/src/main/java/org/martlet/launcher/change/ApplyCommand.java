@@ -13,7 +13,6 @@ import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.terminal.UserMistake;
-import org.martlet.launcher.terminal.Words;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -117,11 +116,7 @@ public final class ApplyCommand extends LayoutCommand {
   private static void check(Plan plan, List<String> silent, DiskSurvey disks) {
     List<String> obstacles = new ArrayList<>(silent);
     obstacles.addAll(disks.offline());
-    if (!plan.fits()) {
-      obstacles.add(
-          "there are %s of objects, and there would be room for %s: add disks first"
-              .formatted(Words.size(plan.data()), Words.size(plan.after().room())));
-    }
+    plan.lackOfRoom().ifPresent(obstacles::add);
     if (!obstacles.isEmpty()) {
       throw new UserMistake("no data can move now:\n  " + String.join("\n  ", obstacles));
     }

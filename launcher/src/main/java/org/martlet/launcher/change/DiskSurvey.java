@@ -24,9 +24,7 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
   private static final List<String> SERVING = List.of("online", "low_space", "full");
 
   static DiskSurvey of(Cluster cluster, NodeClient client, Layout layout) {
-    Map<Endpoint, JsonNode> reports =
-        Reports.of(
-            client, layout.living().stream().map(Member::endpoint).toList(), "martlet/devices");
+    Map<Endpoint, JsonNode> reports = reports(client, layout.living());
     Map<String, Long> data = new TreeMap<>();
     for (StoragePolicy policy : cluster.policies().all()) {
       layout
@@ -51,6 +49,15 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
       }
     }
     return new DiskSurvey(data, offline);
+  }
+
+  /// Whether a machine says that it serves one of its disks.
+  static boolean serves(NodeClient client, Member member, Disk disk) {
+    return online(reports(client, List.of(member)), member, disk).isPresent();
+  }
+
+  private static Map<Endpoint, JsonNode> reports(NodeClient client, List<Member> members) {
+    return Reports.of(client, members.stream().map(Member::endpoint).toList(), "martlet/devices");
   }
 
   /// From the disks that answer, by their share of the partitions.

@@ -26,7 +26,7 @@ final class MoveReport {
   /// What each device had sent for each ring when it was last asked.
   private final Map<String, Long> counters = new HashMap<>();
 
-  private final Set<String> refusals = new TreeSet<>();
+  private final Set<String> hindrances = new TreeSet<>();
 
   private long copied;
   private long next = System.nanoTime();
@@ -39,7 +39,12 @@ final class MoveReport {
 
   /// Notes for the next line that a server has not taken the rings.
   void refused(Endpoint server, String why) {
-    refusals.add(server + " lacks the new rings: " + why);
+    hindered(server + " lacks the new rings: " + why);
+  }
+
+  /// Notes for the next line what the data waits for.
+  void hindered(String reason) {
+    hindrances.add(reason);
   }
 
   /// @param expected the bytes that the plan copies
@@ -49,8 +54,8 @@ final class MoveReport {
     }
     next = System.nanoTime() + PERIOD.toNanos();
     boolean first = counters.isEmpty();
-    Set<String> reasons = new TreeSet<>(look.silent().isEmpty() ? refusals : Set.of());
-    refusals.clear();
+    Set<String> reasons = new TreeSet<>(look.silent().isEmpty() ? hindrances : Set.of());
+    hindrances.clear();
     look.silent().keySet().forEach(server -> reasons.add(server + " does not answer"));
     long left = count(look, reasons);
     List<String> parts = new ArrayList<>();

@@ -25,7 +25,7 @@ record Overview(Layout layout) {
   }
 
   /// The bytes of objects at which the first disk is full.
-  long room() {
+  private long room() {
     double room = Double.MAX_VALUE;
     for (Member member : layout.members()) {
       for (Disk disk : member.disks()) {

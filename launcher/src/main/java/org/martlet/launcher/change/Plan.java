@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.launcher.layout.Forecast;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Pending;
@@ -18,9 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// @param changes in words
 /// @param steps how many times the record changes
-/// @param data the bytes of one replica of all objects in the first storage policy
+/// @param data by ring, the bytes of one replica of all objects
 /// @param after the cluster in the end
-record Plan(List<String> changes, int steps, Forecast forecast, long data, Overview after) {
+record Plan(
+    List<String> changes, int steps, Forecast forecast, Map<String, Long> data, Overview after) {
   private static final long RATE = ReplicatorConfig.DEFAULT.bytesPerSecond().bytes();
 
   /// @param data by ring, the bytes of one replica of all objects
@@ -37,13 +39,20 @@ record Plan(List<String> changes, int steps, Forecast forecast, long data, Overv
         changes.isEmpty() && !steps.isEmpty() ? List.of("even out the disks' shares") : changes,
         steps.size(),
         Forecast.of(layout, steps, data),
-        data.getOrDefault(Layout.OBJECT, 0L),
+        data,
         new Overview(steps.isEmpty() ? layout : steps.getLast()));
   }
 
-  /// Whether the disks have room for the data in the end.
-  boolean fits() {
-    return data <= after.room() || forecast.bytes() == 0;
+  /// In words, if the disks have no room for the data in the end.
+  Optional<String> lackOfRoom() {
+    double fullest = after.layout().fullest(data);
+    if (fullest <= 1 || forecast.bytes() == 0) {
+      return Optional.empty();
+    }
+    long all = data.values().stream().mapToLong(Long::longValue).sum();
+    return Optional.of(
+        "there are %s of objects, and there would be room for %s: add disks first"
+            .formatted(Words.size(all), Words.size(Math.round(all / fullest))));
   }
 
   private long seconds() {

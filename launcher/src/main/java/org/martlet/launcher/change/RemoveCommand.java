@@ -76,9 +76,10 @@ public final class RemoveCommand extends LayoutCommand {
     Layout marked = layout;
     for (String name : names) {
       Member member = layout.named(name);
-      if (dead && only == null && answers(layout, member, client)) {
+      if (dead && answers(layout, member, client)) {
         throw new UserMistake(
-            name + " answers, so it is not dead. Without --dead, it hands over its data first");
+            "%s answers, so it is not dead. Without --dead, it hands over its data first"
+                .formatted(only == null ? name : only + " of " + name));
       }
       marked =
           marked.changing(
@@ -90,7 +91,10 @@ public final class RemoveCommand extends LayoutCommand {
     return marked;
   }
 
-  private static boolean answers(Layout layout, Member member, NodeClient client) {
+  private boolean answers(Layout layout, Member member, NodeClient client) {
+    if (disk != null) {
+      return member.disk(disk).filter(one -> DiskSurvey.serves(client, member, one)).isPresent();
+    }
     return !RingLook.at(client, layout.serversOf(member).toList(), List.of(), Map.of())
         .processes()
         .isEmpty();

@@ -15,6 +15,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
 import tools.jackson.databind.JsonNode;
@@ -38,14 +39,15 @@ final class Majorities {
 
   /// What requests would lack without the disk, in words; empty if nothing.
   static Optional<String> lostWithout(Bay bay, Cluster cluster, NodeClient client) {
-    Majorities majorities = new Majorities(bay, reports(Rings.of(cluster), client));
-    return polls(cluster).flatMap(poll -> majorities.lost(poll).stream()).findFirst();
+    List<Poll> polls = polls(cluster);
+    Majorities majorities = new Majorities(bay, reports(polls, client));
+    return polls.stream().flatMap(poll -> majorities.lost(poll).stream()).findFirst();
   }
 
-  private static Map<Endpoint, List<JsonNode>> reports(Rings rings, NodeClient client) {
+  private static Map<Endpoint, List<JsonNode>> reports(List<Poll> polls, NodeClient client) {
     Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
-    rings
-        .devices()
+    polls.stream()
+        .flatMap(poll -> poll.ring().devices().stream())
         .map(Majorities::server)
         .distinct()
         .forEach(server -> calls.put(server, client.send(server, "GET", LocalServers.REPORT)));
@@ -61,12 +63,19 @@ final class Majorities {
     return new Endpoint(device.ip(), device.port());
   }
 
-  private static Stream<Poll> polls(Cluster cluster) {
+  private static List<Poll> polls(Cluster cluster) {
     return Stream.concat(
-        cluster.policies().all().stream()
-            .map(policy -> new Poll(cluster.objectRing(policy).current(), votesIn(policy))),
-        Stream.of(cluster.containerRing(), cluster.accountRing())
-            .map(ring -> new Poll(ring.current(), one -> !one.path("filling").asBoolean(false))));
+            cluster.policies().all().stream()
+                .flatMap(policy -> polls(cluster.objectRing(policy), votesIn(policy))),
+            Stream.of(cluster.containerRing(), cluster.accountRing())
+                .flatMap(rings -> polls(rings, one -> !one.path("filling").asBoolean(false))))
+        .toList();
+  }
+
+  /// While data moves, requests need a majority by each ring.
+  private static Stream<Poll> polls(RingHolder rings, Predicate<JsonNode> votes) {
+    return Stream.concat(Stream.of(rings.current()), rings.previous().stream())
+        .map(ring -> new Poll(ring, votes));
   }
 
   private static Predicate<JsonNode> votesIn(StoragePolicy policy) {

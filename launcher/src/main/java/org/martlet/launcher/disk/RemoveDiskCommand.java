@@ -60,6 +60,9 @@ final class RemoveDiskCommand extends DiskCommand {
       check(here, bay, layout.isInRings(known, listed.get()));
       store.change(now -> marked(now, known, bay));
       apply(known, bay);
+      if (store.read().member(known.endpoint()).flatMap(now -> now.disk(bay.name())).isPresent()) {
+        throw new UserMistake(bay.name() + " stays in the cluster: its removal was cancelled");
+      }
     }
     here.servers().close(bay);
     here.out().println(bay.name() + " has left the cluster. " + here.bays().forget(bay));

@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -146,6 +147,24 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
   /// Whether a disk is a device of some ring.
   public boolean isInRings(Member member, Disk disk) {
     return rings.stream().anyMatch(ring -> ring.deviceOf(member, disk).isPresent());
+  }
+
+  /// The share of the fullest disk that objects take; over 1 if they do not fit.
+  ///
+  /// @param data by ring, the bytes of one replica of all objects
+  public double fullest(Map<String, Long> data) {
+    double fullest = 0;
+    for (Member member : members) {
+      for (Disk disk : member.disks()) {
+        double bytes =
+            rings.stream()
+                .mapToDouble(
+                    ring -> data.getOrDefault(ring.name(), 0L) * ring.shareOf(member, disk))
+                .sum();
+        fullest = Math.max(fullest, bytes / Math.max(1, disk.bytes()));
+      }
+    }
+    return fullest;
   }
 
   /// The replicas that a ring shall have: as many as wanted, but not more than it has disks.

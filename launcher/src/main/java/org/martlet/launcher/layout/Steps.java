@@ -75,10 +75,11 @@ public final class Steps {
   private static LayoutRing next(Layout layout, LayoutRing ring, Instant now) {
     RingBuilder builder = ring.builder();
     try {
+      boolean settled = !isUrgent(layout);
       boolean loses = false;
       for (Member member : layout.members()) {
         for (Disk disk : member.disks()) {
-          loses |= edit(builder, ring, member, disk);
+          loses |= edit(builder, ring, member, disk, settled);
         }
       }
       builder.setReplicas(replicas(layout, ring, loses));
@@ -92,8 +93,10 @@ public final class Steps {
     }
   }
 
+  /// @param settled whether the data is in its place; else a disk without partitions may have some
   /// @return whether replicas are lost with the disk
-  private static boolean edit(RingBuilder builder, LayoutRing ring, Member member, Disk disk)
+  private static boolean edit(
+      RingBuilder builder, LayoutRing ring, Member member, Disk disk, boolean settled)
       throws RingBuilderException {
     Presence presence = member.presenceOf(disk);
     double weight = ring.weightOf(member, disk);
@@ -106,7 +109,7 @@ public final class Steps {
       return false;
     }
     boolean holds = ring.shareOf(member, disk) > 0;
-    if (presence == Presence.LOST || (presence == Presence.DRAINING && !holds)) {
+    if (presence == Presence.LOST || (presence == Presence.DRAINING && !holds && settled)) {
       builder.remove(device.id());
       return holds;
     }

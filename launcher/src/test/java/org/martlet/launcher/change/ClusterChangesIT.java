@@ -1,12 +1,18 @@
 package org.martlet.launcher.change;
 
+import static com.google.common.collect.ObjectArrays.concat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.console.ClusterFacts;
+import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.layout.Steps;
@@ -131,6 +139,57 @@ class ClusterChangesIT {
     load.stop();
     load.checkAll(first);
     assertThat(objects(first.copy()).devices().getFirst().weight()).isEqualTo(7.001);
+  }
+
+  @Test
+  void aDiskLeavesOnlyWhenItHasHandedOverItsData() throws Exception {
+    TestMachine only = started(TestMachine.first(root, 4));
+    String[] d4 = {only.address(), "--disk", "d4"};
+    assertThat(only.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    assertThat(only.run(new RemoveCommand(), concat(d4, "--dead"))).contains("is not dead");
+
+    StringWriter cancelling =
+        new StringWriter() {
+          @Override
+          public void write(String text, int offset, int length) {
+            if (text.contains("Machines afterwards")) {
+              only.run(new RemoveCommand(), concat(d4, "--cancel"));
+            }
+          }
+        };
+    assertThat(disk(only, cancelling, "remove", "d4", "--yes")).contains("was cancelled");
+
+    only.run(new RemoveCommand(), d4);
+    assertThat(disk(only, new StringWriter(), "close", "d4")).isEmpty();
+    Layout moving = only.store().change(ClusterChangesIT::step);
+    StringWriter progress = new StringWriter();
+    FutureTask<Boolean> rollout =
+        new FutureTask<>(
+            () -> only.rollout(progress).run(moving, Plan.of(moving, Map.of(), Instant.now())));
+    Thread.ofPlatform().start(rollout);
+    Waiting.await(
+        "the rollout waits or ends",
+        Duration.ofMinutes(2),
+        () -> rollout.isDone() || progress.toString().contains("d4 of"));
+    assertThat(rollout).isNotDone();
+    assertThat(disk(only, new StringWriter(), "add", root.resolve("1/d4").toString())).isEmpty();
+    assertThat(rollout.get()).isTrue();
+  }
+
+  /// Runs `martlet disk`.
+  ///
+  /// @return the user's mistake, if any
+  private static String disk(TestMachine machine, Writer out, String... arguments) {
+    StringBuilder mistake = new StringBuilder();
+    new CommandLine(new DiskCommands())
+        .setOut(new PrintWriter(out))
+        .setExecutionExceptionHandler(
+            (e, line, parsed) -> {
+              mistake.append(e);
+              return 1;
+            })
+        .execute(concat(arguments, "--home=" + machine.home.root()));
+    return mistake.toString();
   }
 
   private static Layout step(Layout layout) {

@@ -3,6 +3,7 @@ package org.martlet.launcher.change;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -147,6 +148,10 @@ final class TestMachine implements AutoCloseable {
 
   LayoutStore store() {
     return new LayoutStore(cluster, client);
+  }
+
+  Rollout rollout(Writer progress) {
+    return new Rollout(cluster, client, store(), new PrintWriter(progress), Optional.empty());
   }
 
   /// Objects through its proxy.

@@ -27,6 +27,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
+import org.martlet.common.ring.RingHolder;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
 
@@ -67,6 +68,17 @@ class ClosingTest {
     whereD2IsFilled = ring;
     assertThat(Majorities.lostWithout(d1, cluster, client).orElseThrow())
         .endsWith("d2 is offline, or not filled yet");
+  }
+
+  @Test
+  void aDiskIsNeededUntilItHasHandedOverItsData() {
+    RingHolder rings = cluster.containerRing();
+    List<RingDevice> devices = rings.current().devices();
+    rings.replace(Ring.of(1, devices, new int[][] {{0, 1}}, 2));
+    rings.replace(Ring.of(1, devices, new int[][] {{1, 1}}, 3));
+    assertThat(Majorities.lostWithout(d1, cluster, client)).isPresent();
+    rings.settled(rings.previous());
+    assertThat(Majorities.lostWithout(d1, cluster, client)).isEmpty();
   }
 
   @Test

@@ -10,6 +10,7 @@ import static org.martlet.launcher.layout.Layouts.at;
 import static org.martlet.launcher.layout.Layouts.machine;
 import static org.martlet.launcher.layout.Layouts.objects;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -99,6 +100,28 @@ class StepsTest {
         .extracting(RingDevice::ip)
         .containsExactly("10.0.0.2", "10.0.0.3", "10.0.0.4");
     assertThat(Forecast.of(lost, steps, DATA)).isEqualTo(new Forecast(1200, 600, 0));
+  }
+
+  @Test
+  void aMachineThatHandsOverStaysThroughAStepThatDoesNotWait() {
+    Layout leaving = Layouts.of(5).changing(at(1), one -> one.with(Presence.DRAINING));
+    Layout lost =
+        Steps.next(leaving, NOW).orElseThrow().changing(at(2), one -> one.with(Presence.LOST));
+
+    assertThat(Steps.next(lost, NOW).orElseThrow().living())
+        .extracting(Member::endpoint)
+        .containsExactly(at(1), at(3), at(4), at(5));
+    assertThat(safely(lost).members()).hasSize(3);
+  }
+
+  @Test
+  void theDataOfAllPoliciesFillsTheDisks() {
+    Layout one = Layouts.of(3);
+    List<LayoutRing> rings = new ArrayList<>(one.rings());
+    rings.add(new LayoutRing("object-1", objects(one).builder(), 3, 1e9));
+
+    assertThat(one.withRings(rings).fullest(Map.of("object", TERABYTE / 2, "object-1", TERABYTE)))
+        .isEqualTo(1.5);
   }
 
   @Test
