@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.TextFile;
+import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.LayoutFormat;
@@ -24,12 +25,14 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// - Shape: `docs/internals/protocol.md`, "Joining".
 ///
+/// @param cluster its id, which follows from the hash's prefix and suffix
 /// @param clusterFile the text of `cluster.toml`
 /// @param authorities the text of `ca.pem`
 /// @param names for the machine's certificate
 /// @param acceptPlain whether clients may use plain HTTP
 /// @param layout the cluster's record, with the rings
 public record Welcome(
+    String cluster,
     Secret clusterFile,
     String authorities,
     Secret authorityKey,
@@ -46,6 +49,7 @@ public record Welcome(
   static Welcome from(Home home) throws IOException {
     LayoutFile record = new LayoutFile(home.rings());
     return new Welcome(
+        home.machine().cluster(),
         new Secret(TextFile.read(home.clusterFile(), MAX_FILE_BYTES)),
         TextFile.read(home.authority(), MAX_FILE_BYTES),
         new Secret(Authority.of(home).keyPem()),
@@ -56,7 +60,8 @@ public record Welcome(
 
   /// Writes it into a home that has no machine yet. It can be repeated.
   ///
-  /// @throws UserMistake if the secrets of another cluster are there
+  /// @throws UserMistake if the secrets of another cluster are there, or if this machine would
+  ///     look for objects in other places than the cluster
   public void storeIn(Home home) throws IOException {
     if (Files.exists(home.clusterFile()) && !hasSameKey(home)) {
       throw new UserMistake(
@@ -67,6 +72,11 @@ public record Welcome(
     new MachineCertificate(home, InstantSource.system()).addNames(names);
     new LayoutFile(home.rings()).install(layout);
     home.write(home.clusterFile(), clusterFile.reveal());
+    if (!ServerFiles.clusterId(home.clusterFile()).equals(cluster)) {
+      throw new UserMistake(
+          "a variable sets hash_prefix or hash_suffix only here, or only on the other machine: give"
+              + " both the same, and repeat this command");
+    }
   }
 
   private boolean hasSameKey(Home home) throws IOException {
@@ -76,6 +86,7 @@ public record Welcome(
   byte[] toJson() {
     ObjectNode root = JsonMapper.shared().createObjectNode();
     root.put("version", VERSION)
+        .put("cluster", cluster)
         .put("cluster_file", clusterFile.reveal())
         .put("authorities", authorities)
         .put("authority_key", authorityKey.reveal())
@@ -93,6 +104,7 @@ public record Welcome(
         throw new IllegalArgumentException("it runs a later version of Martlet: install that here");
       }
       return new Welcome(
+          root.required("cluster").stringValue(),
           new Secret(root.required("cluster_file").stringValue()),
           root.required("authorities").stringValue(),
           new Secret(root.required("authority_key").stringValue()),

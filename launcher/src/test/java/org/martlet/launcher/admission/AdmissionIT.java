@@ -1,5 +1,6 @@
 package org.martlet.launcher.admission;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -121,6 +122,16 @@ class AdmissionIT {
   private static String denial(JoinClient.Outcome outcome) {
     assertThat(outcome).isInstanceOf(JoinClient.Denied.class);
     return ((JoinClient.Denied) outcome).why();
+  }
+
+  /// As if a variable had set the suffix of the hash on the first machine.
+  @Test
+  void aMachineThatWouldHashNamesDifferentlyIsRefused(@TempDir Path fresh) throws IOException {
+    String json =
+        new String(Welcome.from(ours).toJson(), UTF_8)
+            .replace(ours.machine().cluster(), theirs.machine().cluster());
+    assertThatThrownBy(() -> Welcome.parse(json.getBytes(UTF_8)).storeIn(new Home(fresh)))
+        .hasMessageContaining("hash_suffix");
   }
 
   @Test
