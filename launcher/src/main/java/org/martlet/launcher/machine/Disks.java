@@ -117,6 +117,23 @@ public final class Disks {
     return now;
   }
 
+  /// The machine whose disks may have changed places with each other.
+  ///
+  /// @throws UserMistake if one is still in the place of another, under whose name it would serve
+  public static Machine sortOut(Machine machine) {
+    Machine now = recognize(machine, machine.paths());
+    for (MachineDisk disk : now.disks()) {
+      Optional<MachineDisk> other =
+          deviceIn(disk.path(), now).flatMap(id -> instead(now, disk, id));
+      if (other.isPresent()) {
+        throw new UserMistake(
+            "%s holds the disk %s, not %s: mount each disk where it was"
+                .formatted(disk.path(), other.get().name(), disk.name()));
+      }
+    }
+    return now;
+  }
+
   /// The disk of a machine in a directory.
   public static Optional<MachineDisk> at(Machine machine, Path directory) {
     Path path = absolute(directory);
@@ -130,12 +147,15 @@ public final class Disks {
         return Optional.of(Files.exists(disk.path()) ? "is empty" : "does not exist");
       }
       UUID device = DeviceIdentity.read(FILES, disk.path(), machine.cluster()).device();
-      return withId(machine, device)
-          .filter(other -> !other.name().equals(disk.name()))
-          .map(other -> "holds the disk " + other.name());
+      return instead(machine, disk, device).map(other -> "holds the disk " + other.name());
     } catch (IOException e) {
       return Optional.of("cannot be used: " + Failures.inWords(e));
     }
+  }
+
+  /// The other disk of the machine that a device in the place of a disk is.
+  private static Optional<MachineDisk> instead(Machine machine, MachineDisk disk, UUID device) {
+    return withId(machine, device).filter(other -> !other.name().equals(disk.name()));
   }
 
   private static Optional<MachineDisk> known(Machine machine, Path path, UUID device) {

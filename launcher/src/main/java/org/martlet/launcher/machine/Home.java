@@ -64,11 +64,13 @@ public final class Home {
   boolean isWhole() {
     try {
       machine();
-    } catch (UserMistake e) {
+      for (RingKind kind : RingKind.values()) {
+        RingFile.read(ring(kind));
+      }
+    } catch (UserMistake | RingFileException e) {
       return false;
     }
-    return Files.exists(clusterFile())
-        && Stream.of(RingKind.values()).map(this::ring).allMatch(Files::exists);
+    return Files.exists(clusterFile());
   }
 
   Path machineFile() {
@@ -151,23 +153,28 @@ public final class Home {
     }
   }
 
-  /// Whether the rings have no other machine.
+  /// Whether the rings have no other machine; false if one cannot be read.
   public boolean isAlone() {
     return isAlone(machine().network());
   }
 
   boolean isAlone(Network network) {
     try {
-      for (RingKind kind : RingKind.values()) {
-        String own = network.storage(kind).toString();
-        if (!RingFile.read(ring(kind)).devices().stream().allMatch(d -> d.address().equals(own))) {
-          return false;
-        }
-      }
-      return true;
+      return !hasCompany(network);
     } catch (RingFileException e) {
       return false;
     }
+  }
+
+  /// Whether the rings have another machine.
+  public boolean hasCompany(Network network) throws RingFileException {
+    for (RingKind kind : RingKind.values()) {
+      String own = network.storage(kind).toString();
+      if (!RingFile.read(ring(kind)).devices().stream().allMatch(d -> d.address().equals(own))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Makes the directories. Only the owner can enter a new home, because it holds the secrets.

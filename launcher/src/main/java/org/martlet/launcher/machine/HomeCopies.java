@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.ring.AtomicFile;
+import org.martlet.launcher.terminal.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +69,19 @@ public final class HomeCopies {
   }
 
   /// Counts a start of the server, which makes a copy the home.
+  ///
+  /// @throws UserMistake if the machine has since run from a home on a disk, which would be lost
   public static void started(Home home) throws IOException {
+    Machine machine = home.machine();
+    Optional<Home> newer =
+        newest(machine.paths())
+            .filter(other -> starts(other) > starts(home) && other.isWhole())
+            .filter(other -> other.machine().id().equals(machine.id()));
+    if (newer.isPresent()) {
+      throw new UserMistake(
+          "%s is newer than %s: move the older one away, and start with the directories of the disks"
+              .formatted(newer.get().root(), home.root()));
+    }
     home.write(home.starts(), starts(home) + 1 + "\n");
     Files.deleteIfExists(home.root().resolve(MARK));
   }

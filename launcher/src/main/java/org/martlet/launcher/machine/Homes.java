@@ -56,7 +56,11 @@ record Homes(Optional<Path> named, Path system) {
   Home choose(List<Path> disks) {
     return named
         .map(path -> given(path, disks))
-        .or(() -> HomeCopies.newest(disks).filter(home -> !isCopyOfInstalled(home)))
+        .or(
+            () ->
+                HomeCopies.newest(disks)
+                    .filter(home -> !isCopyOfInstalled(home))
+                    .map(HomeCopies::original))
         .orElseGet(() -> isInstalled() ? installed() : HomeCopies.on(disks.getFirst()));
   }
 

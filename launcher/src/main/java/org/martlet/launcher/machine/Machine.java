@@ -32,6 +32,11 @@ public record Machine(
     return disks.stream().filter(disk -> disk.name().equals(name)).findFirst();
   }
 
+  /// Where its disks are mounted.
+  List<Path> paths() {
+    return disks.stream().map(MachineDisk::path).toList();
+  }
+
   /// Adds a disk, or replaces the one with its name.
   public Machine with(MachineDisk disk) {
     List<MachineDisk> all = new ArrayList<>(disks);

@@ -46,11 +46,6 @@ final class Founding {
   }
 
   private void found() throws IOException {
-    if (home.hasAuthority()) {
-      throw new UserMistake(
-          "this machine has begun to join a cluster: repeat martlet cluster join, or remove "
-              + home.root());
-    }
     Network network = reachable(Network.ALONE).with(https.orElse(Https.REQUIRED));
     // Before the ports, which the servers of that cluster may have.
     Setup.refuseStrangers(home, member.disks());

@@ -51,7 +51,7 @@ final class HomeKeeper implements AutoCloseable {
         () -> {
           Machine machine = home.machine();
           MachineServer.checkSecrets(home);
-          boolean needed = HomeCopies.isOnDisk(home) || home.isAlone();
+          boolean needed = HomeCopies.isOnDisk(home) || !home.hasCompany(machine.network());
           for (MachineDisk disk : machine.disks()) {
             if (Disks.whyMissing(machine, disk).isEmpty()) {
               attempt(disk.path().toString(), () -> keep(disk, needed));

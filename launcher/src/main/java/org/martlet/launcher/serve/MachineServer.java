@@ -81,7 +81,7 @@ public final class MachineServer {
 
   private void prepare(Home home) throws IOException {
     home.serve();
-    checkDisks(home.machine());
+    checkDisks(home.change(Disks::sortOut));
     if (Home.isRoot() && !Files.getOwner(home.root()).getName().equals("root")) {
       LOG.warn(
           "this server runs as root, but its home belongs to {}, who cannot use what root writes to"

@@ -46,6 +46,11 @@ public final class Setup {
       home.write(home.clusterFile(), newCluster());
     }
     refuseUsed(home, disks);
+    if (home.hasAuthority()) {
+      throw new UserMistake(
+          "this machine has begun to join a cluster: repeat martlet cluster join, or remove "
+              + home.root());
+    }
     Machine machine = machine(home, network, zone, disks);
     // Rings of an interrupted attempt may have other disks.
     for (RingKind kind : RingKind.values()) {
@@ -63,6 +68,8 @@ public final class Setup {
   public static Machine join(Home home, Network network, Optional<String> zone, List<Path> disks)
       throws IOException {
     Disks.checkNew(disks);
+    // Of a set-up that has failed: the cluster has its users.
+    Files.deleteIfExists(home.firstKeyDue());
     Machine machine = machine(home, network, zone, disks);
     home.ownAll();
     home.save(machine);

@@ -143,6 +143,39 @@ class HomesIT {
   }
 
   @Test
+  void noDiskServesUnderTheNameOfAnother() throws IOException {
+    Machine machine = found().machine();
+    Path away = Files.move(first, system.resolve("away"));
+    Files.move(second, first);
+    assertThatThrownBy(() -> Disks.sortOut(machine)).hasMessageContaining("data2, not data1");
+
+    Files.move(away, second);
+    assertThat(Disks.sortOut(machine).paths()).containsExactly(second, first);
+  }
+
+  @Test
+  void aCopyIsUsedOnlyWithoutItsOriginalAndIsThenNotOverwritten() throws IOException {
+    Home own = new Home(system.resolve("opt"));
+    Setup.found(own, Network.ALONE, Optional.empty(), disks);
+    start(own);
+    assertThat(homes.of(disks).root()).isEqualTo(own.root());
+
+    Path away = Files.move(own.root(), system.resolve("away"));
+    assertThat(start(homes.of(disks)).root()).startsWithRaw(first);
+    Files.move(away, own.root());
+    assertThatThrownBy(() -> start(own)).hasMessageContaining("is newer than " + own.root());
+  }
+
+  @Test
+  void anInterruptedJoinFoundsNoClusterOfItsOwn() throws IOException {
+    Home home = found();
+    Files.delete(home.machineFile());
+    Files.createFile(home.authority());
+    assertThatThrownBy(() -> Setup.found(home, Network.ALONE, Optional.empty(), disks))
+        .hasMessageContaining("repeat martlet cluster join");
+  }
+
+  @Test
   void aSetUpCanBeRepeatedUntilThereIsData() throws IOException {
     Home home = homes.of(disks);
     Machine before = Setup.found(home, Network.ALONE, Optional.empty(), disks);
