@@ -206,6 +206,9 @@ public final class Uploads {
     /// @param etag `<md5>-<parts>`
     record Done(String etag, long size, Stored stored) implements Completion {}
 
+    /// An earlier request has made the object from these parts.
+    record Earlier() implements Completion {}
+
     /// There is no part with that number and ETag. Nothing was changed.
     record Missing(int number, String etag) implements Completion {}
 
@@ -257,14 +260,28 @@ public final class Uploads {
     attributes.set(Attributes.LISTED_SIZE, size);
     summary.apply(listed).forEach(attributes::set);
     String etag = etag(List.copyOf(etags.values()));
-    Stored stored =
-        large.write(
-            inner,
-            upload.path(),
-            new Manifest(entries, size, etag),
-            new NewObject(attributes, Optional.empty(), false).onlyIf(bound));
+    NewObject object = new NewObject(attributes, Optional.empty(), false).onlyIf(bound);
+    Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);
     forget(inner, upload);
-    return new Completion.Done(etag, size, stored);
+    return completion;
+  }
+
+  /// An earlier request may have made the object and left the upload open. Its condition then fails
+  /// because of its own object.
+  private Completion write(Caller caller, OpenUpload upload, Manifest manifest, NewObject object)
+      throws InterruptedException {
+    try {
+      Stored stored = large.write(new FollowUp(caller), upload.path(), manifest, object);
+      return new Completion.Done(manifest.etag(), manifest.size(), stored);
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.CONDITION
+          && finished(caller, upload.path(), upload.token().text())
+              .filter(found -> found.etag().equals(manifest.etag()))
+              .isPresent()) {
+        return new Completion.Earlier();
+      }
+      throw failure;
+    }
   }
 
   private static ManifestEntry entry(OpenUpload upload, UploadParts.Recorded recorded) {

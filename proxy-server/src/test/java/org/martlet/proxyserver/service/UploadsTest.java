@@ -35,6 +35,7 @@ import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
+import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
 
 @Timeout(20)
@@ -133,6 +134,30 @@ class UploadsTest {
     assertThat(memory.content(photo("a"))).isEqualTo("part");
     assertThat(uploads.find(caller, Action.PUT_OBJECT, photo("a"), upload.token().text()))
         .isEmpty();
+  }
+
+  @Test
+  void aRepeatedConditionalCompletionIsNotRefusedForItsOwnObject() throws Exception {
+    OpenUpload upload = begin("a");
+    OpenUpload rival = begin("a");
+    put(upload, 1, "part");
+    put(rival, 1, "part");
+    memory.memory.refused.put(
+        UploadKeys.record(photo("a"), upload.token()), Failure.Kind.UNAVAILABLE);
+    assertThatThrownBy(() -> create(upload)).isInstanceOf(Failure.class);
+    memory.memory.refused.clear();
+
+    assertThatThrownBy(() -> create(rival))
+        .isInstanceOfSatisfying(
+            Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.CONDITION));
+    create(upload);
+    assertThat(uploads.find(caller, Action.PUT_OBJECT, photo("a"), upload.token().text()))
+        .isEmpty();
+  }
+
+  private void create(OpenUpload upload) throws InterruptedException {
+    Optional<WriteCondition> absent = Optional.of(WriteCondition.ABSENT);
+    uploads.complete(caller, upload, parts(1, "part"), 3, absent, parts -> new Headers());
   }
 
   @Test

@@ -133,6 +133,7 @@ public final class UploadCompletion {
             upload.path(), upload.attributes(), done.size(), done.stored().at(), shown);
         yield new Made(done.etag(), checksum.get(), shown);
       }
+      case Completion.Earlier earlier -> again(caller, upload.path(), upload.token().text(), parts);
       case Completion.Missing missing ->
           throw S3Errors.invalidPart(missing.number(), missing.etag());
       case Completion.TooSmall small ->
