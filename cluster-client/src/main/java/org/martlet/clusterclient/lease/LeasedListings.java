@@ -121,16 +121,21 @@ public final class LeasedListings implements ListingServers {
     }
     Response head = replicas.readAny(new Ask("HEAD", path, "", new Headers(), "-"));
     head.body().close();
-    return new Settings(head.status(), head.headers(), Settings.Basis.MINORITY);
+    Settings any = new Settings(head.status(), head.headers(), Settings.Basis.MINORITY);
+    // Only this answer may have told the policy.
+    return ListingHead.of(any).policy().stream().anyMatch(this::isStrong)
+        ? withoutMajority(any, policy)
+        : any;
   }
 
   private Settings ofPrimaries(ObjectPath path, boolean lease, OptionalInt policy)
       throws InterruptedException {
     Headers headers = lease ? leases.named(new Headers()) : new Headers();
     Settings found = deletion.settled(path, merged.read(path, headers));
-    if (found.isConfirmed()) {
-      return found;
-    }
+    return found.isConfirmed() ? found : withoutMajority(found, policy);
+  }
+
+  private Settings withoutMajority(Settings found, OptionalInt policy) {
     int deciding =
         ListingHead.of(found).policy().orElse(policy.orElse(withoutMajority.defaultPolicy()));
     return withoutMajority.goesOn(deciding, WithoutMajority.Work.SETTINGS)

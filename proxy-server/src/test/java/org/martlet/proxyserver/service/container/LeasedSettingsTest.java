@@ -178,6 +178,17 @@ class LeasedSettingsTest {
   }
 
   @Test
+  void aStrongPolicyThatOnlyALateAnswerTellsCounts() {
+    replicas.policy = LeasingProxy.STRONG;
+    replicas.reached =
+        () -> {
+          reach(x);
+          return List.of();
+        };
+    assertThatThrownBy(b::info).isInstanceOf(Failure.class);
+  }
+
+  @Test
   void aReplicaThatHasMissedTheCreationMakesAMajorityWithAnother() {
     replicas.policy = LeasingProxy.STRONG;
     x.wipe();
