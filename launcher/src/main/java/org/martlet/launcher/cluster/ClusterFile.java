@@ -49,9 +49,9 @@ public final class ClusterFile {
     return file;
   }
 
-  /// Whether the command line names the file. Ask before [#path].
+  /// Whether the command line names the file, or its home. Ask before [#path].
   public boolean isNamed() {
-    return file != null;
+    return file != null || homes.isNamed();
   }
 
   /// The home in which that file lies, if it does.

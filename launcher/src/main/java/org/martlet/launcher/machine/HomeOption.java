@@ -35,6 +35,11 @@ public final class HomeOption {
     return new Homes(Optional.empty(), Path.of("/")).installed().root().equals(home.root());
   }
 
+  /// Whether the command line has the option.
+  public boolean isNamed() {
+    return home != null;
+  }
+
   /// The home that the option or the variable names. It need not exist.
   public Optional<Home> given() {
     return homes().given();

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.launcher.machine.Home;
+import picocli.CommandLine;
 
 class ClusterFileTest {
   private final StringWriter said = new StringWriter();
@@ -21,6 +22,14 @@ class ClusterFileTest {
   private Path choose(Optional<Home> home) {
     return ClusterFile.likeliest(
         work.resolve("up.toml"), home, work.resolve("cluster.toml"), new PrintWriter(said));
+  }
+
+  /// Then the variables of a log-in, which may be those of another cluster, do not count.
+  @Test
+  void bothOptionsNameACluster() {
+    assertThat(CommandLine.populateCommand(new ClusterFile()).isNamed()).isFalse();
+    assertThat(CommandLine.populateCommand(new ClusterFile(), "--cluster=f").isNamed()).isTrue();
+    assertThat(CommandLine.populateCommand(new ClusterFile(), "--home=d").isNamed()).isTrue();
   }
 
   @Test
