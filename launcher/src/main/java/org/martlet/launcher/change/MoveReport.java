@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +55,7 @@ final class MoveReport {
     }
     next = System.nanoTime() + PERIOD.toNanos();
     boolean first = counters.isEmpty();
-    Set<String> reasons = new TreeSet<>(look.silent().isEmpty() ? hindrances : Set.of());
+    Set<String> reasons = new LinkedHashSet<>(look.silent().isEmpty() ? hindrances : Set.of());
     hindrances.clear();
     look.silent().keySet().forEach(server -> reasons.add(server + " does not answer"));
     long left = count(look, reasons);

@@ -146,8 +146,14 @@ final class Rollout {
         return newer;
       }
       checkOwn(layout, look);
+      List<String> offline = DiskSurvey.of(cluster, client, layout).offline();
+      offline.forEach(report::hindered);
       report.tell(look, plan.forecast().bytes());
-      if (look.done() && hasAllDisks(layout) && copies.settle(layout).isEmpty()) {
+      // A server says nothing about the data of a disk that is offline, and one may just be back.
+      if (look.done()
+          && offline.isEmpty()
+          && look(layout).done()
+          && copies.settle(layout).isEmpty()) {
         return Optional.empty();
       }
       if (look.behind()) {
@@ -156,14 +162,6 @@ final class Rollout {
       pause(
           "data still moves; the servers go on with this step, and martlet cluster apply with the next");
     }
-  }
-
-  /// A server says nothing about the data of a disk that is offline. One may just have come back,
-  /// so this looks once more.
-  private boolean hasAllDisks(Layout layout) {
-    List<String> offline = DiskSurvey.of(cluster, client, layout).offline();
-    offline.forEach(report::hindered);
-    return offline.isEmpty() && look(layout).done();
   }
 
   private void dismiss(Layout before, Layout after) {
