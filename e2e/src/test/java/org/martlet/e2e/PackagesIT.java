@@ -175,7 +175,7 @@ class PackagesIT {
   /// settings.
   private List<String> withoutJava(Path martlet, String... arguments) throws IOException {
     Path path = Files.createTempDirectory(machine, "path");
-    String programs = "bash dirname find nproc numfmt readlink sed tail tr wc";
+    String programs = "bash dirname find nproc numfmt awk readlink sed tail tr wc";
     run("sh", "-c", "for p in " + programs + "; do ln -s $(command -v $p) \"$0\"; done", path);
     List<String> command = new ArrayList<>(List.of("env", "--unset=JAVA_HOME", "PATH=" + path));
     command.add("MARTLET_JAVA_HOME=");
