@@ -92,12 +92,22 @@ record ClueReading(Survey survey, Cluster cluster) {
 
   private Set<String> withoutVote() {
     Set<String> found = new HashSet<>();
-    Filling.of(survey).forEach(filling -> found.add(name(filling.device())));
+    Filling.of(survey).stream()
+        .filter(filling -> hasObjects(filling.policy()))
+        .forEach(filling -> found.add(name(filling.device())));
     listingRings()
         .flatMap(ring -> ring.devices().stream())
         .filter(device -> survey.deviceOf(server(device), device.device()).isTrue("filling"))
         .forEach(device -> found.add(name(device)));
     return found;
+  }
+
+  /// In a new storage policy, no device votes before the last node has been restarted.
+  private boolean hasObjects(int policy) {
+    return survey.objectRings().values().stream()
+        .flatMap(ring -> ring.devices().stream())
+        .map(device -> survey.deviceOf(server(device), device.device()))
+        .anyMatch(facts -> facts.at("policies").at(Integer.toString(policy)).count("objects") > 0);
   }
 
   private static Endpoint server(RingDevice device) {
