@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
@@ -19,6 +20,7 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -33,9 +35,13 @@ import tools.jackson.databind.json.JsonMapper;
 /// that find nothing also ask the old devices.
 ///
 /// Every server of the new ring and of the old ones must report, for the new ring's version, that
-/// it has nothing left to move. The only exception is a server that is not in the new ring and has
-/// not answered for [#GIVEN_UP]. Nobody hands over a replica that is added, or that replaces a lost
+/// it has nothing left to move. Nobody hands over a replica that is added, or that replaces a lost
 /// one: then the servers of the new ring must also have compared their data with all peers.
+///
+/// Silent servers that have left the ring are waited for only if they were the majority of a
+/// partition, and then for [#GIVEN_UP]. Otherwise every acknowledged write was on another device,
+/// too. Waiting has a price: requests need a majority by the previous ring, which one further
+/// failure would take away.
 ///
 /// - Threads: a virtual one of its own, which asks while there is a previous ring.
 public final class PreviousRings implements AutoCloseable {
@@ -43,7 +49,7 @@ public final class PreviousRings implements AutoCloseable {
   static final Duration GIVEN_UP = Duration.ofHours(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(PreviousRings.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_ANSWER = 8 << 20;
 
   private final Map<String, RingHolder> rings;
@@ -122,12 +128,29 @@ public final class PreviousRings implements AutoCloseable {
     Set<Endpoint> old = new HashSet<>();
     previous.forEach(ring -> old.addAll(servers(ring)));
     old.removeAll(servers);
+    Set<Endpoint> silent = new HashSet<>();
     for (Endpoint server : old) {
-      if (!settled(server, name, current, false).orElseGet(() -> isGivenUp(server))) {
+      Optional<Boolean> answer = settled(server, name, current, false);
+      if (answer.isEmpty()) {
+        silent.add(server);
+      } else if (!answer.get()) {
         return false;
       }
     }
-    return true;
+    return silent.stream().filter(this::isGivenUp).count() == silent.size()
+        || previous.stream().noneMatch(ring -> haveMajority(silent, ring));
+  }
+
+  /// Whether these servers have most of the primaries of any partition.
+  private static boolean haveMajority(Set<Endpoint> servers, Ring ring) {
+    for (int partition = 0; partition < ring.partitionCount(); partition++) {
+      List<RingDevice> primaries = ring.primaries(new PartitionId(partition));
+      long theirs = primaries.stream().map(PreviousRings::server).filter(servers::contains).count();
+      if (theirs > primaries.size() / 2) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean needsCopies(Ring before, Ring current) {
@@ -136,11 +159,11 @@ public final class PreviousRings implements AutoCloseable {
   }
 
   private static Set<Endpoint> servers(Ring ring) {
-    Set<Endpoint> servers = new HashSet<>();
-    for (RingDevice device : ring.devices()) {
-      servers.add(new Endpoint(device.ip(), device.port()));
-    }
-    return servers;
+    return ring.devices().stream().map(PreviousRings::server).collect(Collectors.toSet());
+  }
+
+  private static Endpoint server(RingDevice device) {
+    return new Endpoint(device.ip(), device.port());
   }
 
   private boolean isGivenUp(Endpoint server) {

@@ -122,11 +122,26 @@ class PreviousRingsTest {
     assertThat(moving.previous()).isNotEmpty();
   }
 
+  /// Otherwise the next failure of a device would leave no majority by the previous ring.
   @Test
-  void aServerThatLeftTheRingAndIsSilentForLongIsDoneWithout() {
-    moving.replace(ring(2, 1, 2));
-    answers(1, true, 2);
+  void aServerThatWasStoppedAfterItLeftIsNotWaitedFor() {
+    moving.replace(ring(2, 0, 1, 2));
+    moving.settled(moving.previous());
+    moving.replace(ring(3, 1, 2, 3));
+    answers(1, true, 3);
+    answers(2, true, 3);
+    answers(3, true, 3);
+
+    rings.check();
+
+    assertThat(moving.previous()).isEmpty();
+  }
+
+  @Test
+  void silentServersThatWereAMajorityAreWaitedForLong() {
+    moving.replace(ring(2, 2, 3));
     answers(2, true, 2);
+    answers(3, true, 2);
     rings.check();
     now.set(now.get().plus(PreviousRings.GIVEN_UP).minusSeconds(1));
     rings.check();

@@ -166,7 +166,7 @@ public final class LayoutPage implements AutoCloseable {
     return Response.empty(204);
   }
 
-  /// By itself, a proxy would need the previous rings for another hour if a machine is gone.
+  /// By itself, a proxy may need the previous rings for another hour if machines are gone.
   private Response settle(Layout layout) {
     for (LayoutRing ring : layout.rings()) {
       RingWatcher watcher = cluster.inbox().rings().get(ring.name());

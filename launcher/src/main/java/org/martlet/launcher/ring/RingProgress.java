@@ -57,8 +57,8 @@ record RingProgress(List<One> rings, List<String> silent) {
   }
 
   /// @param here the versions of the rings on this machine, by name
-  /// @param proxies servers without data, which only need the rings. When a machine is lost, they
-  ///     look for data there for another hour, and nobody has to wait for that
+  /// @param proxies servers without data, which only need the rings. They can look for data on
+  ///     lost machines for another hour, and nobody has to wait for that
   static RingProgress of(
       Map<String, Long> here, List<RingServers.Server> servers, Collection<Endpoint> proxies) {
     List<RingServers.Server> speaking = servers.stream().filter(s -> s.rings() != null).toList();

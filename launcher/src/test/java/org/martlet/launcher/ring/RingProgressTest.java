@@ -29,7 +29,7 @@ class RingProgressTest {
     assertThat(progress.words()).isEqualTo("object: all moved");
   }
 
-  /// After a machine was lost, it keeps the ring before for an hour.
+  /// After machines were lost, it can keep the ring before for an hour.
   @Test
   void aProxyOnlyNeedsTheNewestRing() {
     RingServers.Server proxy =
