@@ -3,7 +3,12 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 
@@ -24,6 +29,62 @@ class LocalDevicesTest {
     assertThat(local.test(device("127.0.0.1", 6200))).isTrue();
     assertThat(local.test(device("127.0.1.1", 6200))).isTrue();
     assertThat(local.test(device("192.0.2.1", 6200))).isFalse();
+  }
+
+  /// A machine with one interface, and the name `node`.
+  private static final class Machine implements LocalDevices.Network {
+    String named = "192.0.2.1";
+    String link = "192.0.2.1";
+    Runnable duringLookup = () -> {};
+
+    @Override
+    public List<InetAddress> lookUp(String name) {
+      if (!name.equals("node")) {
+        return List.of(InetAddress.ofLiteral(name));
+      }
+      duringLookup.run();
+      return List.of(InetAddress.ofLiteral(named));
+    }
+
+    @Override
+    public Set<InetAddress> ofMachine() {
+      return link == null ? Set.of() : Set.of(InetAddress.ofLiteral(link));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "192.0.2.1"})
+  void aLinkThatIsDownTakesNoDeviceAway(String inRing) throws IOException {
+    Machine machine = new Machine();
+    LocalDevices local = new LocalDevices("0.0.0.0", 6200, machine);
+    assertThat(local.test(device(inRing, 6200))).isTrue();
+
+    machine.link = null;
+    local.refresh();
+    assertThat(local.test(device(inRing, 6200))).isTrue();
+  }
+
+  @Test
+  void followsALinkThatComesBackWithAnotherAddressDuringTheLookup() throws IOException {
+    Machine machine = new Machine();
+    LocalDevices local = new LocalDevices("0.0.0.0", 6200, machine);
+    assertThat(local.test(device("node", 6200))).isTrue();
+
+    machine.link = null;
+    machine.duringLookup = () -> machine.link = machine.named = "192.0.2.2";
+    local.refresh();
+    assertThat(local.test(device("node", 6200))).isTrue();
+  }
+
+  @Test
+  void aNameThatMovesToAnotherMachineTakesItsDevicesAlong() throws IOException {
+    Machine machine = new Machine();
+    LocalDevices local = new LocalDevices("0.0.0.0", 6200, machine);
+    assertThat(local.test(device("node", 6200))).isTrue();
+
+    machine.named = "192.0.2.2";
+    local.refresh();
+    assertThat(local.test(device("node", 6200))).isFalse();
   }
 
   private static RingDevice device(String ip, int port) {
