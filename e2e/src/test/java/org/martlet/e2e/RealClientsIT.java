@@ -11,6 +11,8 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -296,6 +298,11 @@ class RealClientsIT {
         command.toArray(String[]::new));
   }
 
+  /// duplicity orders its backups by the second, and a fast machine makes two in one.
+  private static String hoursAgo(int hours) {
+    return "--current-time=" + Instant.now().minus(Duration.ofHours(hours)).getEpochSecond();
+  }
+
   /// The second full backup is stored in segments.
   @Test
   void duplicityBacksUpVerifiesAndRestores() throws IOException {
@@ -303,13 +310,13 @@ class RealClientsIT {
     String place = "swift://duplicity/nightly";
     Path files = Files.createDirectories(work.resolve("duplicity.files"));
     writeNotes(files);
-    duplicity("full", "duplicity.files", place);
+    duplicity("full", hoursAgo(3), "duplicity.files", place);
     Files.delete(files.resolve("5"));
     Files.writeString(files.resolve("new"), "new");
-    duplicity("incremental", "duplicity.files", place);
+    duplicity("incremental", hoursAgo(2), "duplicity.files", place);
     assertThat(duplicity("verify", "--compare-data", place, "duplicity.files"))
         .contains("0 differences found");
-    duplicity("full", "--mp-segment-size=1", "duplicity.files", place);
+    duplicity("full", hoursAgo(1), "--mp-segment-size=1", "duplicity.files", place);
     assertThat(swift("list", "duplicity_segments").lines()).hasSize(2);
     duplicity("remove-all-but-n-full", "1", "--force", place);
     assertThat(duplicity("collection-status", place)).doesNotContain("Incremental");

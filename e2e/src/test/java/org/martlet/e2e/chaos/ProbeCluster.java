@@ -139,22 +139,33 @@ final class ProbeCluster implements AutoCloseable {
     for (Map.Entry<String, Ring> ring : rings.entrySet()) {
       int policy =
           ring.getKey().contains("-") ? Integer.parseInt(ring.getKey().split("-", 2)[1]) : 0;
-      ObjectPath path =
-          of(
-              switch (ring.getKey()) {
-                case "account" -> "";
-                case "container" -> "/any";
-                default -> "/any/any";
-              });
-      PartitionId partition = ring.getValue().partition(hasher.hash(path));
       for (RingDevice device : ring.getValue().devices()) {
         if (device.weight() > 0) {
           await(
-              place(device, partition, path, policy),
+              placeOfPrimary(device, ring.getKey(), policy),
               "",
               "a vote",
-              answer -> !ObjectReads.header(answer, BackendHeaders.STANDING).equals("filling"));
+              answer ->
+                  answer.statusCode() == 404
+                      && ObjectReads.header(answer, BackendHeaders.STANDING).isEmpty());
         }
+      }
+    }
+  }
+
+  /// An unused name of which the device is a primary: about others it says only that it has left.
+  private Place placeOfPrimary(RingDevice device, String ringName, int policy) {
+    Ring ring = Objects.requireNonNull(rings.get(ringName), ringName);
+    for (int i = 0; ; i++) {
+      ObjectPath path =
+          switch (ringName) {
+            case "account" -> ObjectPath.account("unused" + i);
+            case "container" -> of("/unused" + i);
+            default -> of("/unused/" + i);
+          };
+      PartitionId partition = ring.partition(hasher.hash(path));
+      if (ring.primaries(partition).contains(device)) {
+        return place(device, partition, path, policy);
       }
     }
   }
