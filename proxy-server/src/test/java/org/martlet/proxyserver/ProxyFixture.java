@@ -33,6 +33,7 @@ import org.martlet.common.http.server.HealthPage;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PathHasher;
@@ -71,7 +72,7 @@ final class ProxyFixture implements AutoCloseable {
 
   final List<FakeStorage> storage = new ArrayList<>();
   private final List<HttpServer> servers = new ArrayList<>();
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient backend = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final HttpClient client = HttpClient.newHttpClient();
   private final ProxyServer proxy;

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.server.Loopback;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 
 /// Server and client together.
 class HttpRoundTripIT {
@@ -37,7 +38,7 @@ class HttpRoundTripIT {
   @Test
   void theNativeTransportIsThereOnLinux() {
     if (System.getProperty("os.name").equals("Linux")) {
-      try (EventLoops loops = EventLoops.start(1)) {
+      try (EventLoops loops = TestLoops.start(1)) {
         assertThat(loops.usesEpoll()).as("a Netty without its native library").isTrue();
       }
     }

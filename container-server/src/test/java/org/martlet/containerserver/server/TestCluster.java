@@ -30,6 +30,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.PathHasher;
@@ -52,7 +53,7 @@ final class TestCluster implements AutoCloseable {
       new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(20));
 
   private final BackendSignature signature = BackendSignature.with(SECRET, InstantSource.system());
-  private final EventLoops loops = EventLoops.start(2);
+  private final EventLoops loops = TestLoops.start(2);
   private final NettyHttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final KeyValueEngine databases = new KeyValueEngine(KeyValueConfig.DEFAULT);
   private final ContainerServer server;

@@ -34,6 +34,7 @@ import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.launcher.cluster.ServerFiles;
@@ -59,7 +60,7 @@ class AdmissionIT {
 
   @BeforeAll
   void found(@TempDir Path work) throws IOException {
-    loops = EventLoops.start();
+    loops = TestLoops.start(2);
     open.add(loops);
     ours = Founded.in(work.resolve("ours"), "10.0.0.11", REAL);
     theirs = Founded.in(work.resolve("theirs"), "10.0.0.11", REAL);

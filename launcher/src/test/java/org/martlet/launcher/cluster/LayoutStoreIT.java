@@ -15,6 +15,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.serve.Setup;
@@ -27,7 +28,7 @@ class LayoutStoreIT {
   void serversOfAnOlderReleaseAreNotTakenForDeadOnes(@TempDir Path work) throws IOException {
     HttpHandler older =
         server -> CompletableFuture.completedFuture(Response.text(400, "Invalid path"));
-    try (EventLoops loops = EventLoops.start(1);
+    try (EventLoops loops = TestLoops.start(1);
         HttpServer server = HttpServer.start(HttpServerConfig.on(ADDRESS, 0), loops, older)) {
       Home home = new Home(work.resolve("home"));
       Network.Ports ports = new Network.Ports(1280, 1290, server.port());

@@ -42,6 +42,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
@@ -64,7 +65,7 @@ class RingPageIT {
       server -> CompletableFuture.completedFuture(Response.text(418, "behind"));
 
   @TempDir Path directory;
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final List<HttpServer> servers = new ArrayList<>();
   private RingInbox inbox;

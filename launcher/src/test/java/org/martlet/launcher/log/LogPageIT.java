@@ -24,6 +24,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.protocol.BackendSignature;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +52,7 @@ class LogPageIT {
             Optional.of(directory.resolve("test.log")),
             false,
             LogConfig.Repeats.DEFAULT);
-    try (EventLoops loops = EventLoops.start();
+    try (EventLoops loops = TestLoops.start(2);
         ProcessLog log = ProcessLog.start(config, Optional.empty());
         HttpServer server =
             HttpServer.start(

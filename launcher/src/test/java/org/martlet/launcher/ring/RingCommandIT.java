@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -29,7 +30,7 @@ class RingCommandIT {
   private static final List<String> NAMES = List.of("account", "container", "object");
 
   @TempDir Path directory;
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final List<RingNode> nodes = new ArrayList<>();
   private Path clusterFile;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -30,7 +31,7 @@ class RingPlansIT {
   private static final String SECRET = "0123456789abcdef";
 
   @TempDir Path directory;
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private RingNode node;
   private Cluster cluster;
   private Path builders;

@@ -20,6 +20,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -28,7 +29,7 @@ import org.martlet.common.ring.RingHolder;
 class AddresseeIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
 
   @AfterEach

@@ -29,6 +29,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.PathHasher;
@@ -58,7 +59,7 @@ final class ListingNode implements AutoCloseable {
   private static final Timeouts TIMEOUTS = new Timeouts(PATIENCE, PATIENCE, PATIENCE);
 
   private final BackendSignature signature = BackendSignature.with(SECRET, InstantSource.system());
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final KeyValueEngine databases = new KeyValueEngine(KeyValueConfig.DEFAULT);
   private final ContainerServer server;

@@ -43,6 +43,7 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.BufferPool;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ByteSize;
@@ -92,7 +93,7 @@ final class ObjectDevices implements AutoCloseable {
 
   private final BackendSignature signature =
       BackendSignature.with("a secret of a cluster".getBytes(StandardCharsets.UTF_8), CLOCK);
-  private final EventLoops loops = EventLoops.start(2);
+  private final EventLoops loops = TestLoops.start(2);
   private final HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final KeyValueEngine databases =
       new KeyValueEngine(new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64));

@@ -28,6 +28,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -58,7 +59,7 @@ class HostileAnswersIT {
       """;
 
   @TempDir Path directory;
-  private final EventLoops loops = EventLoops.start(1);
+  private final EventLoops loops = TestLoops.start(1);
   private final List<HttpServer> servers = new ArrayList<>();
 
   @AfterEach

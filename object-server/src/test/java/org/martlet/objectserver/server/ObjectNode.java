@@ -32,6 +32,7 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.BufferPool;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ByteSize;
@@ -79,7 +80,7 @@ public final class ObjectNode implements AutoCloseable {
   public final TestClock clock = new TestClock();
   public final FaultyDisk faults = new FaultyDisk(new RealDisk());
   public final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  final EventLoops loops = EventLoops.start(2);
+  final EventLoops loops = TestLoops.start(2);
   public final BackendSignature signature = BackendSignature.with(SECRET, clock);
   public final HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   final BodyBudget budget = new BodyBudget(ByteSize.ofMiB(8), 100, Duration.ofSeconds(2));

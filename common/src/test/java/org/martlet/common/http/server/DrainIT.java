@@ -20,6 +20,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 
 /// How a server stops, and what it tells of itself.
 class DrainIT {
@@ -149,7 +150,7 @@ class DrainIT {
   void anUploadThatIsCutOffIsNotBlamedOnItsClient() throws Exception {
     CompletableFuture<ServerRequest> received = new CompletableFuture<>();
     CompletableFuture<RequestLog.Ended> logged = new CompletableFuture<>();
-    try (EventLoops loops = EventLoops.start(1);
+    try (EventLoops loops = TestLoops.start(1);
         HttpServer server =
             HttpServer.start(
                 HttpServerConfig.on("127.0.0.1", 0).withTimeouts(stopping(LONG, LONG)),
@@ -177,7 +178,7 @@ class DrainIT {
   void connectionsRequestsAndTheDateAreSeen() throws Exception {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     CompletableFuture<Response> answer = new CompletableFuture<>();
-    try (EventLoops loops = EventLoops.start(1);
+    try (EventLoops loops = TestLoops.start(1);
         HttpServer server =
             HttpServer.start(
                 HttpServerConfig.on("127.0.0.1", 0)

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 
 /// What becomes of connections that come while a server stops: each that a client has got is
 /// answered, by the server that stops or by the next one at the port.
@@ -66,7 +67,7 @@ class HandOverIT {
 
   @Test
   void connectionsThatNobodyHasTakenAreAnsweredBeforeThePortCloses() throws Exception {
-    try (EventLoops loops = EventLoops.start(1);
+    try (EventLoops loops = TestLoops.start(1);
         HttpServer server = serve(0, false, loops);
         RawClient busy = new RawClient(server.port())) {
       busy.send("GET /wait HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -83,8 +84,8 @@ class HandOverIT {
 
   @Test
   void whoSharesAPortAnswersForOneThatStandsStill() throws Exception {
-    try (EventLoops loops = EventLoops.start(1);
-        EventLoops others = EventLoops.start(1);
+    try (EventLoops loops = TestLoops.start(1);
+        EventLoops others = TestLoops.start(1);
         HttpServer first = serve(0, true, loops);
         RawClient busy = new RawClient(first.port())) {
       busy.send(GET);
@@ -103,7 +104,7 @@ class HandOverIT {
   void noRequestIsLostWhileServersFollowEachOtherUnderLoad() throws Exception {
     AtomicBoolean enough = new AtomicBoolean();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        EventLoops loops = EventLoops.start(2)) {
+        EventLoops loops = TestLoops.start(2)) {
       HttpServer current = serve(0, true, loops);
       int port = current.port();
       List<Future<Integer>> clients = new ArrayList<>();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 
 /// A port that outlives the servers behind it, and servers that outlive who keeps it.
 class PortKeeperIT {
@@ -46,8 +47,8 @@ class PortKeeperIT {
   void clientsWaitForTheNextServerAndNoneIsLost() throws Exception {
     Path socket = directory.resolve("port");
     try (Socket reserved = reserve();
-        EventLoops keeper = EventLoops.start(1);
-        EventLoops loops = EventLoops.start(1)) {
+        EventLoops keeper = TestLoops.start(1);
+        EventLoops loops = TestLoops.start(1)) {
       int port = reserved.getLocalPort();
       PortKeeper.keep(keeper, "127.0.0.1", port, socket);
       try (HttpServer first = serve("first", loops)) {
@@ -67,13 +68,13 @@ class PortKeeperIT {
   void aServerThatRunsGetsThePortOfAKeeperThatComesLaterOrAgain() throws Exception {
     Path socket = directory.resolve("port");
     try (Socket reserved = reserve();
-        EventLoops loops = EventLoops.start(1);
+        EventLoops loops = TestLoops.start(1);
         HttpServer server = serve("there", loops)) {
       int port = reserved.getLocalPort();
       Supplier<Optional<String>> whyNot = server.listenAlso(socket);
       assertThat(whyNot.get().orElse("")).contains("nobody gives a port at " + socket);
       for (int i = 0; i < 2; i++) {
-        try (EventLoops keeper = EventLoops.start(1)) {
+        try (EventLoops keeper = TestLoops.start(1)) {
           PortKeeper.keep(keeper, "127.0.0.1", port, socket);
           assertThat(ask(port)).endsWith("there");
           assertThat(whyNot.get()).isEmpty();

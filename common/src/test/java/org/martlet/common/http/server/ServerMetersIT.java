@@ -19,6 +19,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 
 class ServerMetersIT {
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -32,7 +33,7 @@ class ServerMetersIT {
 
   @BeforeEach
   void start() throws Exception {
-    loops = EventLoops.start(1);
+    loops = TestLoops.start(1);
     server =
         HttpServer.start(
             HttpServerConfig.on("127.0.0.1", 0).withMaxConnections(2),

@@ -40,6 +40,7 @@ import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
@@ -88,7 +89,7 @@ class HttpObjectReplicaIT {
   @BeforeEach
   void start() throws IOException {
     threads = Executors.newVirtualThreadPerTaskExecutor();
-    loops = EventLoops.start(1);
+    loops = TestLoops.start(1);
     client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
     server =
         HttpServer.start(
