@@ -3,6 +3,7 @@ package org.martlet.proxyserver.s3.body;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
 
 /// CRC-64/NVME, which the JDK lacks.
 ///
@@ -18,7 +19,15 @@ final class Crc64Nvme implements Checksum {
 
   private static final long[] TABLES = tables();
 
+  /// After so many bytes, a [Crc64Fold] is worth its memory and its last step.
+  private static final int FOLDED_FROM = 64 << 10;
+
   private long state = -1;
+  private long length;
+  private @Nullable Crc64Fold fold;
+
+  /// The bytes of a word that the fold has not got yet.
+  private final ByteBuffer begun = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
   /// Table `n` gives the effect of a byte that `n` zero bytes follow.
   private static long[] tables() {
@@ -39,7 +48,7 @@ final class Crc64Nvme implements Checksum {
 
   @Override
   public void update(int b) {
-    state = (state >>> 8) ^ TABLES[((int) state ^ b) & 0xff];
+    update(ByteBuffer.wrap(new byte[] {(byte) b}));
   }
 
   @Override
@@ -50,6 +59,31 @@ final class Crc64Nvme implements Checksum {
   @Override
   public void update(ByteBuffer bytes) {
     ByteBuffer view = bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+    length += view.remaining();
+    if (fold == null && length >= FOLDED_FROM && view.remaining() >= Long.BYTES) {
+      fold = new Crc64Fold(state);
+    }
+    if (fold == null) {
+      state = byTables(state, view);
+    } else {
+      feed(fold, view);
+    }
+    bytes.position(bytes.limit());
+  }
+
+  private void feed(Crc64Fold to, ByteBuffer view) {
+    while (view.hasRemaining()) {
+      if (begun.position() == 0 && view.remaining() >= Long.BYTES) {
+        to.add(view.asLongBuffer());
+        view.position(view.limit() - view.remaining() % Long.BYTES);
+      } else if (!begun.put(view.get()).hasRemaining()) {
+        to.add(begun.clear().asLongBuffer());
+      }
+    }
+  }
+
+  /// @param view little-endian
+  private static long byTables(long state, ByteBuffer view) {
     int at = view.position();
     int end = view.limit();
     long[] table = TABLES;
@@ -61,8 +95,7 @@ final class Crc64Nvme implements Checksum {
     for (; at < end; at++) {
       crc = (crc >>> 8) ^ table[((int) crc ^ view.get(at)) & 0xff];
     }
-    state = crc;
-    bytes.position(end);
+    return crc;
   }
 
   /// The effect of eight bytes.
@@ -84,11 +117,21 @@ final class Crc64Nvme implements Checksum {
 
   @Override
   public long getValue() {
-    return ~state;
+    if (fold == null) {
+      return ~state;
+    }
+    long crc = 0;
+    for (long word : fold.rest()) {
+      crc = sliced(TABLES, 0, crc ^ word);
+    }
+    return ~byTables(crc, begun.duplicate().flip());
   }
 
   @Override
   public void reset() {
     state = -1;
+    length = 0;
+    fold = null;
+    begun.clear();
   }
 }
