@@ -72,7 +72,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
 
     <!-- The short tier; the profiles below change these. See CONTRIBUTING.md. -->
     <test.tier>short</test.tier>

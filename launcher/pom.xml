@@ -151,6 +151,8 @@
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               <!-- With it Netty allocates its memory itself, and refuses at its limit without a pause. -->
               <Add-Opens>java.base/java.nio</Add-Opens>
+              <!-- With it the proxy loads the Vector API when it needs it. -->
+              <Add-Exports>java.base/jdk.internal.module</Add-Exports>
             </manifestEntries>
           </archive>
         </configuration>

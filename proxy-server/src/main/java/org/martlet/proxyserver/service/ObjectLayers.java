@@ -10,6 +10,7 @@ import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
@@ -68,7 +69,15 @@ public record ObjectLayers(
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
     ObjectWriter writer =
-        new ObjectWriter(cluster, reader, exclusive, timestamps, config, maxSize, heap);
+        new ObjectWriter(
+            cluster,
+            reader,
+            exclusive,
+            timestamps,
+            config,
+            maxSize,
+            heap,
+            Md5Workers.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
     RacingWrites racing = new RacingWrites(access, cluster, writer, locks);

@@ -1,10 +1,11 @@
 package org.martlet.proxyserver.service.large;
 
 import java.io.ByteArrayInputStream;
-import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.RangeSelection;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.service.container.Caller;
@@ -28,7 +30,6 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.object.BodyDigest;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects;
@@ -267,19 +268,18 @@ public final class LargeObjects {
   /// @param etag its MD5
   public record Text(String etag, Body body) {
     private static Text of(Supplier<ManifestFormat.Output> text) {
-      BodyDigest digest = new BodyDigest();
+      MessageDigest md5 = Md5.digest();
+      long length = 0;
       ManifestFormat.Output first = text.get();
       for (byte[] piece = first.next(); piece.length > 0; piece = first.next()) {
-        digest.update(ByteBuffer.wrap(piece));
+        md5.update(piece);
+        length += piece.length;
       }
-      BodyDigest.Result result = digest.result();
       ManifestFormat.Output second = text.get();
       Body body =
           Bodies.pulling(
-              result.length(),
-              () -> CompletableFuture.completedFuture(Chunk.of(second.next())),
-              () -> {});
-      return new Text(result.etag(), body);
+              length, () -> CompletableFuture.completedFuture(Chunk.of(second.next())), () -> {});
+      return new Text(HexFormat.of().formatHex(md5.digest()), body);
     }
   }
 

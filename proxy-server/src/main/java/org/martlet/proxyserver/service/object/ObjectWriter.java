@@ -41,6 +41,7 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.container.SizeFailure;
+import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.object.Objects.Deleted;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Objects.Stored;
@@ -72,6 +73,7 @@ public final class ObjectWriter {
   private final ObjectConfig config;
   private final ByteSize maxSize;
   private final SharedMemory repeatable;
+  private final Md5Workers hashing;
 
   /// Policies whose devices are known to store versions and tags. They never lose that ability.
   private final Set<Integer> withFormat2 = ConcurrentHashMap.newKeySet();
@@ -83,7 +85,9 @@ public final class ObjectWriter {
       TimestampSource timestamps,
       ObjectConfig config,
       ByteSize maxSize,
-      SharedMemory heap) {
+      SharedMemory heap,
+      Md5Workers hashing) {
+    this.hashing = hashing;
     this.repeatable = heap.pool(64 << 20);
     this.cluster = cluster;
     this.reader = reader;
@@ -139,9 +143,7 @@ public final class ObjectWriter {
   private record Whole(Put command, BodyDigest.Result result) {}
 
   private static Whole whole(ObjectTarget target, NewObject wanted, BodyPrefix body) {
-    BodyDigest digest = new BodyDigest();
-    digest.update(ByteBuffer.wrap(body.bytes()));
-    BodyDigest.Result result = digest.result();
+    BodyDigest.Result result = BodyDigest.of(body.bytes());
     checkEtag(wanted, result);
     Headers attributes = wanted.attributes().copy();
     wanted.later().get().forEach(attributes::set);
@@ -238,8 +240,8 @@ public final class ObjectWriter {
     Put put =
         command(target, wanted.attributes(), Transfer.streamed(length), wanted.creationOnly());
     Write write = begin(target, put, target.creationEvent());
-    try (UploadFanout upload = write.upload(limits())) {
-      BodyDigest digest = new BodyDigest();
+    try (UploadFanout upload = write.upload(limits());
+        BodyDigest digest = new BodyDigest(hashing)) {
       BackendAnswer answer = send(upload, wanted, beginning, source, digest);
       return stored(put, write, answer, digest.result());
     }
@@ -256,8 +258,8 @@ public final class ObjectWriter {
       throws InterruptedException {
     Put put = command(target, wanted.attributes(), Transfer.streamed(length), false);
     BackendRequest request = claimed(target, claim, wanted.condition().orElseThrow(), put);
-    try (UploadFanout upload = cluster.exclusiveWrites().upload(claim, request, limits())) {
-      BodyDigest digest = new BodyDigest();
+    try (UploadFanout upload = cluster.exclusiveWrites().upload(claim, request, limits());
+        BodyDigest digest = new BodyDigest(hashing)) {
       BackendAnswer answer = send(upload, wanted, beginning, source, digest);
       Outcome outcome = answer.status() == 201 ? Outcome.TAKEN : Outcome.UNKNOWN;
       return new Sent<>(new Stored(digest.result().etag(), claim.at(), put.addsVersion()), outcome);
@@ -305,12 +307,15 @@ public final class ObjectWriter {
       if (chunk.size() == 0) {
         return true;
       }
-      digest.update(chunk.bytes());
-      if (digest.length() > maxSize.bytes()) {
+      try {
+        digest.update(chunk.bytes());
+        if (digest.length() > maxSize.bytes()) {
+          throw new SizeFailure(null, digest.length(), maxSize.bytes());
+        }
+        wantsMore = upload.write(chunk.retain());
+      } finally {
         chunk.release();
-        throw new SizeFailure(null, digest.length(), maxSize.bytes());
       }
-      wantsMore = upload.write(chunk);
     }
     return wantsMore;
   }

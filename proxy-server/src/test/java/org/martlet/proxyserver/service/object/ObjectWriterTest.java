@@ -34,6 +34,7 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.container.Tags;
+import org.martlet.proxyserver.service.digest.Md5Workers;
 
 class ObjectWriterTest {
   private static final String COLOR = "X-Object-Meta-Color";
@@ -51,7 +52,8 @@ class ObjectWriterTest {
           timestamps,
           ObjectConfig.defaults(),
           ByteSize.ofMiB(8),
-          heap);
+          heap,
+          Md5Workers.onOwnThreads());
   private final ObjectTarget target =
       new ObjectTarget(ObjectPath.object("a", "c", "o"), 0, "tx", false, Versioning.NEVER);
 

@@ -24,6 +24,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 
 /// A proxy's real reader and writer, in simulated time and with a clock of its own.
@@ -74,7 +75,8 @@ final class SimulatedProxy {
         timestamps,
         CONFIG,
         ByteSize.ofMiB(1),
-        new SharedMemory(1 << 30));
+        new SharedMemory(1 << 30),
+        Md5Workers.onCallers());
   }
 
   Optional<Seen> read(ObjectTarget target, Reading how) throws InterruptedException {
