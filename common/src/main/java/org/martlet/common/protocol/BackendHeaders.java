@@ -63,6 +63,9 @@ public final class BackendHeaders {
   /// `true`: a listing shows current versions like other objects, not as links to themselves.
   public static final String NO_VERSION_LINKS = "X-Backend-No-Version-Links";
 
+  /// [S3Rows#TYPE]: a container is listed in that form.
+  public static final String ROW_FORM = "X-Backend-Row-Form";
+
   /// Whether a listing of versions is in reverse. Servers that cannot reverse it do not send this.
   public static final String REVERSED = "X-Backend-Reversed";
 

@@ -148,7 +148,6 @@ final class AccountVerbs implements Verbs {
         call.query()
             .listing(listingLimit, false, call.fields().allowsReservedNames(), OptionalInt.empty());
     return listings.of(
-        format,
         accounts(call).list(id, query),
         ListingWriter.containers(format, id.path().account()),
         state -> shown(call, state),

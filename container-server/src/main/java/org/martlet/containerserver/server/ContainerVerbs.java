@@ -18,6 +18,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.containerserver.listing.Containers;
@@ -225,18 +226,20 @@ final class ContainerVerbs implements Verbs {
     if ("shard".equalsIgnoreCase(fields.get(BackendHeaders.RECORD_TYPE))) {
       return noShards(existing(containers(call).state(id)));
     }
+    boolean isForS3 = S3Rows.TYPE.equals(fields.get(BackendHeaders.ROW_FORM));
     if (call.query().get("versions") != null) {
       return listings.of(
-          ListingFormat.JSON,
           containers(call).versions(id, query, call.query().versionMarker()),
-          ListingWriter.versions(id.path()),
+          isForS3 ? ListingWriter.s3(S3Views::version) : ListingWriter.versions(id.path()),
           state -> listed(state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
           call);
     }
     return listings.of(
-        format,
         containers(call).list(id, query),
-        ListingWriter.objects(format, id.path(), !fields.isTrue(BackendHeaders.NO_VERSION_LINKS)),
+        isForS3
+            ? ListingWriter.s3(S3Views::current)
+            : ListingWriter.objects(
+                format, id.path(), !fields.isTrue(BackendHeaders.NO_VERSION_LINKS)),
         state -> listed(state, policy),
         call);
   }

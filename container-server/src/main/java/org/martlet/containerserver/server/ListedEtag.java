@@ -1,8 +1,11 @@
 package org.martlet.containerserver.server;
 
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.martlet.common.http.Conditions;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.protocol.S3Etags;
 import org.martlet.containerserver.listing.row.ListedSize;
 import tools.jackson.core.JsonGenerator;
 
@@ -12,6 +15,9 @@ import tools.jackson.core.JsonGenerator;
 /// @param hash the ETag, with parameters that are not known here
 /// @param known the parameters that this class knows
 record ListedEtag(String hash, Map<String, String> known) {
+  /// The ETag of an empty body.
+  static final String OF_NOTHING = "d41d8cd98f00b204e9800998ecf8427e";
+
   private static final String TARGET = "symlink_target";
   private static final String ACCOUNT = "symlink_target_account";
   private static final String ETAG = "symlink_target_etag";
@@ -69,6 +75,22 @@ record ListedEtag(String hash, Map<String, String> known) {
     if (known.containsKey(S3)) {
       out.writeStringProperty(S3, '"' + known.get(S3) + '"');
     }
+  }
+
+  /// What a GET through the S3 API shows, without quotes.
+  String inS3() {
+    int end = hash.indexOf(';');
+    return S3Etags.of(
+        Conditions.unquoted(end < 0 ? hash : hash.substring(0, end)),
+        known.getOrDefault(S3, known.getOrDefault(LARGE, "")),
+        Conditions.unquoted(known.getOrDefault(ETAG, "")),
+        known.containsKey(TARGET));
+  }
+
+  /// The length of a static link's target.
+  OptionalLong linkedBytes() {
+    String bytes = known.get(BYTES);
+    return bytes == null ? OptionalLong.empty() : OptionalLong.of(ListedSize.number(bytes, 0));
   }
 
   private String path(String account, String target) {

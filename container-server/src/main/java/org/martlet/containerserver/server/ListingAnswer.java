@@ -19,7 +19,6 @@ import org.martlet.containerserver.listing.ListingReader;
 import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.server.device.KeptPieces;
-import org.martlet.containerserver.server.device.ListingFormat;
 import org.martlet.containerserver.server.device.ListingMemory;
 
 /// Answers with a listing of any size, with its length, in bounded memory.
@@ -38,7 +37,6 @@ final class ListingAnswer {
   /// @param headers makes the headers of the answer, except those of its body, or refuses it
   /// @return 204 if the listing is an empty text
   <R> Response of(
-      ListingFormat format,
       ListingReader<R> reader,
       ListingWriter<R> writer,
       Function<ListingState, Headers> headers,
@@ -47,7 +45,7 @@ final class ListingAnswer {
     ListingPieces<R> pieces = new ListingPieces<>(reader, writer);
     KeptPieces kept = memory.pieces();
     try {
-      Headers all = headers.apply(reader.state()).set("Content-Type", format.contentType());
+      Headers all = headers.apply(reader.state()).set("Content-Type", writer.contentType());
       Written written = write(pieces, kept);
       if (call.fields().isTrue(BackendHeaders.TELL_SPAN)) {
         reader.proof().write(all);

@@ -10,6 +10,8 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.ContainerStat.Usage;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.containerserver.listing.Listed;
 import org.martlet.containerserver.listing.row.ListedSize;
 import org.martlet.containerserver.listing.row.VersionRow;
@@ -20,7 +22,7 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.json.JsonFactory;
 
 /// Writes listings in Swift's forms, one page of entries at a time: as text with one name per line,
-/// JSON, or XML.
+/// JSON, or XML. Proxies can ask for [S3Rows] instead.
 final class ListingWriter<R> {
   /// Writes each entry as a value of its own, with commas between them.
   private static final JsonFactory JSON = JsonFactory.builder().rootValueSeparator(",").build();
@@ -32,12 +34,14 @@ final class ListingWriter<R> {
   private static final String DELETE_MARKER = "application/x-deleted;swift_versions_deleted=1";
   private static final String XML_HEAD = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
+  private final String type;
   private final String start;
   private final Form<R> form;
   private final String separator;
   private final String end;
 
-  private ListingWriter(String start, Form<R> form, String separator, String end) {
+  private ListingWriter(String type, String start, Form<R> form, String separator, String end) {
+    this.type = type;
     this.start = start;
     this.form = form;
     this.separator = separator;
@@ -55,12 +59,19 @@ final class ListingWriter<R> {
   /// @param links whether JSON shows a current version as a link to it, as Swift does
   static ListingWriter<ListingRow> objects(ListingFormat format, ObjectPath path, boolean links) {
     return switch (format) {
-      case PLAIN -> new ListingWriter<>("", page -> plain(page, ListingRow::name), "", "");
+      case PLAIN ->
+          new ListingWriter<>(
+              format.contentType(), "", page -> plain(page, ListingRow::name), "", "");
       case JSON ->
           new ListingWriter<>(
-              "[", page -> json(page, (out, row) -> writeListed(out, row, path, links)), ",", "]");
+              format.contentType(),
+              "[",
+              page -> json(page, (out, row) -> writeListed(out, row, path, links)),
+              ",",
+              "]");
       case XML, TEXT_XML ->
           new ListingWriter<>(
+              format.contentType(),
               attribute(
                       new StringBuilder(XML_HEAD).append("<container"),
                       String.valueOf(path.container()))
@@ -76,22 +87,44 @@ final class ListingWriter<R> {
   /// @param path that of the container
   static ListingWriter<VersionRow> versions(ObjectPath path) {
     return new ListingWriter<>(
-        "[", page -> json(page, (out, row) -> writeVersion(out, row, path.account())), ",", "]");
+        ListingFormat.JSON.contentType(),
+        "[",
+        page -> json(page, (out, row) -> writeVersion(out, row, path.account())),
+        ",",
+        "]");
+  }
+
+  /// For a container's listing as [S3Rows].
+  static <R> ListingWriter<R> s3(Function<R, S3Row> view) {
+    String end = new String(S3Rows.end(), StandardCharsets.UTF_8);
+    return new ListingWriter<>(S3Rows.TYPE, "", page -> S3Views.group(page, view), "", end);
   }
 
   /// For an account's listing.
   static ListingWriter<ContainerStat> containers(ListingFormat format, String account) {
     return switch (format) {
-      case PLAIN -> new ListingWriter<>("", page -> plain(page, ContainerStat::name), "", "");
+      case PLAIN ->
+          new ListingWriter<>(
+              format.contentType(), "", page -> plain(page, ContainerStat::name), "", "");
       case JSON ->
-          new ListingWriter<>("[", page -> json(page, ListingWriter::writeContainer), ",", "]");
+          new ListingWriter<>(
+              format.contentType(),
+              "[",
+              page -> json(page, ListingWriter::writeContainer),
+              ",",
+              "]");
       case XML, TEXT_XML ->
           new ListingWriter<>(
+              format.contentType(),
               attribute(new StringBuilder(XML_HEAD).append("<account"), account) + ">\n",
               ListingWriter::containersXml,
               "",
               "</account>");
     };
+  }
+
+  String contentType() {
+    return type;
   }
 
   /// The text before the first entry.
@@ -148,18 +181,16 @@ final class ListingWriter<R> {
 
   private static void writeVersion(JsonGenerator out, VersionRow version, String account) {
     ListingRow row = version.row();
-    Timestamp moment = row.version().moment();
     if (row.deleted()) {
       out.writeStringProperty("name", row.name());
       out.writeNumberProperty("bytes", 0);
-      out.writeStringProperty("hash", "d41d8cd98f00b204e9800998ecf8427e");
+      out.writeStringProperty("hash", ListedEtag.OF_NOTHING);
       out.writeStringProperty("content_type", DELETE_MARKER);
       out.writeStringProperty("last_modified", IsoTime.of(row.data()));
     } else {
       writeObject(out, row, account);
     }
-    out.writeStringProperty(
-        "version_id", moment.equals(Timestamp.ZERO) ? "null" : moment.internal());
+    out.writeStringProperty("version_id", S3Views.idOf(row));
     out.writeBooleanProperty("is_latest", version.isLatest());
   }
 

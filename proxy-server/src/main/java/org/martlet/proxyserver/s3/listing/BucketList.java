@@ -1,10 +1,12 @@
 package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.container.Failure;
 
 /// The buckets of an account: all of them, unless the client wants pages or a page cannot hold
-// them.
+/// them.
 final class BucketList {
   private final BucketsQuery query;
   private final PageTokens tokens;
@@ -23,11 +25,11 @@ final class BucketList {
     Page page = read(reader, source);
     Document out = new Document("ListAllMyBucketsResult", false).owner(owner);
     out.xml().start("Buckets");
-    for (Row row : page.rows()) {
+    for (S3Row row : page.rows()) {
       out.xml()
           .start("Bucket")
           .element("Name", row.name())
-          .element("CreationDate", row.modified())
+          .element("CreationDate", XmlWriter.date(row.modified()))
           .end();
     }
     out.xml().end();

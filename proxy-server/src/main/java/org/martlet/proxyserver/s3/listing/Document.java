@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// A listing that is being written. If the client wants names encoded, the document says so, and
@@ -47,7 +48,7 @@ final class Document {
 
   /// The rows that stand for keys with a common prefix.
   Document commonPrefixes(Page page) {
-    for (Row row : page.rows()) {
+    for (S3Row row : page.rows()) {
       if (row.isPrefix()) {
         out.start("CommonPrefixes");
         name("Prefix", row.name());

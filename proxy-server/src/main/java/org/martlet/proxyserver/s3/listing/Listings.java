@@ -61,7 +61,7 @@ public final class Listings {
   public Response objects(Caller caller, ObjectPath bucket, ObjectsQuery query, Owner owner)
       throws InterruptedException {
     ObjectList list = new ObjectList(query, tokens, bucket);
-    PageReader.Source rows = (part, version) -> containers.objects(caller, bucket, part);
+    PageReader.Source rows = (part, version) -> containers.objectRows(caller, bucket, part);
     return answer(Payer.of(caller, bucket.account()), reader -> list.write(reader, rows, owner));
   }
 
@@ -69,7 +69,8 @@ public final class Listings {
   public Response versions(Caller caller, ObjectPath bucket, VersionsQuery query, Owner owner)
       throws InterruptedException {
     VersionList list = new VersionList(query, bucket);
-    PageReader.Source rows = (part, version) -> containers.versions(caller, bucket, part, version);
+    PageReader.Source rows =
+        (part, version) -> containers.versionRows(caller, bucket, part, version);
     return answer(Payer.of(caller, bucket.account()), reader -> list.write(reader, rows, owner));
   }
 

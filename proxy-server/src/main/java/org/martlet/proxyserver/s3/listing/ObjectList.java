@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// The objects of a bucket, for both versions of the operation.
@@ -32,7 +33,7 @@ final class ObjectList {
       beginFirst(out, page);
     }
     out.limits(keys, page);
-    for (Row row : page.rows()) {
+    for (S3Row row : page.rows()) {
       if (!row.isPrefix()) {
         content(out, row);
         if (query.showsOwners()) {
@@ -61,10 +62,10 @@ final class ObjectList {
     out.xml().element("KeyCount", page.rows().size());
   }
 
-  private static void content(Document out, Row row) {
+  private static void content(Document out, S3Row row) {
     XmlWriter xml = out.xml().start("Contents");
     out.name("Key", row.name());
-    xml.element("LastModified", row.modified())
+    xml.element("LastModified", XmlWriter.date(row.modified()))
         .element("ETag", row.etag())
         .element("Size", row.bytes());
   }

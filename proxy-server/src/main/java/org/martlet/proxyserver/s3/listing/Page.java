@@ -2,12 +2,13 @@ package org.martlet.proxyserver.s3.listing;
 
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.protocol.S3Row;
 
 /// The rows of one answer.
 ///
 /// @param rows in their order
 /// @param next the row that follows them, if there is one; then they are at least one
-record Page(List<Row> rows, Optional<Row> next) {
+record Page(List<S3Row> rows, Optional<S3Row> next) {
   static final Page EMPTY = new Page(List.of(), Optional.empty());
 
   Page {
@@ -19,7 +20,7 @@ record Page(List<Row> rows, Optional<Row> next) {
   }
 
   /// The row after which the next page begins.
-  Row last() {
+  S3Row last() {
     return rows.getLast();
   }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.martlet.common.http.BlockingBody;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.service.container.Failure;
@@ -27,8 +29,12 @@ final class PageReader {
   /// answer and in its bytes.
   private static final int LETTER_BYTES = 8;
 
+  /// Memory is taken in such steps: all requests share its lock.
+  private static final int STEP_BYTES = 64 << 10;
+
   private final int limit;
   private final SharedMemory.Part memory;
+  private long owed;
 
   /// @param limit the most rows that servers list at once
   PageReader(int limit, SharedMemory.Part memory) {
@@ -51,7 +57,7 @@ final class PageReader {
   Page read(ListingScope scope, String version, int max, Source source)
       throws InterruptedException {
     int wanted = max == 0 || scope.isEmpty() ? 0 : max + 1;
-    List<Row> rows = new ArrayList<>();
+    List<S3Row> rows = new ArrayList<>();
     String marker = scope.marker();
     String after = version;
     int before;
@@ -71,21 +77,34 @@ final class PageReader {
         : new Page(rows, Optional.empty());
   }
 
-  private void add(Listing listing, List<Row> rows) {
+  private void add(Listing listing, List<S3Row> rows) {
     read(
         listing,
         row -> {
-          if (!memory.take(ROW_BYTES + (long) LETTER_BYTES * row.name().length())) {
-            throw new S3Exception(ErrorCode.SLOW_DOWN, "Too much is being listed. Try again.");
+          owed += ROW_BYTES + (long) LETTER_BYTES * row.name().length();
+          if (owed >= STEP_BYTES) {
+            pay();
           }
           rows.add(row);
         });
+    pay();
+  }
+
+  private void pay() {
+    if (!memory.take(owed)) {
+      throw new S3Exception(ErrorCode.SLOW_DOWN, "Too much is being listed. Try again.");
+    }
+    owed = 0;
   }
 
   /// Reads an answer of servers to its end.
-  static void read(Listing listing, Consumer<Row> rows) {
+  static void read(Listing listing, Consumer<S3Row> rows) {
     try (InputStream in = new BlockingBody(listing.rows()).stream()) {
-      RowReader.read(in, rows);
+      if (S3Rows.TYPE.equals(listing.facts().get("Content-Type"))) {
+        S3Rows.read(in, rows);
+      } else {
+        JsonRows.read(in, rows);
+      }
     } catch (IOException | JacksonException | DateTimeException e) {
       throw new Failure(Failure.Kind.UNAVAILABLE, "A listing broke off. Try again.");
     }

@@ -2,6 +2,8 @@ package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 
 /// All versions and delete markers of a bucket's objects; for each key, the newest first.
@@ -33,7 +35,7 @@ final class VersionList {
       }
     }
     out.limits(keys, page);
-    for (Row row : page.rows()) {
+    for (S3Row row : page.rows()) {
       if (!row.isPrefix()) {
         version(out, row, owner);
       }
@@ -45,7 +47,7 @@ final class VersionList {
   /// gone; `null` does not, and then stands for the place before the newest version. So where
   /// `null` is not the latest, the marker is the moment just after the next older version.
   private static String marker(Page page) {
-    Row last = page.last();
+    S3Row last = page.last();
     if (!last.version().equals(ObjectVersions.UNVERSIONED) || last.isLatest()) {
       return last.version();
     }
@@ -57,13 +59,13 @@ final class VersionList {
     return new Timestamp(older.ticks(), older.offset() + 1).internal();
   }
 
-  private static void version(Document out, Row row, Owner owner) {
+  private static void version(Document out, S3Row row, Owner owner) {
     out.xml().start(row.isDeletion() ? "DeleteMarker" : "Version");
     out.name("Key", row.name())
         .xml()
         .element("VersionId", row.version())
         .element("IsLatest", row.isLatest())
-        .element("LastModified", row.modified());
+        .element("LastModified", XmlWriter.date(row.modified()));
     if (!row.isDeletion()) {
       out.xml()
           .element("ETag", row.etag())

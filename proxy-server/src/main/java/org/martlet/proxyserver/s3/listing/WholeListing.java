@@ -3,6 +3,7 @@ package org.martlet.proxyserver.s3.listing;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.Listing;
@@ -25,7 +26,7 @@ public record WholeListing(
     public static final Position START = new Position("", "");
 
     /// The place after a row.
-    public static Position after(Row row) {
+    public static Position after(S3Row row) {
       return new Position(row.name(), row.version());
     }
   }
@@ -33,13 +34,13 @@ public record WholeListing(
   /// The rows after a place, in order.
   ///
   /// @param limit the most rows; if there are fewer, these are the last
-  public List<Row> after(Caller caller, Position place, int limit) throws InterruptedException {
+  public List<S3Row> after(Caller caller, Position place, int limit) throws InterruptedException {
     ListingPart part = ListingPart.first(limit).withPrefix(prefix).after(place.key());
     Listing listing =
         hasVersions
-            ? containers.versions(caller, bucket, part, place.version())
-            : containers.objects(caller, bucket, part);
-    List<Row> rows = new ArrayList<>();
+            ? containers.versionRows(caller, bucket, part, place.version())
+            : containers.objectRows(caller, bucket, part);
+    List<S3Row> rows = new ArrayList<>();
     PageReader.read(listing, rows::add);
     return rows;
   }

@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.s3.xml;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -12,6 +12,8 @@ import java.util.Deque;
 public final class XmlWriter {
   private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
   private static final String INSTANCE = "http://www.w3.org/2001/XMLSchema-instance";
+
+  private static final int SECONDS_PER_DAY = 86_400;
 
   private final StringBuilder out =
       new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
@@ -78,7 +80,19 @@ public final class XmlWriter {
   /// A time in the format of documents: `2026-12-18T01:02:03.000Z`. It has whole seconds like
   /// `Last-Modified`: otherwise programs that compare the two would copy objects again and again.
   public static String date(long epochSecond) {
-    return Instant.ofEpochSecond(epochSecond).toString().replace("Z", ".000Z");
+    // By hand, because a formatter would take a third of a listing's time.
+    int second = Math.floorMod(epochSecond, SECONDS_PER_DAY);
+    byte[] time = "T00:00:00.000Z".getBytes(StandardCharsets.US_ASCII);
+    twoDigits(time, 1, second / 3600);
+    twoDigits(time, 4, second / 60 % 60);
+    twoDigits(time, 7, second % 60);
+    return LocalDate.ofEpochDay(Math.floorDiv(epochSecond, SECONDS_PER_DAY))
+        + new String(time, StandardCharsets.US_ASCII);
+  }
+
+  private static void twoDigits(byte[] text, int at, int number) {
+    text[at] = (byte) ('0' + number / 10);
+    text[at + 1] = (byte) ('0' + number % 10);
   }
 
   /// The bytes of the document. Ends all open elements.
@@ -90,21 +104,24 @@ public final class XmlWriter {
   }
 
   private void escape(String text) {
+    int done = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '"' -> out.append("&quot;");
-        default -> {
-          if (c < ' ' || c == 0x7f || c == 0xfffe || c == 0xffff) {
-            out.append("&#x").append(Integer.toHexString(c)).append(';');
-          } else {
-            out.append(c);
-          }
-        }
+      if (c < ' ' || c == '&' || c == '<' || c == '>' || c == '"' || c == 0x7f || c >= 0xfffe) {
+        out.append(text, done, i).append(reference(c));
+        done = i + 1;
       }
     }
+    out.append(text.substring(done));
+  }
+
+  private static String reference(char c) {
+    return switch (c) {
+      case '&' -> "&amp;";
+      case '<' -> "&lt;";
+      case '>' -> "&gt;";
+      case '"' -> "&quot;";
+      default -> "&#x" + Integer.toHexString(c) + ';';
+    };
   }
 }

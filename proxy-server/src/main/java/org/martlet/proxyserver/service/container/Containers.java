@@ -13,6 +13,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.service.policy.Action;
@@ -128,11 +129,12 @@ public final class Containers {
         caller, effect, part.isPresent() ? "GET" : "HEAD", query(part), new Headers(), newest);
   }
 
-  /// The same with the rows of current versions in full. Swift lists these as links, without the
-  /// fields of large objects and symlinks.
-  public Listing objects(Caller caller, ObjectPath path, ListingPart part)
+  /// The same as [S3Rows]. A server of an earlier release sends JSON, with current versions in
+  /// full: Swift lists these as links, without the fields of large objects and symlinks.
+  public Listing objectRows(Caller caller, ObjectPath path, ListingPart part)
       throws InterruptedException {
-    Headers inFull = Headers.of(BackendHeaders.NO_VERSION_LINKS, "true");
+    Headers inFull =
+        Headers.of(BackendHeaders.NO_VERSION_LINKS, "true", BackendHeaders.ROW_FORM, S3Rows.TYPE);
     return read(
         caller, Effect.listing(Action.LIST_BUCKET, path, part), "GET", part.query(), inFull, false);
   }
@@ -148,10 +150,22 @@ public final class Containers {
   ///     for none
   public Listing versions(Caller caller, ObjectPath path, ListingPart part, String after)
       throws InterruptedException {
+    return versions(caller, path, part, after, new Headers());
+  }
+
+  /// The same as [S3Rows], except from a server of an earlier release.
+  public Listing versionRows(Caller caller, ObjectPath path, ListingPart part, String after)
+      throws InterruptedException {
+    return versions(caller, path, part, after, Headers.of(BackendHeaders.ROW_FORM, S3Rows.TYPE));
+  }
+
+  private Listing versions(
+      Caller caller, ObjectPath path, ListingPart part, String after, Headers form)
+      throws InterruptedException {
     String query = part.query() + "&versions=true";
     String marker = after.isEmpty() ? "" : "&version_marker=" + PercentCoding.encode(after);
     Effect effect = Effect.listing(Action.LIST_BUCKET_VERSIONS, path, part);
-    Listing listing = read(caller, effect, "GET", query + marker, new Headers(), false);
+    Listing listing = read(caller, effect, "GET", query + marker, form, false);
     if (part.reverse() && !listing.facts().contains(BackendHeaders.REVERSED)) {
       listing.rows().close();
       throw new Failure(

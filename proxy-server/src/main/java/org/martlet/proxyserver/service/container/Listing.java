@@ -12,8 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// An account or a container with a part of its listing.
 ///
 /// @param facts its counts, clocks and metadata, as header fields from servers
-/// @param rows JSON: an array of objects as servers send it; empty if no rows were requested. Read
-///     it to its end or close it
+/// @param rows as servers send them, in JSON unless another form was requested; empty if no rows
+///     were requested. Read it to its end or close it
 public record Listing(Headers facts, Body rows) {
   /// The longest page: 1,000 names, each of the greatest length and escaped.
   private static final int MAX_PAGE = 16 << 20;

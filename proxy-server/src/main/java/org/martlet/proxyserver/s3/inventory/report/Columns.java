@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.inventory.Field;
 import org.martlet.proxyserver.s3.inventory.Inventory;
-import org.martlet.proxyserver.s3.listing.Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
 import org.martlet.proxyserver.service.object.Retention;
@@ -48,7 +48,7 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
   /// Adds a line of CSV. Keys are percent-encoded, so that they cannot break it.
   ///
   /// @param lock the object's attributes; empty if it cannot be locked
-  void write(Row row, Optional<Headers> lock, StringBuilder out) {
+  void write(S3Row row, Optional<Headers> lock, StringBuilder out) {
     add(String.valueOf(bucket.container()), out);
     add(PercentCoding.encodePath(row.name()), out.append(','));
     if (hasVersions) {
@@ -65,10 +65,10 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
     out.append('\n');
   }
 
-  private String value(Field field, Row row) {
+  private String value(Field field, S3Row row) {
     return switch (field) {
       case SIZE -> Long.toString(row.bytes());
-      case LAST_MODIFIED -> row.modified();
+      case LAST_MODIFIED -> XmlWriter.date(row.modified());
       case ETAG -> row.etag().replace("\"", "");
       case STORAGE_CLASS -> "STANDARD";
       case IS_MULTIPART -> Boolean.toString(OF_PARTS.matcher(row.etag()).matches());

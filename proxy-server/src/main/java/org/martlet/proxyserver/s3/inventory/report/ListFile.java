@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.s3.listing.Row;
+import org.martlet.common.protocol.S3Row;
 
 /// A part of a list that is being made, in memory: CSV, compressed by gzip.
 final class ListFile {
@@ -30,12 +30,12 @@ final class ListFile {
   @FunctionalInterface
   interface Locks {
     /// Empty if the object cannot be locked, or if no column needs its lock.
-    Optional<Headers> of(Row row) throws InterruptedException;
+    Optional<Headers> of(S3Row row) throws InterruptedException;
   }
 
-  void add(List<Row> page, Locks locks) throws InterruptedException {
+  void add(List<S3Row> page, Locks locks) throws InterruptedException {
     StringBuilder lines = new StringBuilder();
-    for (Row row : page) {
+    for (S3Row row : page) {
       columns.write(row, locks.of(row), lines);
     }
     rows += page.size();

@@ -15,10 +15,10 @@ import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
+import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.ReportKeys;
 import org.martlet.proxyserver.s3.inventory.report.ReportState.Stage;
-import org.martlet.proxyserver.s3.listing.Row;
 import org.martlet.proxyserver.s3.listing.WholeListing;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
@@ -131,7 +131,7 @@ final class ReportRun {
   }
 
   /// The newest lock of a version, or of the current object where versions are not listed.
-  private Optional<Headers> lock(Row row, Reports.Pace pace) throws InterruptedException {
+  private Optional<Headers> lock(S3Row row, Reports.Pace pace) throws InterruptedException {
     if (row.isDeletion() || row.version().equals(ObjectVersions.UNVERSIONED)) {
       return Optional.empty();
     }
@@ -171,7 +171,7 @@ final class ReportRun {
     boolean isLast;
     do {
       pace.take((long) PAGE * ROW_BYTES);
-      List<Row> rows = listing.after(caller, place, PAGE);
+      List<S3Row> rows = listing.after(caller, place, PAGE);
       isLast = rows.isEmpty();
       if (!isLast) {
         file.add(rows, locks);

@@ -2,16 +2,21 @@ package org.martlet.proxyserver.s3.listing;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.function.Consumer;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.protocol.S3Etags;
+import org.martlet.common.protocol.S3Row;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads the rows of a server's listing, a JSON array, as a stream.
-final class RowReader {
+/// Reads a listing in JSON as a stream: that of an account, or of a container on a server of an
+/// earlier release.
+final class JsonRows {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String DELETION = "application/x-deleted;swift_versions_deleted=1";
 
@@ -31,18 +36,18 @@ final class RowReader {
   private boolean isLink;
   private boolean isLinkToVersion;
 
-  private RowReader() {}
+  private JsonRows() {}
 
   /// @throws IOException if it is no listing or breaks off; or a [JacksonException], or a
   ///     `DateTimeException` for an invalid time
-  static void read(InputStream listing, Consumer<Row> rows) throws IOException {
+  static void read(InputStream listing, Consumer<S3Row> rows) throws IOException {
     try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), listing)) {
       JsonToken token = in.nextToken();
       if (token != JsonToken.START_ARRAY) {
         throw new IOException("a server's listing begins with " + token);
       }
       while (in.nextToken() == JsonToken.START_OBJECT) {
-        RowReader row = new RowReader();
+        JsonRows row = new JsonRows();
         while (in.nextToken() == JsonToken.PROPERTY_NAME) {
           String field = in.currentName();
           in.nextToken();
@@ -77,16 +82,22 @@ final class RowReader {
     }
   }
 
-  private Row row() {
-    return new Row(
+  private S3Row row() {
+    return new S3Row(
         name,
         isPrefix,
         linkedBytes < 0 ? bytes : linkedBytes,
         isPrefix ? "" : etag(),
-        isPrefix ? "" : Moments.shown(created.isEmpty() ? modified : created),
+        isPrefix ? 0 : secondsRoundedUp(created.isEmpty() ? modified : created),
         version,
         isLatest,
         !version.isEmpty() && type.equals(DELETION));
+  }
+
+  /// @param listed `2026-12-18T01:02:02.054580`, in UTC
+  private static long secondsRoundedUp(String listed) {
+    LocalDateTime time = LocalDateTime.parse(listed);
+    return time.toEpochSecond(ZoneOffset.UTC) + (time.get(ChronoField.NANO_OF_SECOND) > 0 ? 1 : 0);
   }
 
   /// The ETag that a GET of the object would show: a large object has its own, and a link shows its

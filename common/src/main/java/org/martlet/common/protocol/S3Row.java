@@ -1,0 +1,27 @@
+package org.martlet.common.protocol;
+
+/// A row of a listing as the S3 API shows it: an object, a version, a bucket, or a common prefix of
+/// names.
+///
+/// @param name its name, or the common prefix
+/// @param isPrefix whether it is a common prefix; then the fields below mean nothing
+/// @param bytes the object's length
+/// @param etag with quotes
+/// @param modified in seconds since 1970, rounded up as in `Last-Modified`: if the two differed,
+///     tools would copy unchanged objects again and again. For a bucket, its creation time
+/// @param version empty if the listing has no versions
+/// @param isLatest whether this version is the current one
+/// @param isDeletion whether this version is a delete marker
+public record S3Row(
+    String name,
+    boolean isPrefix,
+    long bytes,
+    String etag,
+    long modified,
+    String version,
+    boolean isLatest,
+    boolean isDeletion) {
+  public static S3Row prefix(String name) {
+    return new S3Row(name, true, 0, "", 0, "", false, false);
+  }
+}
