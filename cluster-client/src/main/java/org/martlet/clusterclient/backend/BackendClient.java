@@ -36,6 +36,7 @@ public final class BackendClient {
   private final UnansweredRequests unanswered = new UnansweredRequests();
   private final Attendance attendance = new Attendance();
   private final ContestedNames contested;
+  private final LongBodies longBodies = new LongBodies();
 
   public BackendClient(
       HttpClient http,
@@ -75,12 +76,30 @@ public final class BackendClient {
   /// @param slot the number of the copy: it tells the device which container replica to update
   public HttpClient.Call send(BackendNode node, int slot, BackendRequest request) {
     Request message = message(node, slot, request);
-    return counted(node, message.body().length(), http.send(node.endpoint(), message, timeouts));
+    boolean isGet = request.method().equals("GET");
+    ObjectPath path = request.path();
+    long bodyBytes = message.body().length();
+    // A listing costs too much to make it twice.
+    HttpClient.Call call =
+        isGet && (path.object() == null || longBodies.areLikely(path))
+            ? http.send(node.endpoint(), signed(node, message), timeouts)
+            : http.exchange(node.endpoint(), message, timeouts, signature);
+    if (isGet && path.object() != null) {
+      Listening.to(
+          call.response(),
+          (response, problem) -> {
+            if (response != null) {
+              longBodies.note(path, response.body().length());
+            }
+          });
+    }
+    return counted(node, bodyBytes, call);
   }
 
   /// Sends the head. The body waits for the device's consent.
   public HttpClient.Upload open(BackendNode node, int slot, BackendRequest request) {
-    return counted(node, -1, http.open(node.endpoint(), message(node, slot, request), timeouts));
+    return counted(
+        node, -1, http.open(node.endpoint(), signed(node, message(node, slot, request)), timeouts));
   }
 
   /// Sends a request that names no partition.
@@ -167,8 +186,11 @@ public final class BackendClient {
       CommandCodec.hideFromOldServers(headers);
     }
     headers.set(BackendHeaders.REPLICA_INDEX, slot);
-    Request message = new Request(request.method(), target, headers, request.body().get());
-    signature.sign(node.endpoint(), request.method(), target, message.body().length(), headers);
+    return new Request(request.method(), target, headers, request.body().get());
+  }
+
+  private Request signed(BackendNode node, Request message) {
+    signature.sign(node.endpoint(), message);
     return message;
   }
 

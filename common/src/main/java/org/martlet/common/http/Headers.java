@@ -84,6 +84,11 @@ public final class Headers {
     return this;
   }
 
+  /// Adds a field whose name is known to be valid.
+  public void addValue(String name, String value) {
+    addParsed(name, checkValue(name, value));
+  }
+
   /// Adds a field that a parser has checked.
   public void addParsed(String name, String value) {
     if (size == shapes.length) {

@@ -13,6 +13,15 @@ public interface HttpClient extends AutoCloseable {
   /// Sends a request and its whole body.
   Call send(Endpoint to, Request request, Timeouts timeouts);
 
+  /// Sends a request to a server of the cluster, with an answer that is probably short. It shares a
+  /// link with others if it can; otherwise it is signed and sent like any other.
+  ///
+  /// It may reach the server twice: if the link breaks, or the answer is long after all.
+  default Call exchange(Endpoint to, Request request, Timeouts timeouts, PeerKey key) {
+    key.sign(to, request);
+    return send(to, request, timeouts);
+  }
+
   /// Sends a request's head with `Expect: 100-continue`, and waits before the body. The body is
   /// pulled only after [Upload#proceed].
   Upload open(Endpoint to, Request request, Timeouts timeouts);

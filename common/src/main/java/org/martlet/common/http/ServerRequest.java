@@ -13,6 +13,12 @@ public interface ServerRequest {
     return false;
   }
 
+  /// Whether the sender is known to be a server of the cluster, so that the request needs no
+  /// signature: see [HttpClient#exchange].
+  default boolean isAdmitted() {
+    return false;
+  }
+
   /// Whether the server has closed the connection because it stops. To the handler, that looks as
   /// if the client had gone.
   default boolean wasCutOff() {

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.ServerRequest;
@@ -20,7 +21,7 @@ import org.martlet.common.model.ClusterSecret;
 /// - Window: a date that differs from this server's clock by more than five minutes is refused.
 ///   Within this time, a signature can be replayed. This repeats a change, which is idempotent.
 /// - Threads: any.
-public final class BackendSignature {
+public final class BackendSignature implements PeerKey {
   /// The protocol version of this code.
   public static final int VERSION = 1;
 
@@ -31,6 +32,9 @@ public final class BackendSignature {
   public static final int MIN_SECRET_BYTES = 16;
 
   private static final String HOST = "Host";
+
+  /// The purpose of the key for proofs, so that none can pass as a signature.
+  private static final String LINK = "link";
 
   private final @Nullable ClusterSecret secret;
   private final InstantSource clock;
@@ -68,6 +72,25 @@ public final class BackendSignature {
     sign(VERSION + " " + to, method, target, length, headers);
   }
 
+  @Override
+  public void sign(Endpoint to, Request request) {
+    sign(to, request.method(), request.target(), request.body().length(), request.headers());
+  }
+
+  @Override
+  public byte[] prove(String host, String challenge) {
+    return secret == null ? new byte[0] : secret.sign(LINK, linkMessage(host, challenge));
+  }
+
+  @Override
+  public boolean accepts(String host, String challenge, byte[] proof) {
+    return secret == null || secret.signed(LINK, linkMessage(host, challenge), proof);
+  }
+
+  private static byte[] linkMessage(String host, String challenge) {
+    return (host + "\n" + challenge).getBytes(StandardCharsets.UTF_8);
+  }
+
   /// Signs a request for any server.
   ///
   /// @param length the body's length, -1 if chunked
@@ -91,6 +114,9 @@ public final class BackendSignature {
   ///
   /// @throws Refused with status 401 and the reason
   public void check(ServerRequest server) {
+    if (server.isAdmitted()) {
+      return;
+    }
     Request request = server.request();
     String refusal =
         refusal(request.method(), request.target(), server.declaredLength(), request.headers());

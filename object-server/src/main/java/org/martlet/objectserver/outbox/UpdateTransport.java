@@ -15,7 +15,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.BackgroundIds;
 import org.martlet.common.protocol.UpdateBatch;
 
-/// Sends batches of rows as signed `UPDATE` requests.
+/// Sends batches of rows as `UPDATE` requests.
 final class UpdateTransport implements ContainerSender.Transport {
   private static final int MAX_ANSWER = 1 << 20;
 
@@ -37,10 +37,9 @@ final class UpdateTransport implements ContainerSender.Transport {
     String target = "/" + node.device();
     Headers headers = Headers.of("Content-Type", "application/json");
     headers.set(BackendHeaders.TRANSACTION, ids.together(origins));
-    signature.sign(node.endpoint(), "UPDATE", target, body.length, headers);
     Request request = new Request("UPDATE", target, headers, Body.of(body));
     return client
-        .send(node.endpoint(), request, timeouts)
+        .exchange(node.endpoint(), request, timeouts, signature)
         .response()
         .thenCompose(response -> results(response, updates.size()));
   }

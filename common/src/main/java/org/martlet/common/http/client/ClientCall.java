@@ -1,6 +1,7 @@
 package org.martlet.common.http.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -11,6 +12,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.SingleChunkBody;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.http.wire.Connection;
 
 /// A request, from its sending until the head of its answer has arrived or it has failed. A body in
 /// memory is kept until then, so that the request can be repeated.
@@ -27,6 +29,7 @@ final class ClientCall implements HttpClient.Upload {
   private final CompletableFuture<Boolean> consent = new CompletableFuture<>();
   private volatile Headers continueHeaders = new Headers();
   private volatile @Nullable ClientConnection connection;
+  private volatile @Nullable Function<Headers, Connection> upgrade;
   private boolean bodyTaken;
   private boolean bodyReleased;
   private boolean repeated;
@@ -83,6 +86,17 @@ final class ClientCall implements HttpClient.Upload {
 
   boolean awaitsConsent() {
     return awaitsConsent;
+  }
+
+  /// Accepts the answer 101. Call this before the request is sent.
+  ///
+  /// @param successor makes what takes the connection over, from the answer's headers
+  void upgradeWith(Function<Headers, Connection> successor) {
+    upgrade = successor;
+  }
+
+  @Nullable Function<Headers, Connection> upgrade() {
+    return upgrade;
   }
 
   /// Whether the caller has an answer or a fault.

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -328,6 +329,17 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
     }
     StatusLine line = StatusLine.parse(parser.startLine());
     Headers headers = parser.finish();
+    Function<Headers, Connection> upgrade = call.upgrade();
+    if (line.status() == 101
+        && upgrade != null
+        && input().readable() == 0
+        && channel().isActive()) {
+      ClientCall asked = call;
+      call = null;
+      handOver(upgrade.apply(headers));
+      asked.answered(Response.empty(101, headers));
+      return false;
+    }
     if (line.status() < 200) {
       takeInterim(line.status(), headers);
       return true;

@@ -36,12 +36,18 @@ final class EndpointPool {
   private final ArrayDeque<ClientConnection> idle = new ArrayDeque<>();
   private final ArrayDeque<ClientCall> waiting = new ArrayDeque<>();
   private final Set<ClientConnection> connections = new HashSet<>();
+  private final LinkPlace link;
   private int open;
   private boolean closed;
 
   EndpointPool(Endpoint endpoint, ClientState client) {
     this.endpoint = endpoint;
     this.client = client;
+    this.link = new LinkPlace(this);
+  }
+
+  LinkPlace link() {
+    return link;
   }
 
   Endpoint endpoint() {
@@ -88,6 +94,9 @@ final class EndpointPool {
   }
 
   boolean isConnected() {
+    if (link.isReady()) {
+      return true;
+    }
     lock.lock();
     try {
       return !connections.isEmpty();
@@ -175,6 +184,7 @@ final class EndpointPool {
     } finally {
       lock.unlock();
     }
+    link.close();
     for (ClientCall call : refused) {
       call.fail(Refusal.CLOSED.fault(endpoint));
     }

@@ -3,8 +3,10 @@ package org.martlet.common.http.client;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.Optional;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.wire.EventLoops;
@@ -44,6 +46,19 @@ public final class NettyHttpClient implements HttpClient {
   }
 
   @Override
+  public Call exchange(Endpoint to, Request request, Timeouts timeouts, PeerKey key) {
+    checkLine(request);
+    Optional<ClientLink> link =
+        LinkCall.suits(request) ? state.pool(to).link().link(key, timeouts) : Optional.empty();
+    if (link.isEmpty()) {
+      return HttpClient.super.exchange(to, request, timeouts, key);
+    }
+    LinkCall call = new LinkCall(this, to, request, timeouts, key);
+    link.get().submit(call);
+    return call;
+  }
+
+  @Override
   public Upload open(Endpoint to, Request request, Timeouts timeouts) {
     return submit(to, request, timeouts, true);
   }
@@ -65,14 +80,18 @@ public final class NettyHttpClient implements HttpClient {
   }
 
   private ClientCall submit(Endpoint to, Request request, Timeouts timeouts, boolean waits) {
-    if (!RequestLine.isToken(request.method()) || !isTarget(request.target())) {
-      request.body().close();
-      throw new IllegalArgumentException("not a request line: a method or target is malformed");
-    }
+    checkLine(request);
     EndpointPool pool = state.pool(to);
     ClientCall call = new ClientCall(pool, request, timeouts, waits);
     pool.submit(call, false);
     return call;
+  }
+
+  private static void checkLine(Request request) {
+    if (!RequestLine.isToken(request.method()) || !isTarget(request.target())) {
+      request.body().close();
+      throw new IllegalArgumentException("not a request line: a method or target is malformed");
+    }
   }
 
   private static boolean isTarget(String target) {

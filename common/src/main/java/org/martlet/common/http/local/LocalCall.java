@@ -27,6 +27,15 @@ import org.martlet.common.runtime.FatalErrors;
 /// - It ends once: when the handler has answered, and the client has read the answer or given up.
 /// - Threads: any.
 final class LocalCall implements HttpClient.Upload, ServerRequest {
+  /// How the request is sent.
+  enum Way {
+    WHOLE,
+    AFTER_CONSENT,
+    /// Whole, and without a signature.
+    ADMITTED
+  }
+
+  private final Way way;
   private final Endpoint to;
   private final Request request;
   private final PassedBody body;
@@ -48,16 +57,17 @@ final class LocalCall implements HttpClient.Upload, ServerRequest {
   LocalCall(
       Endpoint to,
       Request sent,
-      boolean awaitsConsent,
+      Way way,
       Timeouts timeouts,
       Ticker ticker,
       Consumer<LocalCall> onEnd) {
     this.to = to;
+    this.way = way;
     this.untilAnswer = new Patience(timeouts, ticker);
     this.untilEnd = new Patience(timeouts, ticker);
     this.onEnd = onEnd;
     this.body = new PassedBody(sent.body(), HttpServerConfig.DEFAULT_CHUNK, new Sending());
-    this.expectsContinue = awaitsConsent && sent.body().length() != 0;
+    this.expectsContinue = way == Way.AFTER_CONSENT && sent.body().length() != 0;
     if (!expectsContinue) {
       begun.complete(null);
     }
@@ -188,6 +198,11 @@ final class LocalCall implements HttpClient.Upload, ServerRequest {
   @Override
   public InetSocketAddress remoteAddress() {
     return LocalVisit.HERE;
+  }
+
+  @Override
+  public boolean isAdmitted() {
+    return way == Way.ADMITTED;
   }
 
   @Override

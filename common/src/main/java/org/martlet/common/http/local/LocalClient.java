@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.OrdinaryHeads;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.server.LocalDoor;
@@ -24,10 +25,6 @@ import org.slf4j.LoggerFactory;
 /// - [#sweep] enforces the timeouts, so somebody must call it regularly.
 /// - Threads: any. Futures may complete on threads of the servers. Callbacks must not block.
 public final class LocalClient implements HttpClient {
-  // The largest head of a direct request. Connections accept more, but add fields of their own.
-  private static final int LONGEST_TARGET = 8000;
-  private static final int LONGEST_HEAD = 16_384;
-  private static final int MOST_FIELDS = 250;
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalClient.class);
 
@@ -49,13 +46,19 @@ public final class LocalClient implements HttpClient {
 
   @Override
   public Call send(Endpoint to, Request request, Timeouts timeouts) {
-    LocalCall call = enter(to, request, timeouts, false);
+    LocalCall call = enter(to, request, timeouts, LocalCall.Way.WHOLE);
     return call == null ? network.send(to, request, timeouts) : call;
   }
 
   @Override
+  public Call exchange(Endpoint to, Request request, Timeouts timeouts, PeerKey key) {
+    LocalCall call = enter(to, request, timeouts, LocalCall.Way.ADMITTED);
+    return call == null ? network.exchange(to, request, timeouts, key) : call;
+  }
+
+  @Override
   public Upload open(Endpoint to, Request request, Timeouts timeouts) {
-    LocalCall call = enter(to, request, timeouts, true);
+    LocalCall call = enter(to, request, timeouts, LocalCall.Way.AFTER_CONSENT);
     return call == null ? network.open(to, request, timeouts) : call;
   }
 
@@ -84,47 +87,18 @@ public final class LocalClient implements HttpClient {
   }
 
   private @Nullable LocalCall enter(
-      Endpoint to, Request request, Timeouts timeouts, boolean awaitsConsent) {
+      Endpoint to, Request request, Timeouts timeouts, LocalCall.Way way) {
     LocalDoor door = doors.get(to);
-    if (door == null || !door.isOpen() || !isOrdinary(request)) {
+    if (door == null || !door.isOpen() || !OrdinaryHeads.has(request)) {
       return null;
     }
-    LocalCall call = new LocalCall(to, request, awaitsConsent, timeouts, ticker, calls::remove);
-    Optional<LocalVisit> visit = door.enter(call.request(), call::cut);
+    LocalCall call = new LocalCall(to, request, way, timeouts, ticker, calls::remove);
+    Optional<LocalVisit> visit = door.enter(call.request(), LocalVisit.HERE, call::cut);
     if (visit.isEmpty()) {
       return null;
     }
     calls.add(call);
     call.start(visit.get());
     return call;
-  }
-
-  /// Whether a connection would accept this head, and deliver it unchanged.
-  private static boolean isOrdinary(Request request) {
-    Headers headers = request.headers();
-    if (headers.size() > MOST_FIELDS || request.target().length() > LONGEST_TARGET) {
-      return false;
-    }
-    int length = 0;
-    for (int i = 0; i < headers.size(); i++) {
-      String value = headers.valueAt(i);
-      length += headers.nameAt(i).length() + value.length();
-      if (length > LONGEST_HEAD || !isOrdinary(value)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /// Whether a value has no blanks around it and no control characters.
-  private static boolean isOrdinary(String value) {
-    int last = value.length() - 1;
-    for (int i = 0; i <= last; i++) {
-      char c = value.charAt(i);
-      if (c < ' ' || c == 0x7f || (c == ' ' && (i == 0 || i == last))) {
-        return false;
-      }
-    }
-    return true;
   }
 }

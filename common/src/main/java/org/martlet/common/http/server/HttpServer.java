@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.martlet.common.config.DurationText;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.wire.EventLoops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,6 +127,11 @@ public final class HttpServer implements AutoCloseable {
   /// @return the reason why the port is unavailable now, if it is; does not block
   public Supplier<Optional<String>> listenAlso(Path keeper) {
     return listeners.join(keeper);
+  }
+
+  /// Lets clients that have this key turn connections into links.
+  public void acceptLinks(PeerKey key) {
+    state.acceptLinks(key);
   }
 
   /// The way in for requests of this process.

@@ -1,10 +1,11 @@
 package org.martlet.common.http.server;
 
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.martlet.common.http.Request;
 
-/// Accepts requests of the server's own process without a connection. The server counts and
-/// measures them like all others, and waits for them when it stops.
+/// Accepts requests without a connection of their own: from the server's own process, or over a
+/// link. The server counts and measures them like all others, and waits for them when it stops.
 ///
 /// - Threads: any.
 public final class LocalDoor {
@@ -23,8 +24,8 @@ public final class LocalDoor {
   ///
   /// @param cut ends the request at once; the server calls this if it stops and can wait no longer
   /// @return empty if the server stops, or has as many connections as it may have
-  public Optional<LocalVisit> enter(Request request, Runnable cut) {
-    LocalVisit visit = new LocalVisit(server, request, cut);
+  public Optional<LocalVisit> enter(Request request, InetSocketAddress from, Runnable cut) {
+    LocalVisit visit = new LocalVisit(server, request, from, cut);
     if (!server.admit(visit)) {
       return Optional.empty();
     }

@@ -16,7 +16,7 @@ import org.martlet.common.http.wire.Framing;
 /// - Use: [#handle], [#answer], then [#end].
 /// - Threads: any, one step after the other.
 public final class LocalVisit implements ServerState.Guest {
-  /// Where such requests come from.
+  /// Where requests of the server's own process come from.
   public static final InetSocketAddress HERE =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -25,11 +25,11 @@ public final class LocalVisit implements ServerState.Guest {
   private final Runnable cut;
   private final RequestTrace trace;
 
-  LocalVisit(ServerState server, Request request, Runnable cut) {
+  LocalVisit(ServerState server, Request request, InetSocketAddress from, Runnable cut) {
     this.server = server;
     this.request = request;
     this.cut = cut;
-    this.trace = server.meters().begin(request, HERE, server.log());
+    this.trace = server.meters().begin(request, from, server.log());
   }
 
   /// Notes the request's storage policy.

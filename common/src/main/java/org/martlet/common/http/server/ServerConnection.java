@@ -13,7 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
+import org.martlet.common.http.link.LinkUpgrade;
 import org.martlet.common.http.wire.BadMessage;
 import org.martlet.common.http.wire.BodyDecoder;
 import org.martlet.common.http.wire.Connection;
@@ -450,11 +452,27 @@ final class ServerConnection extends Connection implements ServerState.Guest {
       throw new BadMessage(hosts > 1 ? "There are two Host headers." : "There is no Host header.");
     }
     Framing framing = Framing.ofRequest(headers, line.minor());
+    PeerKey key = server.linkKey();
+    if (key != null && LinkUpgrade.isAsked(headers) && !misdirected) {
+      becomeLink(new ServerLink(server, key, headers.getOr("Host", ""), remoteAddress()), framing);
+      return false;
+    }
     ServerExchange next = new ServerExchange(this, line, headers, framing, held);
     exchange = next;
     server.requestBegan();
     next.start(server.handler());
     return exchange == null && channel().isActive();
+  }
+
+  private void becomeLink(ServerLink link, Framing framing) throws BadMessage {
+    if (framing.length() != 0 || input().readable() > 0) {
+      throw new BadMessage("Nothing may follow the request for a link.");
+    }
+    HeadBuilder head = heads().text("HTTP/1.1 101 Switching Protocols\r\n");
+    head.field("Connection", "Upgrade").field("Upgrade", LinkUpgrade.PROTOCOL);
+    head.field(LinkUpgrade.CHALLENGE, link.challenge()).text("\r\n");
+    ctx().writeAndFlush(head.build(ctx().alloc(), 0));
+    handOver(link);
   }
 
   /// Sets how much memory the head and trailers of the request use; false if it is too much.

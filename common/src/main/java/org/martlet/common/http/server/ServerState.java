@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.wire.HeadBudget;
 
 /// The state that the connections of one server share, with requests that come without one.
@@ -29,6 +31,7 @@ public final class ServerState {
   private final Condition emptied = lock.newCondition();
   private volatile Phase phase = Phase.SERVING;
   private volatile boolean hurried;
+  private volatile @Nullable PeerKey linkKey;
 
   /// What occupies a place in the server: a connection, or a request that came without one.
   interface Guest {
@@ -90,6 +93,15 @@ public final class ServerState {
 
   DiscardBudget discards() {
     return discards;
+  }
+
+  void acceptLinks(PeerKey key) {
+    linkKey = key;
+  }
+
+  /// Null if no link is accepted now.
+  @Nullable PeerKey linkKey() {
+    return isLeaving() ? null : linkKey;
   }
 
   /// Whether the server is stopping: every connection ends after its next answer.

@@ -123,6 +123,14 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
                         }));
   }
 
+  /// Gives the channel to another protocol. For this connection, that is as if it were closed.
+  /// There must be no input left.
+  protected final void handOver(Connection next) {
+    channel().pipeline().replace(this, null, next);
+    channelInactive(ctx());
+    next.channelActive(next.ctx());
+  }
+
   /// Flushes after the present events.
   public final void flushSoon() {
     if (inRead) {

@@ -84,7 +84,7 @@ public final class Input {
   }
 
   /// Copies the next bytes of the first part, at most `max`. Call this only if there are some.
-  int read(byte[] into, int offset, int max) {
+  public int read(byte[] into, int offset, int max) {
     ByteBuf part = parts.element();
     int count = Math.min(max, part.readableBytes());
     part.readBytes(into, offset, count);

@@ -1,0 +1,24 @@
+package org.martlet.common.http.link;
+
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
+
+/// The HTTP request that turns its connection into a link.
+public final class LinkUpgrade {
+  public static final String PROTOCOL = "martlet-link/1";
+
+  /// The header of the answer 101 that has the challenge.
+  public static final String CHALLENGE = "X-Backend-Link-Challenge";
+
+  private LinkUpgrade() {}
+
+  /// A server that knows no links answers it as a health check.
+  public static Request request() {
+    return Request.withoutBody(
+        "GET", "/healthcheck", Headers.of("Connection", "Upgrade", "Upgrade", PROTOCOL));
+  }
+
+  public static boolean isAsked(Headers request) {
+    return PROTOCOL.equals(request.get("Upgrade"));
+  }
+}

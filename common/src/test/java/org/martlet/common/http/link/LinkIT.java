@@ -1,0 +1,279 @@
+package org.martlet.common.http.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.common.http.server.Loopback.await;
+import static org.martlet.common.http.server.Loopback.faultOf;
+import static org.martlet.common.http.server.Loopback.get;
+import static org.martlet.common.http.server.Loopback.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Refused;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.ServerRequest;
+import org.martlet.common.http.Timeouts;
+import org.martlet.common.http.server.Loopback;
+import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.protocol.BackendSignature;
+
+class LinkIT {
+  private static final byte[] SECRET = "the secret of a cluster".getBytes(UTF_8);
+  private static final byte[] OTHER = "the secret of another one".getBytes(UTF_8);
+
+  private final ClusterSecret serverSecret = new ClusterSecret(SECRET);
+  private final BackendSignature serverKey =
+      BackendSignature.with(serverSecret, InstantSource.system());
+  private final BackendSignature clientKey = BackendSignature.with(SECRET, InstantSource.system());
+  private final CompletableFuture<Void> unhung = new CompletableFuture<>();
+  private final AtomicInteger hungOnLink = new AtomicInteger();
+  private final AtomicInteger hungAsHttp = new AtomicInteger();
+  private final AtomicInteger upgrades = new AtomicInteger();
+  private Loopback both;
+
+  @BeforeEach
+  void start() throws IOException {
+    both = Loopback.serving(this::handle);
+  }
+
+  @AfterEach
+  void stop() {
+    unhung.complete(null);
+    both.close();
+  }
+
+  /// Echoes the body, or sends as many bytes as `Length` says. The device `hung` waits.
+  private CompletableFuture<Response> handle(ServerRequest asked) {
+    Request request = asked.request();
+    if (request.target().equals("/healthcheck")) {
+      upgrades.incrementAndGet();
+      return CompletableFuture.completedFuture(Response.empty(200));
+    }
+    try {
+      serverKey.check(asked);
+    } catch (Refused e) {
+      return CompletableFuture.completedFuture(Response.empty(401));
+    }
+    CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
+    if (request.target().startsWith("/hung/")) {
+      (asked.isAdmitted() ? hungOnLink : hungAsHttp).incrementAndGet();
+      turn = unhung;
+    }
+    Headers headers =
+        Headers.of(
+            "Way",
+            asked.isAdmitted() ? "link" : "http",
+            "Seen",
+            request.method() + " " + request.target() + " " + request.headers().get("Host"),
+            "From",
+            asked.remoteAddress().toString());
+    int status = asked.isAdmitted() && request.target().startsWith("/moved/") ? 421 : 200;
+    String length = request.headers().get("Length");
+    return Bodies.readAll(request.body(), 1 << 20)
+        .thenCombine(
+            turn,
+            (body, now) ->
+                new Response(
+                    status,
+                    headers,
+                    Body.of(length == null ? body : new byte[Integer.parseInt(length)])));
+  }
+
+  private HttpClient.Call call(String target, byte[] body, Timeouts timeouts, String... headers) {
+    Request request = new Request("PUT", target, Headers.of(headers), Body.of(body));
+    return both.client().exchange(both.endpoint(), request, timeouts, clientKey);
+  }
+
+  private HttpClient.Call call(String target, String... headers) {
+    return call(target, new byte[0], Loopback.PATIENT, headers);
+  }
+
+  private static String way(HttpClient.Call call) throws Exception {
+    Response response = get(call.response());
+    read(response.body());
+    return response.headers().getOr("Way", "status " + response.status());
+  }
+
+  private void awaitLink() {
+    both.server().acceptLinks(serverKey);
+    await("a link", () -> way(call("/d/o")).equals("link"));
+  }
+
+  @Test
+  void oneConnectionCarriesManyRequestsAndEachGetsItsOwnAnswer() throws Exception {
+    awaitLink();
+    Random random = new Random(1);
+    List<byte[]> bodies = new ArrayList<>();
+    List<HttpClient.Call> calls = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      bodies.add(new byte[i % 20 == 0 ? Frame.MAX_BODY : random.nextInt(3000)]);
+      random.nextBytes(bodies.getLast());
+      calls.add(call("/d" + i % 7 + "/o" + i, bodies.getLast(), Loopback.PATIENT));
+    }
+    List<String> connections = new ArrayList<>();
+    for (int i = 0; i < calls.size(); i++) {
+      Response response = get(calls.get(i).response());
+      assertThat(read(response.body())).isEqualTo(bodies.get(i));
+      assertThat(response.headers().get("Seen"))
+          .isEqualTo("PUT /d" + i % 7 + "/o" + i + " " + both.endpoint());
+      if (response.headers().getOr("Way", "").equals("link")) {
+        connections.add(response.headers().get("From"));
+      }
+    }
+    // Which requests a busy machine sends as HTTP is open.
+    assertThat(connections).isNotEmpty().containsOnly(connections.getFirst());
+  }
+
+  @Test
+  void whatIsTooLongForAFrameGoesAsHttp() throws Exception {
+    awaitLink();
+    assertThat(way(call("/d/o", "Length", "" + Frame.MAX_BODY))).isEqualTo("link");
+    Response longer = get(call("/d/o", "Length", "" + (Frame.MAX_BODY + 1)).response());
+    assertThat(longer.headers().get("Way")).isEqualTo("http");
+    assertThat(read(longer.body())).hasSize(Frame.MAX_BODY + 1);
+
+    assertThat(way(call("/d/o", new byte[Frame.MAX_BODY + 1], Loopback.PATIENT))).isEqualTo("http");
+    assertThat(way(call("/d/o", "Odd", " blanks "))).isEqualTo("http");
+  }
+
+  @Test
+  void aServerWithoutLinksIsAskedForOneOnlyOnce() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      assertThat(way(call("/d/o"))).isEqualTo("http");
+    }
+    await("the question", () -> upgrades.get() > 0);
+    assertThat(way(call("/d/o"))).isEqualTo("http");
+    assertThat(upgrades).hasValue(1);
+  }
+
+  @Test
+  void aHungDeviceFillsOnlyItsOwnWindow() throws Exception {
+    awaitLink();
+    List<HttpClient.Call> waiting = new ArrayList<>();
+    for (int i = 0; i < 150; i++) {
+      waiting.add(call("/hung/o"));
+      assertThat(way(call("/d/o"))).isIn("link", "http");
+    }
+    await("all have arrived", () -> hungOnLink.get() + hungAsHttp.get() == 150);
+    assertThat(hungOnLink.get()).isBetween(1, 128);
+    assertThat(way(call("/d/o"))).isEqualTo("link");
+
+    unhung.complete(null);
+    for (HttpClient.Call call : waiting) {
+      assertThat(way(call)).isIn("link", "http");
+    }
+  }
+
+  @Test
+  void aRequestTimesOutAndItsSilentLinkIsReplaced() throws Exception {
+    awaitLink();
+    String before = get(call("/d/o").response()).headers().get("From");
+    Duration shortly = Duration.ofMillis(50);
+    Timeouts hasty = new Timeouts(Duration.ofSeconds(20), shortly, shortly);
+    assertThat(faultOf(call("/hung/o", new byte[1], hasty).response()).kind())
+        .isEqualTo(HttpFault.Kind.TIMEOUT);
+
+    awaitLink();
+    assertThat(get(call("/d/o").response()).headers().get("From")).isNotEqualTo(before);
+  }
+
+  @Test
+  void aRequestThatIsGivenUpLeavesTheLinkToTheOthers() throws Exception {
+    awaitLink();
+    HttpClient.Call unwanted = call("/hung/o");
+    HttpClient.Call wanted = call("/hung/p");
+    await("both have arrived", () -> hungOnLink.get() + hungAsHttp.get() == 2);
+    unwanted.abort();
+    assertThat(faultOf(unwanted.response()).kind()).isEqualTo(HttpFault.Kind.ABORTED);
+    unhung.complete(null);
+    assertThat(way(wanted)).isEqualTo("link");
+  }
+
+  @Test
+  void aLinkToTheWrongMachineIsLeft() throws Exception {
+    awaitLink();
+    assertThat(way(call("/moved/o"))).isEqualTo("http");
+  }
+
+  @Test
+  void aLinkEndsWithItsSecretAndItsRequestsLearnWhy() {
+    awaitLink();
+    serverSecret.change(OTHER, null);
+    await("a refusal", () -> way(call("/d/o")).equals("status 401"));
+  }
+
+  @Test
+  void aServerThatStopsAnswersWhatRunsAndIsThenKnownToBeAway() throws Exception {
+    awaitLink();
+    HttpClient.Call running = call("/hung/o");
+    await("it has arrived", () -> hungOnLink.get() == 1);
+    Thread stopping = Thread.ofPlatform().start(both.server()::close);
+    await("the door is shut", () -> !both.server().localDoor().isOpen());
+    unhung.complete(null);
+    assertThat(way(running)).isEqualTo("link");
+    stopping.join();
+
+    await("no connection", () -> !both.client().isConnected(both.endpoint()));
+    assertThat(faultOf(call("/d/o").response()).kind()).isEqualTo(HttpFault.Kind.CONNECT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no proof", "another secret", "another challenge", "a long frame"})
+  void aStrangerGetsNoRequestThrough(String attempt) throws IOException {
+    both.server().acceptLinks(serverKey);
+    try (Socket socket = new Socket("127.0.0.1", both.server().port())) {
+      socket.setSoTimeout(20_000);
+      String head = "GET /healthcheck HTTP/1.1\r\nHost: h\r\nUpgrade: martlet-link/1\r\n\r\n";
+      socket.getOutputStream().write(head.getBytes(UTF_8));
+      String challenge = challenge(socket.getInputStream());
+      BackendSignature other = BackendSignature.with(OTHER, InstantSource.system());
+      ByteBuffer out = ByteBuffer.allocate(500);
+      switch (attempt) {
+        case "another secret" -> put(out, new Frame.Proof(Chunk.of(other.prove("h", challenge))));
+        case "another challenge" -> put(out, new Frame.Proof(Chunk.of(clientKey.prove("h", "0"))));
+        case "a long frame" -> out.put(HexFormat.of().parseHex("00010000"));
+        default -> {}
+      }
+      put(out, new Frame.Ask(1, "GET", "/hung/o", new Headers(), Chunk.END));
+      socket.getOutputStream().write(out.array(), 0, out.position());
+
+      assertThat(socket.getInputStream().read()).isEqualTo(-1);
+      assertThat(hungOnLink).hasValue(0);
+    }
+  }
+
+  private static void put(ByteBuffer out, Frame frame) {
+    out.put(new FrameCodec().head(frame)).put(frame.body().bytes());
+  }
+
+  private static String challenge(InputStream in) throws IOException {
+    StringBuilder head = new StringBuilder();
+    while (head.indexOf("\r\n\r\n") < 0) {
+      head.append((char) in.readNBytes(1)[0]);
+    }
+    assertThat(head).startsWith("HTTP/1.1 101 ");
+    return head.toString().replaceAll("(?s).*Challenge: (\\w+).*", "$1");
+  }
+}
