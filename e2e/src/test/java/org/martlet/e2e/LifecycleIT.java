@@ -60,7 +60,9 @@ class LifecycleIT {
 
   @Test
   void theLogHasAllLinesOfARequestUnderOneIdAndNoSecrets() throws Exception {
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("logged"))) {
+    try (LocalCluster cluster =
+        LocalCluster.up(
+            directory.resolve("logged"), Map.of("MARTLET_CLUSTER__LOG__STORAGE_ACCESS", "true"))) {
       SwiftClient client = cluster.client();
       client.put("/c", new byte[0]);
       String id = client.put("/c/o", new byte[10]).headers().firstValue("X-Trans-Id").orElseThrow();

@@ -14,17 +14,31 @@ import org.martlet.common.config.ConfigTable;
 /// @param levels of loggers by name; a name includes all loggers below it
 /// @param format of an event
 /// @param file receives the events; without it, they go to standard output
-/// @param storageAccess whether storage servers write a line for each request
+/// @param storageAccess which requests of clients storage servers log
 /// @param repeats how many similar warnings and errors to write
 public record LogConfig(
     LogLevel level,
     Map<String, LogLevel> levels,
     Format format,
     Optional<Path> file,
-    boolean storageAccess,
+    StorageAccess storageAccess,
     Repeats repeats) {
   public static final LogConfig DEFAULT =
-      new LogConfig(LogLevel.INFO, Map.of(), Format.TEXT, Optional.empty(), true, Repeats.DEFAULT);
+      new LogConfig(
+          LogLevel.INFO,
+          Map.of(),
+          Format.TEXT,
+          Optional.empty(),
+          StorageAccess.NOTABLE,
+          Repeats.DEFAULT);
+
+  /// What `storage_access` says.
+  public enum StorageAccess {
+    NONE,
+    /// Without the key: requests that fail or are slow.
+    NOTABLE,
+    ALL
+  }
 
   /// The format of an event.
   public enum Format {
@@ -52,10 +66,18 @@ public record LogConfig(
         levels(table.texts("levels", List.of())),
         table.choice("format", DEFAULT.format),
         table.optionalPath("file"),
-        table.bool("storage_access", DEFAULT.storageAccess),
+        storageAccess(table),
         new Repeats(
             table.integer("repeat_lines", Repeats.DEFAULT.lines, 0, 1_000_000),
             table.duration("repeat_interval", Repeats.DEFAULT.interval)));
+  }
+
+  private static StorageAccess storageAccess(ConfigTable table) {
+    boolean isOn = table.bool("storage_access", true);
+    if (!table.has("storage_access")) {
+      return DEFAULT.storageAccess;
+    }
+    return isOn ? StorageAccess.ALL : StorageAccess.NONE;
   }
 
   private static Map<String, LogLevel> levels(List<String> lines) {

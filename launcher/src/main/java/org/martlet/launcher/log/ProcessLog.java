@@ -49,6 +49,7 @@ public final class ProcessLog implements AutoCloseable {
   private final RepeatLimit repeats;
   private final RecentEvents recent;
   private final ScheduledExecutorService timer;
+  private volatile LogConfig.StorageAccess storageAccess = LogConfig.DEFAULT.storageAccess();
 
   private ProcessLog(
       LoggerContext context,
@@ -119,9 +120,15 @@ public final class ProcessLog implements AutoCloseable {
     context.getLogger(ROOT).setLevel(config.level().level());
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger(PROXY_ACCESS).setLevel(Level.INFO);
-    Level access = config.storageAccess() ? Level.INFO : Level.OFF;
+    storageAccess = config.storageAccess();
+    Level access = storageAccess == LogConfig.StorageAccess.NONE ? Level.OFF : Level.INFO;
     STORAGE_ACCESS.forEach(name -> context.getLogger(name).setLevel(access));
     config.levels().forEach((name, level) -> context.getLogger(name).setLevel(level.level()));
+  }
+
+  /// Whether storage servers log each request of a client.
+  public boolean hasAllStorageRequests() {
+    return storageAccess == LogConfig.StorageAccess.ALL;
   }
 
   /// Sets a logger's level until the configuration is read again.

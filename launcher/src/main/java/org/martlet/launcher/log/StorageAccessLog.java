@@ -2,12 +2,14 @@ package org.martlet.launcher.log;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.LoggedTarget;
@@ -23,8 +25,9 @@ import org.slf4j.LoggerFactory;
 /// Writes one line for each request to a storage server, with Swift's fields in Swift's order, and
 /// the size of the request's body at the end.
 ///
-/// Requests of replication and operators have the level debug, so that an idle cluster's log is
-/// quiet.
+/// The proxy logs every request of a client already. So only those that fail or are slow have the
+/// level info, unless all are wanted. Requests of replication and operators always have the level
+/// debug, so that an idle cluster's log is quiet.
 public final class StorageAccessLog implements RequestLog {
   private static final SecondText TIME =
       SecondText.of(
@@ -32,17 +35,20 @@ public final class StorageAccessLog implements RequestLog {
               .withZone(ZoneOffset.UTC));
 
   private static final int SERVER_ERROR = 500;
+  private static final Duration SLOW = Duration.ofSeconds(1);
 
   private final Logger log;
+  private final BooleanSupplier wantsAll;
   private final InstantSource clock;
   private final long process;
 
   /// @param logger its name, see [ProcessLog#STORAGE_ACCESS]
-  public StorageAccessLog(String logger, InstantSource clock) {
-    this(LoggerFactory.getLogger(logger), clock, ProcessHandle.current().pid());
+  public StorageAccessLog(String logger, BooleanSupplier wantsAll, InstantSource clock) {
+    this(LoggerFactory.getLogger(logger), wantsAll, clock, ProcessHandle.current().pid());
   }
 
-  StorageAccessLog(Logger log, InstantSource clock, long process) {
+  StorageAccessLog(Logger log, BooleanSupplier wantsAll, InstantSource clock, long process) {
+    this.wantsAll = wantsAll;
     this.log = log;
     this.clock = clock;
     this.process = process;
@@ -50,7 +56,7 @@ public final class StorageAccessLog implements RequestLog {
 
   @Override
   public void ended(Ended request) {
-    if (isOfClients(request.request().rawPath()) && !isSecondAnswer(request)) {
+    if (isWanted(request) && isOfClients(request.request().rawPath())) {
       if (log.isInfoEnabled()) {
         log.info("{}", new Line(request, clock.instant(), process));
       }
@@ -59,10 +65,13 @@ public final class StorageAccessLog implements RequestLog {
     }
   }
 
-  /// Whether a device has only confirmed a state: the device that served the read has its line.
-  private static boolean isSecondAnswer(Ended request) {
-    return request.status() < SERVER_ERROR
-        && request.request().headers().contains(BackendHeaders.STATE_ONLY);
+  private boolean isWanted(Ended request) {
+    if (request.status() >= SERVER_ERROR || request.took().compareTo(SLOW) >= 0) {
+      return true;
+    }
+    // If a device has only confirmed a state, the one that served the read has its line.
+    return wantsAll.getAsBoolean()
+        && !request.request().headers().contains(BackendHeaders.STATE_ONLY);
   }
 
   /// Whether a path belongs to an object, a container or an account, or to rows for one.

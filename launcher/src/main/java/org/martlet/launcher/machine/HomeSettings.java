@@ -31,8 +31,6 @@ final class HomeSettings {
 
   private void cluster(ManagedToml file) {
     file.set("cluster", "ring_directory", home.etc().relativize(home.rings()).toString());
-    // One line for each request of a client is enough.
-    file.set("log", "storage_access", false);
     if (home.hasAuthority()) {
       file.set("tls", "between_servers", true).set("tls", "ca", home.authority().toString());
     }

@@ -24,7 +24,6 @@ import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.launcher.device.DevicePage;
 import org.martlet.launcher.device.DeviceWatch;
-import org.martlet.launcher.log.StorageAccessLog;
 import org.martlet.launcher.recon.DiskUses;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.recon.ReconPage;
@@ -169,7 +168,7 @@ final class ContainerService implements AutoCloseable {
         runtime.loops(),
         new MetricsPage(runtime.metrics(), runtime.front(handler)),
         ServerMeters.of(runtime.metrics().registry(), name, UrlForm.STORAGE),
-        new StorageAccessLog("martlet." + name + ".access", runtime.clock()),
+        runtime.accessLog(name),
         runtime.clock());
   }
 

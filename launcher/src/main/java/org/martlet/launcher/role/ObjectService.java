@@ -23,7 +23,6 @@ import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.launcher.device.DevicePage;
 import org.martlet.launcher.device.DeviceWatch;
-import org.martlet.launcher.log.StorageAccessLog;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.recon.ReconPage;
 import org.martlet.objectserver.outbox.ContainerNode;
@@ -101,7 +100,7 @@ final class ObjectService implements AutoCloseable {
               new MetricsPage(
                   runtime.metrics(), runtime.front(addressee.before(background.before(pages)))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
-              new StorageAccessLog("martlet.object.access", runtime.clock()),
+              runtime.accessLog("object"),
               runtime.clock());
       runtime.readiness().add(() -> whyNotReady(server));
       LocalServer local = LocalServer.of(config.http(), http.port(), watch, here);

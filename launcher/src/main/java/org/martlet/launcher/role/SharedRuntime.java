@@ -12,17 +12,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.client.HttpClientConfig;
 import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.local.LocalClient;
 import org.martlet.common.http.server.HealthPage;
 import org.martlet.common.http.server.HttpServer;
+import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
@@ -36,6 +39,7 @@ import org.martlet.launcher.cluster.RingMeters;
 import org.martlet.launcher.cluster.RingPage;
 import org.martlet.launcher.log.LogPage;
 import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.log.StorageAccessLog;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.terminal.Version;
 
@@ -62,6 +66,8 @@ public final class SharedRuntime implements AutoCloseable {
   private final Readiness readiness = new Readiness();
   private final HealthPage health;
   private final LogPage log;
+  private final BooleanSupplier logsAllRequests;
+  private final PeerKey key;
   private final List<UnaryOperator<HttpHandler>> pages = new CopyOnWriteArrayList<>();
   private final LiveFiles configuration;
   private final Certificates certificates;
@@ -84,6 +90,8 @@ public final class SharedRuntime implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // the threads end with this
   public SharedRuntime(KeyValueConfig memory, Cluster cluster, ProcessLog log) {
     this.configuration = new LiveFiles(cluster.sharedKeys());
+    this.logsAllRequests = log::hasAllStorageRequests;
+    this.key = cluster.signature(clock);
     this.loops = EventLoops.start();
     this.client =
         new LocalClient(
@@ -137,8 +145,15 @@ public final class SharedRuntime implements AutoCloseable {
     return client;
   }
 
-  /// Has the client reach a server of this process without a connection.
+  /// The log of the requests to a storage server.
+  RequestLog accessLog(String service) {
+    return new StorageAccessLog("martlet." + service + ".access", logsAllRequests, clock);
+  }
+
+  /// Has the client reach a server of this process without a connection, and other processes over
+  /// links.
   void reach(Endpoint address, HttpServer server) {
+    server.acceptLinks(key);
     client.reach(address, server.localDoor());
   }
 

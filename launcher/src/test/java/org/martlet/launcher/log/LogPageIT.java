@@ -50,7 +50,7 @@ class LogPageIT {
             Map.of("a.b", LogLevel.ERROR),
             LogConfig.Format.TEXT,
             Optional.of(directory.resolve("test.log")),
-            false,
+            LogConfig.StorageAccess.NONE,
             LogConfig.Repeats.DEFAULT);
     try (EventLoops loops = TestLoops.start(2);
         ProcessLog log = ProcessLog.start(config, Optional.empty());

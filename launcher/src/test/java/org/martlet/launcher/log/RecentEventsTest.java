@@ -88,7 +88,7 @@ class RecentEventsTest {
 
   @Test
   void requestsWithAServerErrorAreKeptWithoutTheirSignatures() {
-    StorageAccessLog requests = new StorageAccessLog(logger, () -> Instant.EPOCH, 1);
+    StorageAccessLog requests = new StorageAccessLog(logger, () -> false, () -> Instant.EPOCH, 1);
     for (int status : List.of(200, 404, 499, 507)) {
       requests.ended(
           new RequestLog.Ended(

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
@@ -23,8 +24,10 @@ import org.martlet.common.http.server.RequestLog;
 class StorageAccessLogTest {
   private final Logger logger = new LoggerContext().getLogger("martlet.object.access");
   private final ListAppender<ILoggingEvent> written = new ListAppender<>();
+  private boolean wantsAll = true;
   private final StorageAccessLog log =
-      new StorageAccessLog(logger, () -> Instant.parse("2026-11-23T10:11:12.5Z"), 4711);
+      new StorageAccessLog(
+          logger, () -> wantsAll, () -> Instant.parse("2026-11-23T10:11:12.5Z"), 4711);
 
   @BeforeEach
   void attach() {
@@ -48,6 +51,21 @@ class StorageAccessLogTest {
             17,
             policy,
             Duration.ofMillis(12)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"201, 999, 0", "404, 1, 0", "499, 1, 0", "201, 1000, 1", "500, 1, 1", "507, 1, 1"})
+  void usuallyOnlyFailedAndSlowRequestsHaveALine(int status, int millis, int count) {
+    wantsAll = false;
+    Request request = Request.withoutBody("GET", "/d1/0/a/c/o", new Headers());
+    RequestLog.Ended ended =
+        new RequestLog.Ended(request, null, status, true, 0, 0, 0, Duration.ofMillis(millis));
+    log.ended(ended);
+    assertThat(lines()).hasSize(count);
+
+    logger.setLevel(Level.DEBUG);
+    log.ended(ended);
+    assertThat(lines()).hasSize(count + 1);
   }
 
   @Test
