@@ -139,6 +139,11 @@ public final class BackendClient {
     return call;
   }
 
+  /// Whether the device's answers come from this process.
+  public boolean isLocal(BackendNode node) {
+    return http.isLocal(node.endpoint());
+  }
+
   boolean isLimited(BackendNode node) {
     return limiter.isLimited(node.device());
   }

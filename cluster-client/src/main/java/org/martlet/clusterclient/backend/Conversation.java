@@ -63,6 +63,7 @@ final class Conversation {
   private volatile BackendRequest request;
   private volatile Map<Vote.Voter, Headers> decidedBy = Map.of();
   private NodeIterator nodes;
+  private RowFeeds feeds = RowFeeds.IN_ORDER;
 
   @SuppressWarnings("NullAway.Init") // the first event is begin
   private Driver driver;
@@ -101,6 +102,12 @@ final class Conversation {
     this.aftermath = aftermath;
     this.alarm = client.newAlarm();
     this.nodes = order.get();
+  }
+
+  /// Tells which replica of the container each device sends its row to. Call it before the first
+  /// event.
+  void feed(RowFeeds other) {
+    feeds = other;
   }
 
   /// Makes the first round a further request of an attempt. Call it before the first event.
@@ -234,8 +241,13 @@ final class Conversation {
     }
   }
 
+  /// The replica of the container that a slot's device sends its row to.
+  int feedOf(int slot) {
+    return feeds.of(copyOf(slot));
+  }
+
   /// The number of the copy that a slot's device stores.
-  int copyOf(int slot) {
+  private int copyOf(int slot) {
     return copyOfSlot.getOrDefault(slot, slot % rules.durability().replicas());
   }
 

@@ -253,14 +253,21 @@ public final class StorageCluster {
       WriteRules rules,
       Function<Timestamp, Headers> outbid) {
     Runnable count = () -> withoutMajority.goesOn(policy(request), WithoutMajority.Work.WRITE);
-    return new Conversation(
-        client,
-        () -> nodesForChange(placement),
-        request,
-        outbid,
-        rules,
-        copies(placement, request),
-        new Conversation.Aftermath(count, lateWrites.after(placement)));
+    Conversation talk =
+        new Conversation(
+            client,
+            () -> nodesForChange(placement),
+            request,
+            outbid,
+            rules,
+            copies(placement, request),
+            new Conversation.Aftermath(count, lateWrites.after(placement)));
+    ObjectPath path = request.path();
+    if (path.object() != null) {
+      Placement listing = place(new ObjectPath(path.account(), path.container(), null));
+      talk.feed(RowFeeds.between(placement.primaries(), listing.primaries()));
+    }
+    return talk;
   }
 
   /// The policy that a request names, or else the default one.

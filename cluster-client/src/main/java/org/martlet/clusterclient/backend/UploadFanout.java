@@ -265,7 +265,7 @@ public final class UploadFanout implements AutoCloseable {
     int round = decision.round();
     ReplicaBody body = new ReplicaBody(limits.queue(), room::release);
     HttpClient.Upload call =
-        talk.client().open(node, talk.copyOf(slot), talk.request().withBody(() -> body));
+        talk.client().open(node, talk.feedOf(slot), talk.request().withBody(() -> body));
     Replica replica = new Replica(node, call, body);
     replicas.put(slot, replica);
     Listening.to(

@@ -86,7 +86,7 @@ final class WriteFanout implements Conversation.Driver {
     talk.listen(
         slot,
         node,
-        talk.client().send(node, talk.copyOf(slot), talk.request()),
+        talk.client().send(node, talk.feedOf(slot), talk.request()),
         () -> round == decision.round(),
         response -> apply(heard(round, slot, node, response)));
   }

@@ -31,6 +31,11 @@ public interface HttpClient extends AutoCloseable {
     return true;
   }
 
+  /// Whether the server is in this process, so that its bytes cross no network.
+  default boolean isLocal(Endpoint to) {
+    return false;
+  }
+
   @Override
   void close();
 

@@ -49,6 +49,25 @@ final class CommitQueue {
     }
   }
 
+  /// Waits until [#take] would not, but no longer than this.
+  ///
+  /// @return false if the time is over
+  boolean await(long nanos) {
+    lock.lock();
+    try {
+      long left = nanos;
+      while (waiting.isEmpty() && !closed && left > 0) {
+        left = filled.awaitNanos(left);
+      }
+      return left > 0;
+    } catch (InterruptedException e) {
+      // The database's files must not see the interrupt; only close() ends the committer.
+      return false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Waits for at least one change, and takes the waiting ones, up to a cost. Empty when the queue
   /// is closed and drained.
   List<PendingChange<?>> take(int maxCost) {

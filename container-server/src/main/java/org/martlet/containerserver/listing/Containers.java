@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -176,10 +177,19 @@ public final class Containers {
   ///
   /// @return for each whether there is such a container
   public CompletableFuture<List<Boolean>> merge(List<Rows> updates) {
-    return store.submit(new Merge(updates));
+    return store.submit(new Merge(updates, OptionalLong.empty()));
   }
 
-  private record Merge(List<Rows> updates) implements ListingChange<List<Boolean>> {
+  /// The same for rows that the log of the device's objects has, at this sequence. They are durable
+  /// through that log until [ListingStore#synced].
+  public CompletableFuture<Boolean> mergeLogged(Rows update, long sequence) {
+    return store
+        .submit(new Merge(List.of(update), OptionalLong.of(sequence)))
+        .thenApply(List::getFirst);
+  }
+
+  private record Merge(List<Rows> updates, OptionalLong loggedAt)
+      implements ListingChange<List<Boolean>> {
     @Override
     public int cost() {
       return 1 + updates.stream().mapToInt(update -> update.rows().size()).sum();

@@ -44,6 +44,12 @@ final class Filling {
     return kinds.contains(kind);
   }
 
+  /// Marks one kind again, with a batch that is about to be written.
+  void again(ListingKind kind, KeyValueBatch batch) {
+    batch.put(ListingKeys.LISTINGS, ListingKeys.filling(kind), MARK);
+    kinds.add(kind);
+  }
+
   CompletableFuture<Void> end(ListingKind kind, ListingStore store) {
     if (!includes(kind)) {
       return CompletableFuture.completedFuture(null);

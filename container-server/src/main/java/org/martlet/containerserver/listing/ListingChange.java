@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import java.util.OptionalLong;
 import org.martlet.common.kv.KeyValueFault;
 
 /// One change of a device's listings. The committer applies it together with others.
@@ -15,6 +16,11 @@ public interface ListingChange<T> {
   /// a batch with changes of its rows.
   default boolean alone() {
     return false;
+  }
+
+  /// Its sequence in the log of the device's objects, if it can be made again from there.
+  default OptionalLong loggedAt() {
+    return OptionalLong.empty();
   }
 
   /// Reads the data that [#apply] will need; called once before the first attempt.

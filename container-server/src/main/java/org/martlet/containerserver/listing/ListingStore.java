@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -47,7 +48,7 @@ import org.slf4j.LoggerFactory;
 /// one batch with one sync, and only then completes their futures. It never waits for more changes
 /// to come. So rows, totals, digests and due marks always agree with each other.
 ///
-/// - Durability: what a future reports is synced.
+/// - Durability: what a future reports is synced, here or in the log of objects ([UnsyncedRows]).
 /// - Errors: futures fail with [ListingFault]; after a failed write the store is offline for good.
 /// - Threads: changes from any thread, without blocking. Futures complete on the committer, so
 ///   their callbacks must not block. Reads block on the device: platform threads only.
@@ -69,6 +70,8 @@ public final class ListingStore implements AutoCloseable {
   private final KeyValueStore store;
   private final boolean ofKey;
   private final Filling filling;
+  private final OptionalLong lostFrom;
+  private final UnsyncedRows unsynced;
   private final ListingStoreConfig config;
   private final ListingEnvironment environment;
   private final CorruptionMark corruption;
@@ -89,6 +92,7 @@ public final class ListingStore implements AutoCloseable {
       KeyValueStore store,
       boolean ofKey,
       Filling filling,
+      OptionalLong lostFrom,
       CorruptionMark corruption,
       ListingStoreConfig config,
       ListingEnvironment environment) {
@@ -97,6 +101,8 @@ public final class ListingStore implements AutoCloseable {
         new CachedStore(store, List.of(ListingKeys.LISTINGS, ListingKeys.DIGESTS), CACHED_VALUES);
     this.ofKey = ofKey;
     this.filling = filling;
+    this.lostFrom = lostFrom;
+    this.unsynced = new UnsyncedRows(this.store);
     this.corruption = corruption;
     this.config = config;
     this.environment = environment;
@@ -160,17 +166,19 @@ public final class ListingStore implements AutoCloseable {
     KeyValueStore store = new ListingDatabase(disk, opener, environment.clock()).open(device);
     boolean ofKey;
     Filling filling;
+    OptionalLong lostFrom;
     try {
       checkFormat(store);
       ofKey = isOfKey(store, environment.digestKey());
       filling = Filling.read(store);
+      lostFrom = UnsyncedRows.lostIn(store);
     } catch (IOException e) {
       store.close();
       throw e;
     }
     CorruptionMark corruption = new CorruptionMark(disk, device);
     ListingStore listings =
-        new ListingStore(name, store, ofKey, filling, corruption, config, environment);
+        new ListingStore(name, store, ofKey, filling, lostFrom, corruption, config, environment);
     listings.committer.start();
     return listings;
   }
@@ -220,6 +228,32 @@ public final class ListingStore implements AutoCloseable {
   /// Notes, durably, that the device has had everything that all other replicas have.
   public CompletableFuture<Void> filled(ListingKind kind) {
     return filling.end(kind, this);
+  }
+
+  /// From which sequence of the objects' log rows may be missing, because the database was not
+  /// closed. Merge them, and call [#recovered], before anybody else uses it.
+  public OptionalLong lostFrom() {
+    return lostFrom;
+  }
+
+  /// @param isWhole false if rows may still be missing: then the device [#isFilling]
+  public CompletableFuture<?> recovered(boolean isWhole) {
+    return submit(
+        transaction -> {
+          transaction.write(
+              batch -> {
+                batch.delete(ListingKeys.LISTINGS, ListingKeys.replayFrom());
+                if (!isWhole) {
+                  filling.again(ListingKind.CONTAINER, batch);
+                }
+              });
+          return isWhole;
+        });
+  }
+
+  /// Completes when all changes that were reported by now are synced here, or fails.
+  public CompletableFuture<?> synced() {
+    return unsynced.synced();
   }
 
   public RowTrees trees() {
@@ -414,14 +448,31 @@ public final class ListingStore implements AutoCloseable {
   private void run() {
     List<PendingChange<?>> group = queue.take(config.groupRows());
     while (!group.isEmpty()) {
-      commitBegan = environment.ticker().read();
-      committing = true;
-      commit(fresh(group));
-      committing = false;
+      watched(fresh(group));
       commits.record(elapsed(commitBegan), TimeUnit.NANOSECONDS);
       groups.record(group.size());
+      OptionalLong due = unsynced.dueIn(environment.ticker().read());
+      if (due.isPresent() && !queue.await(due.getAsLong())) {
+        watched(List.of());
+      }
       group = queue.take(config.groupRows());
     }
+    try {
+      if (offline == null) {
+        unsynced.close();
+      }
+    } catch (KeyValueFault e) {
+      LOG.warn("device {}: the last rows of its listings cannot be synced", device, e);
+    }
+    unsynced.failed(closed());
+  }
+
+  /// @param group empty to sync only
+  private void watched(List<PendingChange<?>> group) {
+    commitBegan = environment.ticker().read();
+    committing = true;
+    commit(group);
+    committing = false;
   }
 
   /// Refuses changes that have waited too long: their callers have given up by now.
@@ -440,6 +491,7 @@ public final class ListingStore implements AutoCloseable {
   private void commit(List<PendingChange<?>> group) {
     ListingFault fault = offline;
     if (fault != null) {
+      unsynced.failed(fault);
       group.forEach(change -> change.fail(fault));
       return;
     }
@@ -452,6 +504,7 @@ public final class ListingStore implements AutoCloseable {
       LOG.error("device {}: a commit failed, the listings are offline", device, e);
       ListingFault broken = new ListingFault(ListingFault.Kind.OFFLINE, "a commit failed: " + e, e);
       offline = broken;
+      unsynced.failed(broken);
       group.forEach(change -> change.fail(broken));
     }
   }
@@ -465,9 +518,12 @@ public final class ListingStore implements AutoCloseable {
     }
     KeyValueBatch batch = store.newBatch();
     transaction.writeTo(batch);
-    if (!batch.isEmpty()) {
-      trees.commit(() -> store.write(batch, WriteMode.SYNCED), transaction, hasher);
-    }
+    ListingTransaction done = transaction;
+    unsynced.write(
+        left,
+        batch,
+        environment.ticker().read(),
+        mode -> trees.commit(() -> store.write(batch, mode), done, hasher));
     rowsChanged.increment(transaction.changedRows());
     return left;
   }
@@ -502,6 +558,7 @@ public final class ListingStore implements AutoCloseable {
       fault = new ListingFault(ListingFault.Kind.OFFLINE, "a commit failed", cause);
       offline = fault;
     }
+    unsynced.failed(fault);
     group.forEach(change -> change.fail(fault));
   }
 

@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
@@ -27,6 +28,10 @@ final class PendingChange<T> {
 
   boolean alone() {
     return change.alone();
+  }
+
+  OptionalLong loggedAt() {
+    return change.loggedAt();
   }
 
   long queuedNanos() {

@@ -15,13 +15,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.SpaceGauge;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
+import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.ListingEnvironment;
@@ -67,6 +71,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private final Map<String, ListingDevice> devices = new ConcurrentSkipListMap<>();
   private final ListingDeviceMeters meters;
   private final AccountReporter reporter;
+  private final OwnRows ownRows;
   private final HttpHandler containers;
   private final HttpHandler accounts;
   private final ScheduledExecutorService timer =
@@ -86,13 +91,16 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   /// @param targets the accounts for the statistics of containers
   /// @param rings the listings that belong to each local device
   /// @param client sends statistics to accounts
+  /// @param logs of the objects on the same devices
   public ContainerServer(
       ContainerServerConfig config,
       ListingClusterView cluster,
       ListingServerEnvironment machine,
       AccountTargets targets,
       ListingRings rings,
-      HttpClient client) {
+      HttpClient client,
+      OwnLogs logs) {
+    this.ownRows = new OwnRows(devices, cluster.hasher(), rings, logs);
     this.config = config;
     this.cluster = cluster;
     this.machine = machine;
@@ -268,8 +276,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       for (ListingKind kind : ListingKind.values()) {
         checkRejoin(directory, kind, online.replicas());
       }
+      ownRows.recover(name, online);
       return online;
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       store.close();
       throw e;
     }
@@ -315,6 +324,16 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         LOG.debug("device {}: the parts of uploads cannot be counted now", device.name(), e);
       }
     }
+  }
+
+  /// The listings, for an object server of this process that has the same devices.
+  ///
+  /// @param isHere whether an address of the container ring is this server's
+  public OwnListings ownListings(Predicate<Endpoint> isHere) {
+    return (server, device, row) ->
+        isHere.test(server)
+            ? ownRows.store(device, row)
+            : OwnListings.NONE.store(server, device, row);
   }
 
   /// Serves the container service's port.

@@ -30,7 +30,7 @@ import org.martlet.containerserver.listing.row.MetadataLimits;
 
 /// A listing store in memory whose power can go, with the values that its tests need.
 public final class Listings implements AutoCloseable {
-  static final PathHasher HASHER = new PathHasher("prefix", "suffix");
+  public static final PathHasher HASHER = new PathHasher("prefix", "suffix");
   static final DigestKey KEY =
       new DigestKey("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
   static final Path DEVICE = Path.of("/srv/d1");
@@ -119,7 +119,7 @@ public final class Listings implements AutoCloseable {
   }
 
   /// What a power loss leaves, with the power on again.
-  Listings afterPowerLoss(CrashChoice choice) throws IOException {
+  public Listings afterPowerLoss(CrashChoice choice) throws IOException {
     power.cut();
     store.close();
     PowerSwitch again = new PowerSwitch();

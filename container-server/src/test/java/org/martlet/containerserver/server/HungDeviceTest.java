@@ -35,6 +35,7 @@ import org.martlet.common.kv.InMemoryKeyValues;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -101,7 +102,8 @@ class HungDeviceTest {
         new ListingServerEnvironment(disk, databases, clock, ticker(), new SimpleMeterRegistry()),
         this::target,
         ListingRings.EVERYWHERE,
-        new Nobody());
+        new Nobody(),
+        OwnLogs.NONE);
   }
 
   private void openBoth() {

@@ -34,6 +34,7 @@ import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -92,7 +93,8 @@ final class TestCluster implements AutoCloseable {
                 new SimpleMeterRegistry()),
             (name, container) -> Optional.of(new AccountTarget(accountEndpoint(), "d1")),
             ListingRings.EVERYWHERE,
-            client);
+            client,
+            OwnLogs.NONE);
     server.start();
     for (String name : List.of("d1", "missing", "unmounted")) {
       server.open(name, root.resolve(name));

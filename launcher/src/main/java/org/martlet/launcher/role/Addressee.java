@@ -38,6 +38,7 @@ final class Addressee {
   private final List<RingHolder> rings;
   private final Set<String> told = ConcurrentHashMap.newKeySet();
   private volatile Set<String> others = Set.of();
+  private volatile Set<String> ours = Set.of();
 
   /// @param here knows which devices of the rings this process serves
   /// @param rings those of the service
@@ -83,7 +84,13 @@ final class Addressee {
       }
     }
     foreign.removeAll(own);
+    ours = Set.copyOf(own);
     others = own.isEmpty() ? Set.of() : Set.copyOf(foreign);
+  }
+
+  /// Whether a ring has this service at that address; never blocks.
+  boolean isOwn(String address) {
+    return ours.contains(address);
   }
 
   /// Returns a handler that checks requests before the service.

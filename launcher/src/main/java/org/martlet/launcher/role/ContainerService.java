@@ -13,6 +13,8 @@ import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.containerserver.listing.DigestKey;
 import org.martlet.containerserver.server.ContainerServer;
@@ -31,6 +33,7 @@ import org.martlet.launcher.recon.ReconPage;
 /// Running container and account services: their devices, two handlers, two ports.
 final class ContainerService implements AutoCloseable {
   private final ContainerServer server;
+  private final OwnListings own;
   private final HttpServer containers;
   private final HttpServer accounts;
   private final LocalServer localContainers;
@@ -38,11 +41,13 @@ final class ContainerService implements AutoCloseable {
 
   private ContainerService(
       ContainerServer server,
+      OwnListings own,
       HttpServer containers,
       HttpServer accounts,
       LocalServer localContainers,
       LocalServer localAccounts) {
     this.server = server;
+    this.own = own;
     this.containers = containers;
     this.accounts = accounts;
     this.localContainers = localContainers;
@@ -65,7 +70,8 @@ final class ContainerService implements AutoCloseable {
       Cluster cluster,
       SharedRuntime runtime,
       BackgroundPage background,
-      ReconContext context)
+      ReconContext context,
+      OwnLogs logs)
       throws IOException {
     DeviceDirectories.check(config.devices());
     LocalDevices containersHere =
@@ -73,7 +79,7 @@ final class ContainerService implements AutoCloseable {
     LocalDevices accountsHere =
         new LocalDevices(config.accounts().host(), config.accounts().port());
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
-    ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere);
+    ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere, logs);
     DeviceWatch watch = new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server);
     DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
     HttpHandler ofContainers =
@@ -81,6 +87,8 @@ final class ContainerService implements AutoCloseable {
             .before(new ReconPage(context, "container", disks).before(server.containerHandler()));
     HttpHandler ofAccounts =
         new ReconPage(context, "account", disks).before(server.accountHandler());
+    Addressee ofContainerRing = addressee(containersHere, cluster.containerRing(), runtime);
+    Addressee ofAccountRing = addressee(accountsHere, cluster.accountRing(), runtime);
     @Nullable HttpServer containers = null;
     try {
       containers =
@@ -88,16 +96,14 @@ final class ContainerService implements AutoCloseable {
               "container",
               config.containers(),
               tls,
-              addressee(containersHere, cluster.containerRing(), runtime)
-                  .before(background.before(ofContainers)),
+              ofContainerRing.before(background.before(ofContainers)),
               runtime);
       HttpServer accounts =
           listen(
               "account",
               config.accounts(),
               tls,
-              addressee(accountsHere, cluster.accountRing(), runtime)
-                  .before(background.before(ofAccounts)),
+              ofAccountRing.before(background.before(ofAccounts)),
               runtime);
       server.start();
       watch.openAll();
@@ -106,9 +112,15 @@ final class ContainerService implements AutoCloseable {
           LocalServer.of(config.containers(), containers.port(), watch, containersHere);
       LocalServer localAccounts =
           LocalServer.of(config.accounts(), accounts.port(), watch, accountsHere);
-      runtime.reach(localContainers.endpoint(), containers);
-      runtime.reach(localAccounts.endpoint(), accounts);
-      return new ContainerService(server, containers, accounts, localContainers, localAccounts);
+      runtime.reach(localContainers.endpoint(), containers, ofContainerRing);
+      runtime.reach(localAccounts.endpoint(), accounts, ofAccountRing);
+      return new ContainerService(
+          server,
+          server.ownListings(containersHere::isKnownHere),
+          containers,
+          accounts,
+          localContainers,
+          localAccounts);
     } catch (IOException | RuntimeException e) {
       if (containers != null) {
         containers.close();
@@ -124,7 +136,8 @@ final class ContainerService implements AutoCloseable {
       Cluster cluster,
       SharedRuntime runtime,
       LocalDevices containersHere,
-      LocalDevices accountsHere) {
+      LocalDevices accountsHere,
+      OwnLogs logs) {
     return new ContainerServer(
         config,
         new org.martlet.containerserver.server.ListingClusterView(
@@ -146,7 +159,8 @@ final class ContainerService implements AutoCloseable {
             containersHere),
         new RingListings(
             cluster.containerRing(), cluster.accountRing(), containersHere, accountsHere),
-        runtime.client());
+        runtime.client(),
+        logs);
   }
 
   private static Addressee addressee(LocalDevices here, RingHolder ring, SharedRuntime runtime) {
@@ -170,6 +184,11 @@ final class ContainerService implements AutoCloseable {
         ServerMeters.of(runtime.metrics().registry(), name, UrlForm.STORAGE),
         runtime.accessLog(name),
         runtime.clock());
+  }
+
+  /// The listings, for an object service on the same devices.
+  OwnListings own() {
+    return own;
   }
 
   /// The ports of the services.

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,9 +22,7 @@ public final class LocalDevices implements Predicate<RingDevice> {
   private final String host;
   private final int port;
   private final Network network;
-
-  /// For each name of a ring, the addresses by which it is this machine; none if it is another.
-  private final ConcurrentHashMap<String, Set<InetAddress>> known = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Boolean> known = new ConcurrentHashMap<>();
 
   private volatile Own own;
 
@@ -50,6 +47,12 @@ public final class LocalDevices implements Predicate<RingDevice> {
       List<InetAddress> listening = network.lookUp(host);
       boolean all = listening.stream().anyMatch(InetAddress::isAnyLocalAddress);
       return new Own(all, all ? network.ofMachine() : Set.copyOf(listening));
+    }
+
+    boolean isCutOff() {
+      return all
+          && addresses.stream()
+              .allMatch(one -> one.isLoopbackAddress() || one.isLinkLocalAddress());
     }
 
     /// A machine's own name often has the address 127.0.1.1, which no interface lists.
@@ -85,31 +88,40 @@ public final class LocalDevices implements Predicate<RingDevice> {
   @Override
   public boolean test(RingDevice device) {
     // The name of another machine that no longer exists: certainly not this one.
-    return device.port() == port
-        && !known.computeIfAbsent(device.ip(), name -> ownOf(name, Set.of())).isEmpty();
+    return device.port() == port && known.computeIfAbsent(device.ip(), ip -> isOwn(ip, false));
+  }
+
+  /// Whether an address is known to be this process's; never blocks.
+  boolean isKnownHere(Endpoint server) {
+    return server.port() == port && known.getOrDefault(server.host(), false);
   }
 
   /// Follows changes of names and of this machine's addresses. If a name cannot be looked up now,
   /// the last result stays. Blocks.
   void refresh() throws IOException {
-    own = Own.of(host, network);
-    known.replaceAll(this::ownOf);
+    readOwn();
+    known.replaceAll(this::isOwn);
   }
 
-  /// A name that keeps its address stays this machine's, also while no interface has the address:
-  /// else a link that is down for a moment would cost the devices their places in the rings.
-  private Set<InetAddress> ownOf(String name, Set<InetAddress> before) {
+  /// A machine that is cut off keeps its addresses: else a link that is down for a moment would
+  /// cost the devices their places in the rings.
+  private void readOwn() throws IOException {
+    Own now = Own.of(host, network);
+    if (!now.isCutOff()) {
+      own = now;
+    }
+  }
+
+  private boolean isOwn(String ip, boolean wasOwn) {
     try {
-      List<InetAddress> addresses = network.lookUp(name);
-      if (!before.isEmpty() && Collections.disjoint(addresses, before)) {
-        // The machine may have got the new address during the lookup.
-        own = Own.of(host, network);
+      List<InetAddress> addresses = network.lookUp(ip);
+      if (wasOwn && addresses.stream().noneMatch(own::has)) {
+        // The machine may have got another address during the lookup.
+        readOwn();
       }
-      return addresses.stream()
-          .filter(address -> before.contains(address) || own.has(address))
-          .collect(Collectors.toUnmodifiableSet());
+      return addresses.stream().anyMatch(own::has);
     } catch (IOException e) {
-      return before;
+      return wasOwn;
     }
   }
 }

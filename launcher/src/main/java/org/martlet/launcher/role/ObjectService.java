@@ -16,6 +16,8 @@ import org.martlet.common.http.wire.BufferPool;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -55,7 +57,8 @@ final class ObjectService implements AutoCloseable {
       Cluster cluster,
       SharedRuntime runtime,
       BackgroundPage background,
-      ReconContext context)
+      ReconContext context,
+      OwnListings own)
       throws IOException {
     DeviceDirectories.check(config.devices());
     LocalDevices here = new LocalDevices(config.http().host(), config.http().port());
@@ -75,7 +78,8 @@ final class ObjectService implements AutoCloseable {
                 new BufferPool(runtime.loops(), config.memory().outgoing().bytes()),
                 runtime.clock(),
                 new SecureRandom(),
-                runtime.metrics().registry()));
+                runtime.metrics().registry()),
+            own);
     DeviceWatch watch =
         new DeviceWatch(
             config.devices(),
@@ -104,7 +108,7 @@ final class ObjectService implements AutoCloseable {
               runtime.clock());
       runtime.readiness().add(() -> whyNotReady(server));
       LocalServer local = LocalServer.of(config.http(), http.port(), watch, here);
-      runtime.reach(local.endpoint(), http);
+      runtime.reach(local.endpoint(), http, addressee);
       return new ObjectService(http, server, local);
     } catch (IOException | RuntimeException e) {
       watch.close();
@@ -211,6 +215,11 @@ final class ObjectService implements AutoCloseable {
   /// The service, for the background work of this process.
   LocalServer local() {
     return local;
+  }
+
+  /// The logs, for a container service on the same devices.
+  OwnLogs logs() {
+    return server.devices().logs();
   }
 
   /// The ports of the service.

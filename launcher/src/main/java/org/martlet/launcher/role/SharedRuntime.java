@@ -152,8 +152,8 @@ public final class SharedRuntime implements AutoCloseable {
 
   /// Has the client reach a server of this process without a connection, and other processes over
   /// links.
-  void reach(Endpoint address, HttpServer server) {
-    server.acceptLinks(key);
+  void reach(Endpoint address, HttpServer server, Addressee addressee) {
+    server.acceptLinks(key, addressee::isOwn);
     client.reach(address, server.localDoor());
   }
 

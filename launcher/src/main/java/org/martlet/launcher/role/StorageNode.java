@@ -3,8 +3,11 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.recon.ReconContext;
@@ -80,8 +83,20 @@ public final class StorageNode {
             .config();
     LiveFiles.LiveFile<BackgroundConfig> background = background(directory, runtime);
     StorageNode node = new StorageNode(directory, cluster, runtime, running);
-    ContainerService listings = node.listings(listingFile);
-    ObjectService objects = node.objects(objectFile);
+    boolean shareDisks = objectFile.devices().root().equals(listingFile.devices().root());
+    // After a crash, a device's listings wait until the objects are open.
+    CompletableFuture<OwnLogs> logs = new CompletableFuture<>();
+    ContainerService listings;
+    ObjectService objects;
+    try {
+      listings =
+          node.listings(
+              listingFile, (device, from, pages) -> logs.join().replay(device, from, pages));
+      objects = node.objects(objectFile, shareDisks ? listings.own() : OwnListings.NONE);
+      logs.complete(shareDisks ? objects.logs() : OwnLogs.NONE);
+    } finally {
+      logs.cancel(false);
+    }
     return node.begin(
         background,
         new BackgroundService.Services(
@@ -99,7 +114,7 @@ public final class StorageNode {
     LiveFiles.LiveFile<BackgroundConfig> background =
         background(ServerCommand.directoryOf(file), runtime);
     StorageNode node = new StorageNode(ServerCommand.directoryOf(file), cluster, runtime, running);
-    ObjectService objects = node.objects(config);
+    ObjectService objects = node.objects(config, OwnListings.NONE);
     BackgroundService begun =
         node.begin(background, new BackgroundService.Services(objects.local(), null, null));
     cluster.forgetSettled(runtime.timer(), begun);
@@ -116,7 +131,7 @@ public final class StorageNode {
     LiveFiles.LiveFile<BackgroundConfig> background =
         background(ServerCommand.directoryOf(file), runtime);
     StorageNode node = new StorageNode(ServerCommand.directoryOf(file), cluster, runtime, running);
-    ContainerService listings = node.listings(config);
+    ContainerService listings = node.listings(config, OwnLogs.NONE);
     BackgroundService begun =
         node.begin(
             background,
@@ -137,13 +152,13 @@ public final class StorageNode {
         .readOptional(ConfigRole.REPLICATOR, file, BackgroundConfig::read);
   }
 
-  private ObjectService objects(ObjectServerConfig config) throws IOException {
-    ObjectService service = ObjectService.start(config, cluster, runtime, page, recon);
+  private ObjectService objects(ObjectServerConfig config, OwnListings own) throws IOException {
+    ObjectService service = ObjectService.start(config, cluster, runtime, page, recon, own);
     return running.addStorage("object-server", service, service.ports());
   }
 
-  private ContainerService listings(ContainerServerConfig config) throws IOException {
-    ContainerService service = ContainerService.start(config, cluster, runtime, page, recon);
+  private ContainerService listings(ContainerServerConfig config, OwnLogs logs) throws IOException {
+    ContainerService service = ContainerService.start(config, cluster, runtime, page, recon, logs);
     return running.addStorage("container-server", service, service.ports());
   }
 

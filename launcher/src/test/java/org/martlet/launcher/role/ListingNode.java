@@ -33,6 +33,7 @@ import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
@@ -92,7 +93,8 @@ final class ListingNode implements AutoCloseable {
                 new SimpleMeterRegistry()),
             AccountTargets.NONE,
             rings,
-            client);
+            client,
+            OwnLogs.NONE);
     server.start();
     server.open(DEVICE, device);
     containers =

@@ -77,6 +77,17 @@ class LocalDevicesTest {
   }
 
   @Test
+  void anAddressThatTheMachineHasGivenUpForAnotherIsNotItsOwn() throws IOException {
+    Machine machine = new Machine();
+    LocalDevices local = new LocalDevices("0.0.0.0", 6200, machine);
+    assertThat(local.test(device("192.0.2.1", 6200))).isTrue();
+
+    machine.link = "192.0.2.2";
+    local.refresh();
+    assertThat(local.test(device("192.0.2.1", 6200))).isFalse();
+  }
+
+  @Test
   void aNameThatMovesToAnotherMachineTakesItsDevicesAlong() throws IOException {
     Machine machine = new Machine();
     LocalDevices local = new LocalDevices("0.0.0.0", 6200, machine);

@@ -51,6 +51,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -123,7 +124,8 @@ final class ObjectDevices implements AutoCloseable {
                 new BufferPool(loops, ByteSize.ofMiB(32).bytes()),
                 CLOCK,
                 new SecureRandom(),
-                new SimpleMeterRegistry()));
+                new SimpleMeterRegistry()),
+            OwnListings.NONE);
     stores.forEach(server.devices()::serve);
     http = HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, this::handle);
     reset();

@@ -2,6 +2,7 @@ package org.martlet.objectserver.outbox;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Lists;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.ownrows.LoggedRow;
+import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.common.runtime.Timers;
@@ -38,12 +41,16 @@ import org.slf4j.LoggerFactory;
 /// ([Backlog]).
 ///
 /// The target in a mark is the number of the object's replica. The update goes to the container's
-/// replica with that number modulo the number of replicas, by the ring at the time of sending.
+/// replica with that number modulo the number of replicas, by the ring at the time of sending. If
+/// that replica is on the same device, it takes the row directly ([OwnListings]).
 ///
 /// - Threads: any may call [#send]; one thread of its own makes batches and handles answers.
 public final class Outbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
   private static final int UNKNOWN_CONTAINERS = 10_000;
+
+  /// Changes of clients get their turn after so many marks.
+  private static final int CLEARED_AT_ONCE = 256;
 
   /// With fewer replicas, a majority needs all of them.
   private static final int FEWEST_WITH_A_SPARE = 3;
@@ -79,6 +86,8 @@ public final class Outbox implements AutoCloseable {
 
   private final OutboxConfig config;
   private final ContainerRing ring;
+  private final OwnListings own;
+  private final HeldMarks held = new HeldMarks(this::synced);
   private final ContainerSender.Transport transport;
   private final InstantSource clock;
   private final ScheduledExecutorService thread;
@@ -95,12 +104,14 @@ public final class Outbox implements AutoCloseable {
   public Outbox(
       OutboxConfig config,
       ContainerRing ring,
+      OwnListings own,
       HttpClient client,
       BackendSignature signature,
       InstantSource clock,
       MeterRegistry metrics) {
     this.config = config;
     this.ring = ring;
+    this.own = own;
     this.transport = new UpdateTransport(client, signature, config.timeouts());
     this.clock = clock;
     this.metrics = metrics;
@@ -187,10 +198,43 @@ public final class Outbox implements AutoCloseable {
   private CompletableFuture<List<String>> send(Delivery delivery) {
     List<ContainerNode> replicas = ring.replicas(delivery.container());
     ContainerNode node = node(delivery, replicas);
+    if (!node.device().equals(delivery.device().name())) {
+      return sendAsUpdate(delivery, node, replicas.size());
+    }
+    LoggedRow row = new LoggedRow(delivery.container(), delivery.row(), delivery.mark().sequence());
+    CompletableFuture<Optional<OwnListings.Taken>> stored =
+        own.store(node.endpoint(), node.device(), row);
+    CompletableFuture<List<String>> taken =
+        stored.thenCompose(
+            here ->
+                here.map(one -> held(delivery, node, one))
+                    .orElseGet(() -> sendAsUpdate(delivery, node, replicas.size())));
+    if (!stored.isDone()) {
+      limitWait(taken, config.answerWait().most().toMillis());
+    }
+    return taken.exceptionally(
+        failure -> {
+          faults.add(failure);
+          return List.of();
+        });
+  }
+
+  /// The backlog leaves the row alone, and its mark stays until the listing is synced.
+  private CompletableFuture<List<String>> held(
+      Delivery delivery, ContainerNode node, OwnListings.Taken taken) {
+    delivery.done().complete(Delivery.Outcome.DELIVERED);
+    if (inFlight.putIfAbsent(InFlight.of(delivery), delivery) == null) {
+      held.hold(delivery.device(), delivery.mark(), taken.synced());
+    }
+    return CompletableFuture.completedFuture(List.of(node.key()));
+  }
+
+  private CompletableFuture<List<String>> sendAsUpdate(
+      Delivery delivery, ContainerNode node, int replicas) {
     // The backlog may have been faster.
     @Nullable Delivery running =
         dispatch(delivery, node, false) ? delivery : inFlight.get(InFlight.of(delivery));
-    long patience = sender(node).patience(replicas.size() < FEWEST_WITH_A_SPARE);
+    long patience = sender(node).patience(replicas < FEWEST_WITH_A_SPARE);
     if (running == null || patience == 0) {
       return NOBODY;
     }
@@ -275,26 +319,31 @@ public final class Outbox implements AutoCloseable {
     marks.forEach(this::clear);
   }
 
+  private void synced(OutboxDevice device, List<DueMark> marks, boolean isSynced) {
+    if (isSynced) {
+      sentRows.increment(marks.size());
+      Lists.partition(marks, CLEARED_AT_ONCE).forEach(some -> clear(device, some));
+    } else {
+      landed(device, marks);
+    }
+  }
+
   private void clear(OutboxDevice device, List<DueMark> marks) {
-    device
-        .threads()
-        .execute(
-            () -> {
-              for (DueMark mark : marks) {
-                clear(device, mark);
-              }
-            });
+    device.threads().execute(() -> clearNow(device, marks));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark that stays is tried again
-  private void clear(OutboxDevice device, DueMark mark) {
-    InFlight key = new InFlight(device, mark);
+  private void clearNow(OutboxDevice device, List<DueMark> marks) {
     try {
-      device.store().clear(mark).whenComplete((cleared, failure) -> inFlight.remove(key));
+      device.store().clear(marks).whenComplete((cleared, failure) -> landed(device, marks));
     } catch (RuntimeException e) {
-      inFlight.remove(key);
+      landed(device, marks);
       faults.add(e);
     }
+  }
+
+  private void landed(OutboxDevice device, List<DueMark> marks) {
+    marks.forEach(mark -> inFlight.remove(new InFlight(device, mark)));
   }
 
   private void ended(Delivery delivery, ContainerNode node, Delivery.Outcome outcome) {

@@ -13,6 +13,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
@@ -76,13 +77,15 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
       OutboxConfig outboxConfig,
       RejoinRule rejoin,
       ObjectClusterView cluster,
-      ObjectServerEnvironment surroundings) {
+      ObjectServerEnvironment surroundings,
+      OwnListings own) {
     this.cluster = cluster;
     this.surroundings = surroundings;
     this.outbox =
         new Outbox(
             outboxConfig,
             cluster.containers(),
+            own,
             surroundings.client(),
             cluster.signature(),
             surroundings.clock(),

@@ -129,13 +129,13 @@ public interface DeviceStore extends AutoCloseable {
   /// @param limit 1 or more
   List<DueMark> dueMarks(Optional<DueMark> after, int limit) throws StoreFault;
 
-  /// Removes a mark whose update was delivered, unless the object has changed since the mark was
+  /// Removes marks whose updates were delivered, unless an object has changed since its mark was
   /// read: then the mark has a later sequence and stays.
   ///
   /// Not logged: after a crash, or an index rebuild, an update may be due again.
   ///
-  /// @return false if the mark was not there any more
-  CompletableFuture<Boolean> clear(DueMark mark);
+  /// @return false if a mark was not there any more
+  CompletableFuture<Boolean> clear(List<DueMark> marks);
 
   /// A live object that expires.
   ///

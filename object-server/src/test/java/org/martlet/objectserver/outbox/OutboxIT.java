@@ -2,6 +2,7 @@ package org.martlet.objectserver.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -29,6 +31,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.ownrows.LoggedRow;
+import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.protocol.UpdateBatch;
@@ -91,6 +95,7 @@ class OutboxIT {
     return new Outbox(
         CONFIG,
         container -> List.of(new ContainerNode(containers().endpoint(), "c0")),
+        OwnListings.NONE,
         node.client,
         node.signature,
         InstantSource.offset(node.clock, later),
@@ -149,6 +154,55 @@ class OutboxIT {
     assertThat(containers().row("c1/a/c/z")).as("index 1 by the ring").isNotNull();
     assertThat(containers().rowCount()).isEqualTo(3);
     allDelivered();
+  }
+
+  /// Makes `sda` the device of the container, with listings that take every row.
+  private List<LoggedRow> shareTheDevice(CompletableFuture<?> synced) {
+    List<LoggedRow> taken = new CopyOnWriteArrayList<>();
+    node.containerDevice = replica -> "sda";
+    node.own =
+        (server, device, row) -> {
+          taken.add(row);
+          return CompletableFuture.completedFuture(Optional.of(new OwnListings.Taken(synced)));
+        };
+    return taken;
+  }
+
+  @Test
+  void aRowForTheSameDeviceStaysDueUntilItsListingIsSynced() throws Exception {
+    CompletableFuture<Boolean> synced = new CompletableFuture<>();
+    List<LoggedRow> taken = shareTheDevice(synced);
+    put("/a/c/earlier", 1);
+    put("/a/c/between", 1);
+    Answer answer = change("PUT", 1);
+
+    assertThat(RowReport.takenBy(answer.headers()))
+        .containsExactly(containers().endpoint() + "/sda");
+    List<LoggedRow> replayed = new ArrayList<>();
+    assertThat(DueRows.replay(node.store(), taken.getLast().sequence(), replayed::addAll)).isTrue();
+    assertThat(replayed).contains(taken.getLast()).doesNotContain(taken.getFirst());
+
+    synced.complete(true);
+    allDelivered();
+  }
+
+  @Test
+  void aRowWhoseListingCannotBeSyncedIsSentAsUsual() throws Exception {
+    shareTheDevice(CompletableFuture.failedFuture(new IOException("the disk is full")));
+    put("/a/c/o", 1);
+
+    allDelivered();
+    assertThat(containers().row("sda/a/c/o")).isNotNull();
+  }
+
+  @Test
+  void aRowForAnotherDeviceIsSentAsUsual() throws Exception {
+    List<LoggedRow> taken = shareTheDevice(new CompletableFuture<>());
+    node.containerDevice = replica -> "sdb";
+    put("/a/c/o", 1);
+
+    assertThat(containers().row("sdb/a/c/o")).isNotNull();
+    assertThat(taken).isEmpty();
   }
 
   @Test

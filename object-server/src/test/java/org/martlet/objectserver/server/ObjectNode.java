@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
@@ -38,6 +39,7 @@ import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -96,6 +98,13 @@ public final class ObjectNode implements AutoCloseable {
   private final int containerReplicas;
   private final OutboxConfig outbox;
   final Map<String, String> refused = new TreeMap<>();
+
+  /// The listings on the node's own device.
+  public volatile OwnListings own = OwnListings.NONE;
+
+  /// The device of the container's replica with a number.
+  public volatile IntFunction<String> containerDevice = replica -> "c" + replica;
+
   private DeviceStore store;
   private ObjectServer server;
   private HttpServer http;
@@ -155,7 +164,8 @@ public final class ObjectNode implements AutoCloseable {
                 signature,
                 container ->
                     IntStream.range(0, containerReplicas)
-                        .mapToObj(i -> new ContainerNode(containers.endpoint(), "c" + i))
+                        .mapToObj(
+                            i -> new ContainerNode(containers.endpoint(), containerDevice.apply(i)))
                         .toList(),
                 new ObjectRings() {
                   @Override
@@ -174,7 +184,8 @@ public final class ObjectNode implements AutoCloseable {
                   }
                 }),
             new ObjectServerEnvironment(
-                client, budget, buffers, clock, new SecureRandom(), metrics));
+                client, budget, buffers, clock, new SecureRandom(), metrics),
+            (at, name, row) -> own.store(at, name, row));
     server.devices().serve("sda", store);
     refused.forEach(server.devices()::refuse);
     http = HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, server);

@@ -7,6 +7,7 @@ import static org.martlet.proxyserver.swift.ObjectFixture.pattern;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,13 +52,14 @@ class ObjectPutTest {
   }
 
   @Test
-  void tellsEachDeviceWhichReplicaItIs() throws Exception {
+  void tellsEachDeviceAnotherReplicaOfTheContainer() throws Exception {
     fixture.put(pattern(10));
-    for (int i = 0; i < 3; i++) {
-      Request request = fixture.primaries().get(i).requests().getFirst();
-      assertThat(request.headers().get(BackendHeaders.REPLICA_INDEX)).isEqualTo("" + i);
-      assertThat(request.headers().get(BackendHeaders.POLICY_INDEX)).isEqualTo("0");
-    }
+    List<Headers> heads =
+        fixture.primaries().stream().map(device -> device.requests().getFirst().headers()).toList();
+    assertThat(heads)
+        .extracting(head -> head.get(BackendHeaders.REPLICA_INDEX))
+        .containsExactlyInAnyOrder("0", "1", "2");
+    assertThat(heads).extracting(head -> head.get(BackendHeaders.POLICY_INDEX)).containsOnly("0");
   }
 
   @ParameterizedTest

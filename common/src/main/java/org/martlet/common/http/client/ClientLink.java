@@ -122,11 +122,16 @@ final class ClientLink extends LinkEnd {
       answered(take(answer.id()), answer);
     } else if (frame instanceof Frame.UseHttp refusal) {
       take(refusal.id()).useHttp();
+    } else if (frame instanceof Frame.Leaving) {
+      retire();
     } else if (frame instanceof Frame.Admitted && !isAdmitted) {
       isAdmitted = true;
       place.ready(this);
     } else {
       throw new BadMessage("a frame that is out of place");
+    }
+    if (isRetired && sent.isEmpty()) {
+      close();
     }
   }
 

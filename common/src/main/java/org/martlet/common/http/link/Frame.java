@@ -24,6 +24,9 @@ public sealed interface Frame {
 
   record Answer(int id, int status, Headers headers, Chunk body) implements Frame {}
 
+  /// The server stops: the client should send no further request, and close when all are answered.
+  record Leaving() implements Frame {}
+
   /// Instead of an answer: the request should be sent as HTTP.
   record UseHttp(int id) implements Frame {}
 }

@@ -31,6 +31,7 @@ public final class FrameCodec {
   private static final byte ASK = 3;
   private static final byte ANSWER = 4;
   private static final byte USE_HTTP = 5;
+  private static final byte LEAVING = 6;
 
   /// Codes below this one are numbers of names. After it, a name follows and gets the next number.
   private static final int NEW_NAME = 254;
@@ -68,6 +69,7 @@ public final class FrameCodec {
         switch (frame) {
           case Frame.Proof proof -> begin(PROOF, 0, 0);
           case Frame.Admitted admitted -> begin(ADMITTED, 0, 0);
+          case Frame.Leaving leaving -> begin(LEAVING, 0, 0);
           case Frame.UseHttp refusal -> begin(USE_HTTP, refusal.id(), 0);
           case Frame.Ask ask -> {
             int bytes = ask.method().length() + ask.target().length() + bytesOf(ask.headers());
@@ -130,6 +132,7 @@ public final class FrameCodec {
           switch (kind) {
             case PROOF -> new Frame.Proof(rest(in));
             case ADMITTED -> new Frame.Admitted();
+            case LEAVING -> new Frame.Leaving();
             case USE_HTTP -> new Frame.UseHttp(id);
             case ASK -> new Frame.Ask(id, text(in), text(in), fields(in), rest(in));
             case ANSWER -> new Frame.Answer(id, status(in), fields(in), rest(in));

@@ -64,8 +64,13 @@ public final class LocalClient implements HttpClient {
 
   @Override
   public boolean isConnected(Endpoint to) {
+    return isLocal(to) || network.isConnected(to);
+  }
+
+  @Override
+  public boolean isLocal(Endpoint to) {
     LocalDoor door = doors.get(to);
-    return (door != null && door.isOpen()) || network.isConnected(to);
+    return door != null && door.isOpen();
   }
 
   /// Ends requests whose timeout is over.

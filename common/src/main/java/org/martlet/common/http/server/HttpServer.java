@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.martlet.common.config.DurationText;
 import org.martlet.common.http.HttpHandler;
@@ -130,13 +131,16 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /// Lets clients that have this key turn connections into links.
-  public void acceptLinks(PeerKey key) {
-    state.acceptLinks(key);
+  ///
+  /// @param isOwn whether a `Host` names this server. Else the holder of another server's address
+  ///     could pass a challenge on to that server's clients, and be admitted with their proof
+  public void acceptLinks(PeerKey key, Predicate<String> isOwn) {
+    state.acceptLinks(new ServerState.LinkRule(key, isOwn));
   }
 
   /// The way in for requests of this process.
   public LocalDoor localDoor() {
-    return new LocalDoor(state);
+    return new LocalDoor(state, state::isLeaving);
   }
 
   /// The bound port, even if the system chose it.

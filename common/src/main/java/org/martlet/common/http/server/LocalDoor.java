@@ -2,6 +2,7 @@ package org.martlet.common.http.server;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.martlet.common.http.Request;
 
 /// Accepts requests without a connection of their own: from the server's own process, or over a
@@ -10,14 +11,17 @@ import org.martlet.common.http.Request;
 /// - Threads: any.
 public final class LocalDoor {
   private final ServerState server;
+  private final BooleanSupplier isShut;
 
-  LocalDoor(ServerState server) {
+  /// @param isShut whether the server's stop has come so far that nothing is let in
+  LocalDoor(ServerState server, BooleanSupplier isShut) {
+    this.isShut = isShut;
     this.server = server;
   }
 
   /// Whether the server accepts such requests. It does not once it has begun to stop.
   public boolean isOpen() {
-    return !server.isLeaving();
+    return !isShut.getAsBoolean();
   }
 
   /// Admits a request. It counts as a connection.
@@ -29,7 +33,7 @@ public final class LocalDoor {
     if (!server.admit(visit)) {
       return Optional.empty();
     }
-    if (server.isLeaving()) {
+    if (!isOpen()) {
       // It may have closed in between, and would not wait for this.
       server.left(visit);
       return Optional.empty();

@@ -89,6 +89,11 @@ public final class LocalVisit implements ServerState.Guest {
     } else {
       trace.gone(received, sent);
     }
+    leave();
+  }
+
+  /// Ends the visit without counting it, because the request will come again.
+  void leave() {
     server.requestEnded();
     server.left(this);
   }

@@ -452,8 +452,8 @@ final class ServerConnection extends Connection implements ServerState.Guest {
       throw new BadMessage(hosts > 1 ? "There are two Host headers." : "There is no Host header.");
     }
     Framing framing = Framing.ofRequest(headers, line.minor());
-    PeerKey key = server.linkKey();
-    if (key != null && LinkUpgrade.isAsked(headers) && !misdirected) {
+    PeerKey key = LinkUpgrade.isAsked(headers) ? server.linkKey(headers.getOr("Host", "")) : null;
+    if (key != null && !misdirected) {
       becomeLink(new ServerLink(server, key, headers.getOr("Host", ""), remoteAddress()), framing);
       return false;
     }

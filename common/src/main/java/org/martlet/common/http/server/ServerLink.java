@@ -27,8 +27,8 @@ import org.martlet.common.runtime.FatalErrors;
 /// The server's end of a link. Its requests come in through the [LocalDoor], so they are counted,
 /// logged and waited for like all others.
 ///
-/// - Bounds: [#MAX_HELD] bytes of unanswered requests, from the [HeadBudget]; further ones are sent
-///   back to HTTP. Nothing is read while the client takes no answers.
+/// - Bounds: [#MAX_HELD] bytes of unanswered requests, from the first half of the [HeadBudget];
+///   further ones are sent back to HTTP. Nothing is read while the client takes no answers.
 /// - Threads: its event loop; handlers answer on any.
 @SuppressWarnings("FutureReturnValueIgnored") // failures are answered for
 final class ServerLink extends LinkEnd implements ServerState.Guest {
@@ -57,7 +57,7 @@ final class ServerLink extends LinkEnd implements ServerState.Guest {
   /// @param host as the client has named this server
   ServerLink(ServerState server, PeerKey key, String host, InetSocketAddress client) {
     this.server = server;
-    this.door = new LocalDoor(server);
+    this.door = new LocalDoor(server, server::isDraining);
     this.key = key;
     this.host = host;
     this.client = client;
@@ -132,7 +132,7 @@ final class ServerLink extends LinkEnd implements ServerState.Guest {
         new Request(
             ask.method(), ask.target(), ask.headers().set("Host", host), Body.of(ask.body()));
     Optional<LocalVisit> visit =
-        held + bytes <= MAX_HELD && memory.hold(held + bytes)
+        held + bytes <= MAX_HELD && server.heads().isAmple() && memory.hold(held + bytes)
             ? door.enter(request, client, this::closeNow)
             : Optional.empty();
     held += bytes;
@@ -177,7 +177,11 @@ final class ServerLink extends LinkEnd implements ServerState.Guest {
         () -> {
           boolean isHeard = !isGone;
           end(answer, asked.bytes());
-          asked.visit().end(isHeard, asked.declaredLength(), answer.body().size());
+          if (answer instanceof Frame.UseHttp) {
+            asked.visit().leave();
+          } else {
+            asked.visit().end(isHeard, asked.declaredLength(), answer.body().size());
+          }
         };
     if (!onLoop(sending)) {
       asked.visit().end(false, asked.declaredLength(), 0);
@@ -188,8 +192,11 @@ final class ServerLink extends LinkEnd implements ServerState.Guest {
     held -= bytes;
     memory.hold(held);
     if (!isGone) {
+      if (server.isLeaving()) {
+        send(new Frame.Leaving());
+      }
       send(answer);
-      if (held == 0 && server.isLeaving()) {
+      if (held == 0 && server.isDraining()) {
         close();
       }
     }

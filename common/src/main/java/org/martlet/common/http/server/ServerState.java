@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PeerKey;
@@ -31,7 +32,7 @@ public final class ServerState {
   private final Condition emptied = lock.newCondition();
   private volatile Phase phase = Phase.SERVING;
   private volatile boolean hurried;
-  private volatile @Nullable PeerKey linkKey;
+  private volatile @Nullable LinkRule links;
 
   /// What occupies a place in the server: a connection, or a request that came without one.
   interface Guest {
@@ -41,6 +42,8 @@ public final class ServerState {
     /// Leaves in any state.
     void closeNow();
   }
+
+  record LinkRule(PeerKey key, Predicate<String> isOwn) {}
 
   private enum Phase {
     SERVING,
@@ -95,13 +98,14 @@ public final class ServerState {
     return discards;
   }
 
-  void acceptLinks(PeerKey key) {
-    linkKey = key;
+  void acceptLinks(LinkRule rule) {
+    links = rule;
   }
 
-  /// Null if no link is accepted now.
-  @Nullable PeerKey linkKey() {
-    return isLeaving() ? null : linkKey;
+  /// Null if no link is accepted now under that name.
+  @Nullable PeerKey linkKey(String host) {
+    LinkRule rule = links;
+    return rule == null || isLeaving() || !rule.isOwn().test(host) ? null : rule.key();
   }
 
   /// Whether the server is stopping: every connection ends after its next answer.

@@ -34,6 +34,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
   private final HeadBuilder heads = new HeadBuilder();
   private @Nullable ChannelHandlerContext context;
   private @Nullable Input input;
+  private @Nullable Connection successor;
   private boolean reading;
   private boolean inRead;
   private boolean flushDue;
@@ -126,9 +127,15 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
   /// Gives the channel to another protocol. For this connection, that is as if it were closed.
   /// There must be no input left.
   protected final void handOver(Connection next) {
+    successor = next;
     channel().pipeline().replace(this, null, next);
     channelInactive(ctx());
     next.channelActive(next.ctx());
+  }
+
+  /// Netty goes on asking the channel's first connection.
+  private boolean holdsEnough() {
+    return successor == null ? input().readable() >= MAX_HELD : successor.holdsEnough();
   }
 
   /// Flushes after the present events.
@@ -146,8 +153,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
     input = new Input(ctx.alloc());
     ctx.channel()
         .config()
-        .setRecvByteBufAllocator(
-            new PacedReads(() -> input().readable() >= MAX_HELD, NetworkBuffers::arePlenty));
+        .setRecvByteBufAllocator(new PacedReads(this::holdsEnough, NetworkBuffers::arePlenty));
   }
 
   @Override

@@ -19,9 +19,11 @@ public final class HeadBudget {
   private static final long MOST = 256 << 20;
 
   private final AtomicLong free;
+  private final long half;
 
   public HeadBudget(long bytes) {
     this.free = new AtomicLong(bytes);
+    this.half = bytes / 2;
   }
 
   /// The budget for a heap of that size.
@@ -32,6 +34,11 @@ public final class HeadBudget {
   /// The free bytes.
   public long free() {
     return free.get();
+  }
+
+  /// Whether more than half is free.
+  public boolean isAmple() {
+    return free.get() > half;
   }
 
   public Share share() {

@@ -49,7 +49,7 @@ class FrameCodecTest {
     random.nextBytes(body);
     return switch (random.nextInt(8)) {
       case 0 -> new Frame.Proof(Chunk.of(body));
-      case 1 -> new Frame.Admitted();
+      case 1 -> random.nextBoolean() ? new Frame.Admitted() : new Frame.Leaving();
       case 2 -> new Frame.UseHttp(random.nextInt());
       case 3, 4 -> new Frame.Ask(random.nextInt(), "PUT", "/d/1/a?b", headers, Chunk.of(body));
       default -> new Frame.Answer(random.nextInt(), 200 + body.length, headers, Chunk.of(body));

@@ -117,7 +117,7 @@ class LinkIT {
   }
 
   private void awaitLink() {
-    both.server().acceptLinks(serverKey);
+    both.server().acceptLinks(serverKey, host -> true);
     await("a link", () -> way(call("/d/o")).equals("link"));
   }
 
@@ -158,8 +158,13 @@ class LinkIT {
     assertThat(way(call("/d/o", "Odd", " blanks "))).isEqualTo("http");
   }
 
-  @Test
-  void aServerWithoutLinksIsAskedForOneOnlyOnce() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aServerWithoutLinksUnderThisNameIsAskedForOneOnlyOnce(boolean hasAnotherName)
+      throws Exception {
+    if (hasAnotherName) {
+      both.server().acceptLinks(serverKey, "another:6200"::equals);
+    }
     for (int i = 0; i < 20; i++) {
       assertThat(way(call("/d/o"))).isEqualTo("http");
     }
@@ -239,10 +244,26 @@ class LinkIT {
     assertThat(faultOf(call("/d/o").response()).kind()).isEqualTo(HttpFault.Kind.CONNECT);
   }
 
+  @Test
+  void aLinkIsServedDuringTheGraceAndThenLeft() throws Exception {
+    both.close();
+    Duration grace = Duration.ofSeconds(20);
+    both =
+        Loopback.serving(
+            this::handle, config -> config.withTimeouts(config.timeouts().withGrace(grace)));
+    awaitLink();
+    Thread stopping = Thread.ofPlatform().start(both.server()::close);
+    await("the door is shut", () -> !both.server().localDoor().isOpen());
+
+    assertThat(way(call("/d/o"))).isEqualTo("link");
+    both.server().hurry();
+    stopping.join();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"no proof", "another secret", "another challenge", "a long frame"})
   void aStrangerGetsNoRequestThrough(String attempt) throws IOException {
-    both.server().acceptLinks(serverKey);
+    both.server().acceptLinks(serverKey, "h"::equals);
     try (Socket socket = new Socket("127.0.0.1", both.server().port())) {
       socket.setSoTimeout(20_000);
       String head = "GET /healthcheck HTTP/1.1\r\nHost: h\r\nUpgrade: martlet-link/1\r\n\r\n";

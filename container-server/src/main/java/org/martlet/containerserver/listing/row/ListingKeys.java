@@ -68,6 +68,11 @@ public final class ListingKeys {
     return new byte[] {0, 2};
   }
 
+  /// The key of the sequence in the objects' log from which rows may not be synced.
+  public static byte[] replayFrom() {
+    return new byte[] {0, 4};
+  }
+
   public static byte[] filling(ListingKind kind) {
     return new byte[] {0, 3, kind.code()};
   }

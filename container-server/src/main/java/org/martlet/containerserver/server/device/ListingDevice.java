@@ -234,6 +234,11 @@ public final class ListingDevice {
     return space.level() == SpaceGauge.Level.AMPLE;
   }
 
+  /// The same as of the last measurement; never blocks.
+  public boolean hadSpace() {
+    return space.lastSpace().isPresent() && space.lastLevel() == SpaceGauge.Level.AMPLE;
+  }
+
   /// @throws Refused 507 if there is no more free space than the reserve
   public void checkSpace() {
     if (!hasSpace()) {

@@ -443,7 +443,15 @@ final class GroupCommit {
   }
 
   private void clear(Request.Clear request) throws KeyValueFault {
-    DueMark mark = request.mark();
+    int cleared = 0;
+    for (DueMark mark : request.marks()) {
+      cleared += clear(mark) ? 1 : 0;
+    }
+    boolean wereDue = cleared == request.marks().size();
+    answers.add(() -> request.answer().complete(wereDue));
+  }
+
+  private boolean clear(DueMark mark) throws KeyValueFault {
     IndexEntry entry = change.get(mark.key());
     long bit = 1L << mark.target();
     boolean isDue =
@@ -451,7 +459,7 @@ final class GroupCommit {
     if (entry != null && isDue) {
       change.set(mark.key(), entry, entry.withoutDue(bit));
     }
-    answers.add(() -> request.answer().complete(isDue));
+    return isDue;
   }
 
   /// Runs between two groups: the index has all changes of this group and none of the next.

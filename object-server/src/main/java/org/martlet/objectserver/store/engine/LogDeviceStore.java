@@ -477,9 +477,9 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public CompletableFuture<Boolean> clear(DueMark mark) {
+  public CompletableFuture<Boolean> clear(List<DueMark> marks) {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    if (parts.health().isOver() || queue.add(new Request.Clear(mark, answer)) != null) {
+    if (parts.health().isOver() || queue.add(new Request.Clear(marks, answer)) != null) {
       answer.complete(false);
     }
     return answer;

@@ -85,8 +85,8 @@ sealed interface Request {
     }
   }
 
-  /// A listing update was delivered.
-  record Clear(DueMark mark, CompletableFuture<Boolean> answer) implements Request {
+  /// Listing updates were delivered.
+  record Clear(List<DueMark> marks, CompletableFuture<Boolean> answer) implements Request {
     @Override
     public long bytes() {
       return 0;

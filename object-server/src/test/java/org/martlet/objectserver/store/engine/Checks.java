@@ -175,7 +175,7 @@ final class Checks {
   /// Returns when all that follows the answers so far is done. The committer has done its part once
   /// it has answered another request.
   static void settle(LogDeviceStore store) {
-    assertThat(store.clear(new DueMark(Samples.key(999), 0, 1)).join()).isFalse();
+    assertThat(store.clear(List.of(new DueMark(Samples.key(999), 0, 1))).join()).isFalse();
     store.removeBlobs();
   }
 }

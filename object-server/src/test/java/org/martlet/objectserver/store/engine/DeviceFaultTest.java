@@ -486,7 +486,7 @@ class DeviceFaultTest {
     try (LogDeviceStore store = open(databases)) {
       DueMark mark = new DueMark(Samples.key(1), 0, 1);
       databases.damagedReads.set(1);
-      assertThat(store.clear(mark).join()).isFalse();
+      assertThat(store.clear(List.of(mark)).join()).isFalse();
       assertThat(store.status()).isInstanceOf(DeviceStatus.Offline.class);
       assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Unavailable.class);
     }
@@ -508,7 +508,7 @@ class DeviceFaultTest {
               DueTargets.NONE);
       assertThat(store.submit(broken).join()).isInstanceOf(MutationOutcome.Unavailable.class);
       assertThat(store.status()).isInstanceOf(DeviceStatus.Offline.class);
-      assertThat(store.clear(new DueMark(Samples.key(1), 0, 1)).join()).isFalse();
+      assertThat(store.clear(List.of(new DueMark(Samples.key(1), 0, 1))).join()).isFalse();
     }
   }
 

@@ -196,7 +196,7 @@ class LogDeviceStoreTest {
       assertThat(store.submit(drop).join()).isInstanceOf(MutationOutcome.PreconditionFailed.class);
       List<DueMark> marks = store.dueMarks(Optional.empty(), 10);
       assertThat(marks).hasSize(1);
-      assertThat(store.clear(marks.getFirst()).join()).isTrue();
+      assertThat(store.clear(List.of(marks.getFirst())).join()).isTrue();
       assertThat(store.submit(drop).join()).isEqualTo(new MutationOutcome.Forgotten());
     }
   }
@@ -315,11 +315,11 @@ class LogDeviceStoreTest {
       assertThat(due).extracting(DueMark::target).containsExactly(2, 63, 0);
       assertThat(store.dueMarks(Optional.of(due.get(0)), 1)).containsExactly(due.get(1));
       store.submit(Samples.post(1, 200, false)).join();
-      assertThat(store.clear(due.get(0)).join()).isFalse();
+      assertThat(store.clear(List.of(due.get(0))).join()).isFalse();
       List<DueMark> changed = store.dueMarks(Optional.empty(), 10);
       assertThat(changed).extracting(DueMark::target).containsExactly(0, 2, 63);
-      assertThat(store.clear(changed.get(1)).join()).isTrue();
-      assertThat(store.clear(changed.get(1)).join()).isFalse();
+      assertThat(store.clear(List.of(changed.get(1))).join()).isTrue();
+      assertThat(store.clear(List.of(changed.get(1))).join()).isFalse();
     }
     try (DeviceStore store = machine.open()) {
       assertThat(store.dueMarks(Optional.empty(), 10))

@@ -246,7 +246,7 @@ final class SteppedDevice implements AutoCloseable {
     answer = both;
     next = List.of(afterFirst, after);
     store
-        .clear(new DueMark(NOBODY, 0, 1))
+        .clear(List.of(new DueMark(NOBODY, 0, 1)))
         .thenCompose(none -> store.submit(first).thenAcceptBoth(store.submit(second), (a, b) -> {}))
         .whenComplete((done, failure) -> both.complete(done))
         .join();

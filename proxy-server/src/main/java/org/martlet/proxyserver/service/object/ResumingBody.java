@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// - Another device's copy is taken only if data timestamp, ETag and size are the same.
 /// - A whole object's CRC-32C is checked before its last piece is passed on. If it is wrong, the
-///   body fails, so that the client sees a broken transfer instead of wrong content.
+///   body fails, so that the client sees a broken transfer instead of wrong content. A device of
+///   this process has verified the very buffers that are passed on, so this is left out then.
 /// - Threads: one consumer; continues on event loops; nothing blocks.
 final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
@@ -59,7 +60,8 @@ final class ResumingBody implements Body {
     this.range = range;
     this.node = node;
     this.current = answer.body();
-    boolean checked = answer.status() == 200 && first.crc32c().isPresent();
+    boolean checked =
+        answer.status() == 200 && first.crc32c().isPresent() && !cluster.client().isLocal(node);
     this.crc = checked ? new CRC32C() : null;
   }
 
