@@ -212,6 +212,7 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
   @Override
   protected void closed(Throwable cause) {
     if (input == null) {
+      input().release();
       return;
     }
     inputDeadline().cancel();

@@ -7,7 +7,6 @@ import io.netty.channel.WriteBufferWaterMark;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.wire.EventLoops;
 
@@ -72,10 +71,10 @@ final class ClientState {
     connections.decrementAndGet();
   }
 
-  /// A bootstrap for connections, on the caller's loop if it runs on one.
-  Bootstrap bootstrap(@Nullable EventLoop loop, Duration timeout) {
+  /// A bootstrap for connections of that loop.
+  Bootstrap bootstrap(EventLoop loop, Duration timeout) {
     return new Bootstrap()
-        .group(loop == null ? loops.group() : loop)
+        .group(loop)
         .channel(loops.clientChannel())
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.max(1, timeout.toMillis()))
         .option(ChannelOption.TCP_NODELAY, true)

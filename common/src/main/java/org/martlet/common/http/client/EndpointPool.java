@@ -299,13 +299,27 @@ final class EndpointPool {
 
   private void connect(ClientCall call, InetSocketAddress address) {
     EventLoop current = client.loops().current();
+    if (current != null) {
+      connect(call, address, current);
+      return;
+    }
+    EventLoop loop = client.loops().group().next();
+    try {
+      loop.execute(() -> orFail(call, () -> connect(call, address, loop)));
+    } catch (RejectedExecutionException e) {
+      connectFailed(call, "this side is shutting down", e);
+    }
+  }
+
+  /// On the loop: the connection must have its call before it reads what a server says first.
+  private void connect(ClientCall call, InetSocketAddress address, EventLoop loop) {
     ClientConnection connection = new ClientConnection(this);
     try {
       Optional<SslHandler> tls =
           client.tls().handler(client.loops().allocator(), endpoint, call.timeouts().connect());
       ChannelFuture connected =
           client
-              .bootstrap(current, call.timeouts().connect())
+              .bootstrap(loop, call.timeouts().connect())
               .handler(tls.isEmpty() ? connection : both(tls.get(), connection))
               .connect(address);
       connected.addListener(

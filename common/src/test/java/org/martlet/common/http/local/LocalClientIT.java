@@ -289,11 +289,16 @@ class LocalClientIT {
     server.close();
   }
 
+  /// Many, because the refusal races with the client's first step on its new connection.
   @Test
   void moreRequestsThanConnectionsAreRefused() throws Exception {
     try (Loopback server = Loopback.serving(later, config -> config.withMaxConnections(1))) {
       HttpClient.Call first = send(server, get("/a"));
-      assertThat(Loopback.get(send(server, get("/b")).response()).status()).isEqualTo(503);
+      for (int i = 0; i < 1000; i++) {
+        Response refusal = Loopback.get(send(server, get("/b")).response());
+        refusal.body().close();
+        assertThat(refusal.status()).isEqualTo(503);
+      }
       answer.complete(Response.empty(200));
       assertThat(Loopback.get(first.response()).status()).isEqualTo(200);
     }
