@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.ProcessCosts.Cost;
+import software.amazon.awssdk.core.SdkResponse;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /// What one small request costs all servers together, in figures that do not depend on the machine:
 /// memory that is allocated, system calls that read or write, and hops from thread to thread. A
@@ -27,9 +30,11 @@ import org.martlet.e2e.ProcessCosts.Cost;
 /// requests. So what they spend when idle is subtracted, and the median of some rounds counts.
 ///
 /// The limits are a third above what was measured with the JVM's first compiler, which removes no
-/// allocations. A change that needs more raises them, and says in its commit what for.
+/// allocations; small counts have some more room. A change that needs more raises them, and says in
+/// its commit what for.
 @Tag("long")
 class RequestCostIT {
+  private static final String BUCKET = "costs";
   private static final int WARM_UP = 100;
   private static final int ROUNDS = 5;
   private static final int REQUESTS = 40;
@@ -48,6 +53,8 @@ class RequestCostIT {
 
   private record Spent(Cost cost, long nanos) {}
 
+  private record Clients(SwiftClient swift, S3Client s3) {}
+
   private interface Work {
     void run() throws Exception;
   }
@@ -65,13 +72,17 @@ class RequestCostIT {
   void smallRequestsToOneProcessStayWithinTheirBudgets() throws Exception {
     try (LocalCluster cluster = LocalCluster.up(work, QUIET)) {
       check(
-          cluster.client(),
+          cluster.url(),
           List.of(cluster.process()),
           List.of(
-              new Budget("PUT", 360, 11, 26),
-              new Budget("GET", 87, 5, 9),
-              new Budget("HEAD", 80, 4, 9),
-              new Budget("LIST", 245, 3, 11)));
+              new Budget("PUT", 270, 11, 18),
+              new Budget("GET", 68, 5, 9),
+              new Budget("HEAD", 68, 4, 9),
+              new Budget("LIST", 240, 3, 11),
+              new Budget("PutObject", 365, 11, 18),
+              new Budget("GetObject", 97, 5, 9),
+              new Budget("HeadObject", 99, 4, 9),
+              new Budget("ListObjectsV2", 272, 4, 11)));
     }
   }
 
@@ -79,21 +90,28 @@ class RequestCostIT {
   void smallRequestsToSeparateProcessesStayWithinTheirBudgets() throws Exception {
     try (NodeCluster cluster = NodeCluster.start(work, 4, QUIET)) {
       check(
-          cluster.client(),
+          cluster.url(),
           cluster.processes(),
           List.of(
-              new Budget("PUT", 380, 29, 60),
-              new Budget("GET", 101, 11, 21),
-              new Budget("HEAD", 94, 8, 19),
-              new Budget("LIST", 260, 9, 24)));
+              new Budget("PUT", 345, 22, 48),
+              new Budget("GET", 111, 8, 17),
+              new Budget("HEAD", 80, 7, 17),
+              new Budget("LIST", 252, 8, 22),
+              new Budget("PutObject", 435, 22, 48),
+              new Budget("GetObject", 135, 8, 17),
+              new Budget("HeadObject", 106, 7, 17),
+              new Budget("ListObjectsV2", 285, 9, 22)));
     }
   }
 
-  private void check(SwiftClient client, List<MartletProcess> processes, List<Budget> budgets)
+  private void check(String url, List<MartletProcess> processes, List<Budget> budgets)
       throws Exception {
-    client.createContainer("c");
+    Tenant tenant = new Tenant(url, "test");
     SoftAssertions softly = new SoftAssertions();
-    try (Closer closer = Closer.create()) {
+    try (Closer closer = Closer.create();
+        S3Client s3 = tenant.s3()) {
+      Clients client = new Clients(tenant.client(), s3);
+      client.swift().createContainer(BUCKET);
       List<ProcessCosts> counters = new ArrayList<>();
       for (MartletProcess process : processes) {
         counters.add(closer.register(new ProcessCosts(process)));
@@ -143,17 +161,36 @@ class RequestCostIT {
     return new Spent(all, System.nanoTime() - start);
   }
 
-  private void send(SwiftClient client, String verb, int requests) throws IOException {
+  /// @param verb of the Swift API, or an operation of the S3 API
+  private void send(Clients clients, String verb, int requests) throws IOException {
     byte[] body = new byte[4096];
+    SwiftClient swift = clients.swift();
+    S3Client s3 = clients.s3();
     for (int i = 0; i < requests; i++) {
+      String key =
+          String.valueOf(verb.equals("PUT") || verb.equals("PutObject") ? stored++ : i % WARM_UP);
+      String path = "/" + BUCKET + "/" + key;
       int status =
           switch (verb) {
-            case "PUT" -> client.put("/c/" + stored++, body).statusCode();
-            case "GET" -> client.get("/c/" + i % WARM_UP).statusCode();
-            case "LIST" -> client.get("/c?limit=10").statusCode();
-            default -> client.head("/c/" + i % WARM_UP).statusCode();
+            case "PUT" -> swift.put(path, body).statusCode();
+            case "GET" -> swift.get(path).statusCode();
+            case "HEAD" -> swift.head(path).statusCode();
+            case "LIST" -> swift.get("/" + BUCKET + "?limit=10").statusCode();
+            case "PutObject" ->
+                status(
+                    s3.putObject(put -> put.bucket(BUCKET).key(key), RequestBody.fromBytes(body)));
+            case "GetObject" ->
+                status(s3.getObjectAsBytes(get -> get.bucket(BUCKET).key(key)).response());
+            case "HeadObject" -> status(s3.headObject(head -> head.bucket(BUCKET).key(key)));
+            case "ListObjectsV2" ->
+                status(s3.listObjectsV2(list -> list.bucket(BUCKET).maxKeys(10)));
+            default -> throw new IllegalArgumentException(verb);
           };
       assertThat(status).isBetween(200, 299);
     }
+  }
+
+  private static int status(SdkResponse response) {
+    return response.sdkHttpResponse().statusCode();
   }
 }
