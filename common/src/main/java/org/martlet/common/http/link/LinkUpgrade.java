@@ -8,7 +8,7 @@ public final class LinkUpgrade {
   public static final String PROTOCOL = "martlet-link/1";
 
   /// The header of the answer 101 that has the challenge.
-  public static final String CHALLENGE = "X-Backend-Link-Challenge";
+  public static final String CHALLENGE = "X-Link-Challenge";
 
   private LinkUpgrade() {}
 
