@@ -58,7 +58,7 @@ final class UnsyncedRows {
   void write(List<PendingChange<?>> group, KeyValueBatch batch, long nanos, Write write)
       throws KeyValueFault {
     LongSummaryStatistics logged = new LongSummaryStatistics();
-    group.forEach(change -> change.loggedAt().ifPresent(logged::accept));
+    group.forEach(change -> change.loggedAt().ifPresent(logged));
     boolean isAllLogged = !group.isEmpty() && logged.getCount() == group.size();
     highest = Math.max(highest, logged.getMax());
     if (isAllLogged && logged.getMin() >= replayFrom) {
