@@ -36,7 +36,7 @@ public final class BackendClient {
   private final UnansweredRequests unanswered = new UnansweredRequests();
   private final Attendance attendance = new Attendance();
   private final ContestedNames contested;
-  private final LongBodies longBodies = new LongBodies();
+  private final ObjectGets gets;
 
   public BackendClient(
       HttpClient http,
@@ -52,6 +52,7 @@ public final class BackendClient {
     this.config = config;
     this.timeouts =
         new Timeouts(config.connectTimeout(), config.nodeTimeout(), config.nodeTimeout());
+    this.gets = new ObjectGets(http, signature, timeouts);
   }
 
   /// An alarm for a thread that waits for answers.
@@ -76,22 +77,15 @@ public final class BackendClient {
   /// @param slot the number of the copy: it tells the device which container replica to update
   public HttpClient.Call send(BackendNode node, int slot, BackendRequest request) {
     Request message = message(node, slot, request);
-    boolean isGet = request.method().equals("GET");
-    ObjectPath path = request.path();
     long bodyBytes = message.body().length();
-    // A listing costs too much to make it twice.
-    HttpClient.Call call =
-        isGet && (path.object() == null || longBodies.areLikely(path))
-            ? http.send(node.endpoint(), signed(node, message), timeouts)
-            : http.exchange(node.endpoint(), message, timeouts, signature);
-    if (isGet && path.object() != null) {
-      Listening.to(
-          call.response(),
-          (response, problem) -> {
-            if (response != null) {
-              longBodies.note(path, response.body().length());
-            }
-          });
+    HttpClient.Call call;
+    if (!request.method().equals("GET")) {
+      call = http.exchange(node.endpoint(), message, timeouts, signature);
+    } else if (request.path().object() == null) {
+      // A listing costs too much to make it twice.
+      call = http.send(node.endpoint(), signed(node, message), timeouts);
+    } else {
+      call = gets.send(node, request.path(), message);
     }
     return counted(node, bodyBytes, call);
   }

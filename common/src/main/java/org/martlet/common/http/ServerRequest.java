@@ -19,6 +19,12 @@ public interface ServerRequest {
     return false;
   }
 
+  /// Whether the answer's body may have [org.martlet.common.http.wire.PipedChunk]s: it goes to a
+  /// socket as it is.
+  default boolean takesPipes() {
+    return false;
+  }
+
   /// Whether the server has closed the connection because it stops. To the handler, that looks as
   /// if the client had gone.
   default boolean wasCutOff() {

@@ -63,6 +63,12 @@ public final class BackendHeaders {
   /// `true`: a listing shows current versions like other objects, not as links to themselves.
   public static final String NO_VERSION_LINKS = "X-Backend-No-Version-Links";
 
+  /// `true`: the reader of an object can verify its body itself.
+  public static final String VERIFIES = "X-Backend-Verifies";
+
+  /// In the response to such a GET, if the device leaves that to it: see [BlockSums].
+  public static final String BLOCK_SUMS = "X-Backend-Block-Checksums";
+
   /// [S3Rows#TYPE]: a container is listed in that form.
   public static final String ROW_FORM = "X-Backend-Row-Form";
 

@@ -17,6 +17,7 @@ import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
+import org.martlet.common.runtime.Pipes;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.device.Device;
@@ -28,6 +29,7 @@ import org.martlet.objectserver.server.object.ChangeHandler;
 import org.martlet.objectserver.server.object.ListingUpdates;
 import org.martlet.objectserver.server.object.ObjectCall;
 import org.martlet.objectserver.server.object.ReadHandler;
+import org.martlet.objectserver.server.object.ResponseBodies;
 import org.martlet.objectserver.server.object.Standings;
 import org.martlet.objectserver.server.peer.DigestExchange;
 import org.martlet.objectserver.server.peer.ExpiringHandler;
@@ -55,6 +57,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectServer.class);
   private static final Duration SWEEP = Duration.ofMillis(250);
   private static final Duration INSPECTION_STOP = Duration.ofSeconds(1);
+  private static final int PIPES = 64;
   private static final String METHODS = "GET, HEAD, PUT, POST, DELETE, OPTIONS";
 
   private final ObjectClusterView cluster;
@@ -68,6 +71,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   private final ReconHandler recon;
   private final InspectionHandler inspections;
   private final ScheduledExecutorService timer;
+  private final Pipes pipes = new Pipes(PIPES);
 
   /// Begins without [#devices].
   ///
@@ -98,7 +102,11 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new ChangeHandler(
             surroundings.bodies(), buffers, listings, primaries, surroundings.clock());
     this.reads =
-        new ReadHandler(primaries, buffers, readChunk, surroundings.clock(), surroundings.random());
+        new ReadHandler(
+            primaries,
+            new ResponseBodies(buffers, pipes, readChunk),
+            surroundings.clock(),
+            surroundings.random());
     this.standings = new Standings(primaries);
     this.replication = replication(listings, buffers, readChunk, rejoin);
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
@@ -261,5 +269,6 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     timer.shutdown();
     inspections.close(INSPECTION_STOP);
     devices.close();
+    pipes.close();
   }
 }

@@ -1,6 +1,9 @@
 package org.martlet.objectserver.store;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /// An object with its body, as it was when it was opened: later mutations do not change it.
 ///
@@ -29,6 +32,17 @@ public interface OpenObject extends AutoCloseable {
   /// @return the number of copied bytes: 0 only at the end of the body, or if there is no room
   /// @throws StoreFault.Damaged if a block is not what was stored: the object has been quarantined
   int read(long offset, ByteBuffer into) throws StoreFault;
+
+  /// A file that begins with the body, for a reader that verifies what it gets.
+  ///
+  /// @param checksums the CRC-32C of some blocks of 64 KiB
+  record Unverified(Path file, List<Integer> checksums) {}
+
+  /// Empty if the body has no file of its own, or its checksums cannot be read: [#read] then tells
+  /// why.
+  default Optional<Unverified> unverified(int firstBlock, int blocks) {
+    return Optional.empty();
+  }
 
   /// Releases the file or buffer; idempotent.
   @Override

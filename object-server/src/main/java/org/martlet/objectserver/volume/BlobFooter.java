@@ -104,7 +104,7 @@ final class BlobFooter {
     return entry(block) == crc(bytes.duplicate());
   }
 
-  private int entry(int block) throws DiskFault, MalformedRecord {
+  int entry(int block) throws DiskFault, MalformedRecord {
     if (block < first || block - first >= entries.limit() / CRC_BYTES) {
       int start = block / window * window;
       int count = Math.min(window, BlockChecksums.count(size) - start);

@@ -2,6 +2,7 @@ package org.martlet.objectserver.volume;
 
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
 
@@ -39,6 +40,19 @@ public final class BlobReader implements AutoCloseable {
       file.close();
       throw e;
     }
+  }
+
+  public Path path() {
+    return file.path();
+  }
+
+  /// The checksums of so many blocks.
+  public int[] checksums(int first, int count) throws DiskFault, MalformedRecord {
+    int[] sums = new int[count];
+    for (int i = 0; i < count; i++) {
+      sums[i] = footer.entry(first + i);
+    }
+    return sums;
   }
 
   /// The size of one block: 64 KiB, except for the last one.

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,8 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ObjectNode.Answer;
@@ -161,6 +164,35 @@ class FaultsIT {
         throw new AssertionError("a wrong byte left at " + i);
       }
     }
+    assertThat(node.send("HEAD", "/a/c/o").status()).as("quarantined").isEqualTo(404);
+  }
+
+  @Test
+  void leavesWholeBlocksToAReaderThatVerifiesAndLooksWhenAskedAgain() throws Exception {
+    put("/a/c/o", bytes(LARGE));
+    int bad = 2_000_000;
+    damage(bytes(LARGE), bad);
+
+    for (int first : new int[] {0, 65_536}) {
+      Answer rest =
+          node.send(
+              "GET", "/a/c/o", BackendHeaders.VERIFIES, "true", "Range", "bytes=" + first + "-");
+      byte[] stored = Arrays.copyOfRange(bytes(LARGE), first, LARGE);
+      int[] sums =
+          BlockSums.decode(rest.headers().getOr(BackendHeaders.BLOCK_SUMS, ""), stored.length);
+      for (int block = 0; block < sums.length; block++) {
+        CRC32C crc = new CRC32C();
+        crc.update(stored, block * 65_536, Math.min(65_536, stored.length - block * 65_536));
+        assertThat(sums[block]).isEqualTo((int) crc.getValue());
+      }
+      assertThat(Arrays.mismatch(rest.body(), stored)).isEqualTo(bad - first);
+    }
+    Answer partOfABlock =
+        node.send("GET", "/a/c/o", BackendHeaders.VERIFIES, "true", "Range", "bytes=1-1000000");
+    assertThat(partOfABlock.headers().contains(BackendHeaders.BLOCK_SUMS)).isFalse();
+
+    assertThat(node.send("GET", "/a/c/o", "Range", "bytes=" + bad + "-" + bad).status())
+        .isEqualTo(404);
     assertThat(node.send("HEAD", "/a/c/o").status()).as("quarantined").isEqualTo(404);
   }
 

@@ -1,6 +1,7 @@
 package org.martlet.common.http.server;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -194,6 +195,11 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
   @Override
   public InetSocketAddress remoteAddress() {
     return connection.remoteAddress();
+  }
+
+  @Override
+  public boolean takesPipes() {
+    return !isSecure() && connection.channel() instanceof UnixChannel;
   }
 
   @Override

@@ -281,6 +281,12 @@ public final class BodyWriter {
 
   private void write(Chunk chunk, int size) {
     sent += size;
+    if (chunk instanceof PipedChunk piped) {
+      flushHead();
+      unbegun = false;
+      ctx.write(piped.toRegion(ctx.channel())).addListener(onWritten);
+      return;
+    }
     if (size <= SMALL && head != null && size <= head.maxWritableBytes()) {
       head.writeBytes(chunk.bytes());
       chunk.release();

@@ -151,6 +151,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter {
   public void handlerAdded(ChannelHandlerContext ctx) {
     context = ctx;
     input = new Input(ctx.alloc());
+    ctx.channel().config().setMessageSizeEstimator(PipedChunk.SIZES);
     ctx.channel()
         .config()
         .setRecvByteBufAllocator(new PacedReads(this::holdsEnough, NetworkBuffers::arePlenty));

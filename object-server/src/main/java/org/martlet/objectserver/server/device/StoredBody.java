@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.device;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ public final class StoredBody implements Body {
   private final DeviceLane lane;
   private final ReadBuffers buffers;
   private final int chunkBytes;
+  private final Shortcut shortcut;
 
   // Where the next read begins; only one read uses it at a time.
   private int part;
@@ -44,6 +46,14 @@ public final class StoredBody implements Body {
 
   private boolean closed;
   private CompletableFuture<Chunk> ahead;
+
+  /// Gets bytes of the body without reading them; blocks on the device.
+  @FunctionalInterface
+  public interface Shortcut {
+    /// @param left the most bytes
+    /// @return empty if they must be read
+    Optional<Chunk> from(long position, long left);
+  }
 
   /// Reads the first chunk; called on one of the device's threads. Takes the ownership of the
   /// object.
@@ -54,6 +64,19 @@ public final class StoredBody implements Body {
   public StoredBody(
       OpenObject object, BodyLayout layout, DeviceLane lane, ReadBuffers buffers, int chunkBytes)
       throws StoreFault {
+    this(object, layout, lane, buffers, chunkBytes, (position, left) -> Optional.empty());
+  }
+
+  /// The same, but after the first chunk it takes what it can get from a shortcut.
+  public StoredBody(
+      OpenObject object,
+      BodyLayout layout,
+      DeviceLane lane,
+      ReadBuffers buffers,
+      int chunkBytes,
+      Shortcut shortcut)
+      throws StoreFault {
+    this.shortcut = shortcut;
     this.object = object;
     this.layout = layout;
     this.lane = lane;
@@ -185,8 +208,22 @@ public final class StoredBody implements Body {
     };
   }
 
+  private void advance(ByteRange range, int bytes) {
+    offset += bytes;
+    if (offset == range.length()) {
+      part++;
+      offset = 0;
+    }
+  }
+
   private @Nullable Chunk readStored(ByteRange range) throws StoreFault {
     long from = range.start() + offset;
+    Optional<Chunk> unread =
+        offset == 0 ? Optional.empty() : shortcut.from(from, range.end() - from);
+    if (unread.isPresent()) {
+      advance(range, unread.get().size());
+      return unread.get();
+    }
     int atOnce = object.isInMemory() ? Math.max(chunkBytes, MAX_WHOLE) : chunkBytes;
     int room = atOnce - (int) (from % ALIGNMENT);
     int wanted = (int) Math.min(room, range.end() - from);
@@ -205,11 +242,7 @@ public final class StoredBody implements Body {
       }
       Chunk chunk = buffer.toChunk();
       buffer = null;
-      offset += got;
-      if (from + got == range.end()) {
-        part++;
-        offset = 0;
-      }
+      advance(range, got);
       return chunk;
     } finally {
       if (buffer != null) {

@@ -22,8 +22,6 @@ import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Standing;
 import org.martlet.objectserver.server.device.BodyLayout;
 import org.martlet.objectserver.server.device.Primaries;
-import org.martlet.objectserver.server.device.ReadBuffers;
-import org.martlet.objectserver.server.device.StoredBody;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -39,20 +37,14 @@ import org.martlet.objectserver.store.StoreFault;
 /// A missing object is 404 whatever the conditions say: another replica may have it.
 public final class ReadHandler {
   private final Primaries primaries;
-  private final ReadBuffers buffers;
-  private final int chunkBytes;
+  private final ResponseBodies bodies;
   private final InstantSource clock;
   private final RandomGenerator random;
 
   public ReadHandler(
-      Primaries primaries,
-      ReadBuffers buffers,
-      int chunkBytes,
-      InstantSource clock,
-      RandomGenerator random) {
+      Primaries primaries, ResponseBodies bodies, InstantSource clock, RandomGenerator random) {
     this.primaries = primaries;
-    this.buffers = buffers;
-    this.chunkBytes = chunkBytes;
+    this.bodies = bodies;
     this.clock = clock;
     this.random = random;
   }
@@ -228,8 +220,7 @@ public final class ReadHandler {
   private Response body(
       int status, Headers headers, ObjectCall call, OpenObject object, BodyLayout layout)
       throws StoreFault {
-    Body body = new StoredBody(object, layout, call.device().lane(), buffers, chunkBytes);
-    return new Response(status, headers, body);
+    return new Response(status, headers, bodies.of(call, object, layout, headers));
   }
 
   private static String conditionalEtag(ObjectCall call, ObjectState state) {

@@ -1,7 +1,9 @@
 package org.martlet.objectserver.store.engine;
 
+import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
@@ -79,6 +81,16 @@ final class BlobOpenObject implements OpenObject {
     } catch (DiskFault e) {
       into.position(start);
       throw ObjectReads.readFault(e);
+    }
+  }
+
+  @Override
+  public Optional<Unverified> unverified(int firstBlock, int blocks) {
+    try {
+      return Optional.of(
+          new Unverified(reader.path(), Ints.asList(reader.checksums(firstBlock, blocks))));
+    } catch (DiskFault | MalformedRecord e) {
+      return Optional.empty();
     }
   }
 

@@ -11,8 +11,10 @@ import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.NodeIterator;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.VerifiedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.ContentRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
@@ -25,8 +27,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// - Another device's copy is taken only if data timestamp, ETag and size are the same.
 /// - A whole object's CRC-32C is checked before its last piece is passed on. If it is wrong, the
-///   body fails, so that the client sees a broken transfer instead of wrong content. A device of
-///   this process has verified the very buffers that are passed on, so this is left out then.
+///   body fails, so that the client sees a broken transfer instead of wrong content. That is left
+///   out if this process has verified each block: as the device, or in its place.
 /// - Threads: one consumer; continues on event loops; nothing blocks.
 final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
@@ -61,7 +63,10 @@ final class ResumingBody implements Body {
     this.node = node;
     this.current = answer.body();
     boolean checked =
-        answer.status() == 200 && first.crc32c().isPresent() && !cluster.client().isLocal(node);
+        answer.status() == 200
+            && first.crc32c().isPresent()
+            && !(current instanceof VerifiedBody)
+            && !cluster.client().isLocal(node);
     this.crc = checked ? new CRC32C() : null;
   }
 

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.service.object;
+package org.martlet.common.http;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// @param first offset of the first byte
 /// @param last offset of the last byte, inclusive
 /// @param total bytes of the whole object
-record ContentRange(long first, long last, long total) {
+public record ContentRange(long first, long last, long total) {
   private static final Pattern FORM = Pattern.compile("bytes (\\d{1,18})-(\\d{1,18})/(\\d{1,18})");
 
   /// Parses the text; empty if it is malformed.
-  static Optional<ContentRange> parse(@Nullable String header) {
+  public static Optional<ContentRange> parse(@Nullable String header) {
     if (header == null) {
       return Optional.empty();
     }
@@ -32,11 +32,11 @@ record ContentRange(long first, long last, long total) {
         : Optional.empty();
   }
 
-  long length() {
+  public long length() {
     return last - first + 1;
   }
 
-  ContentRange from(long offset) {
+  public ContentRange from(long offset) {
     return new ContentRange(first + offset, last, total);
   }
 
@@ -47,7 +47,7 @@ record ContentRange(long first, long last, long total) {
   }
 
   /// The form in requests.
-  String request() {
+  public String request() {
     return "bytes=" + first + "-" + last;
   }
 }

@@ -1,0 +1,65 @@
+package org.martlet.objectserver.server.object;
+
+import java.util.Optional;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.wire.PipedChunk;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.BlockSums;
+import org.martlet.common.runtime.Pipes;
+import org.martlet.objectserver.server.device.BodyLayout;
+import org.martlet.objectserver.server.device.ReadBuffers;
+import org.martlet.objectserver.server.device.StoredBody;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.StoreFault;
+
+/// Makes the bodies of responses to GET. If the reader verifies them, whole blocks of a file go
+/// from the page cache to the socket without a copy.
+///
+/// The first chunk is always read and verified here, so a replica that is damaged from its start
+/// gives an error, and no response that breaks off.
+///
+/// @param chunkBytes the most bytes to read at once
+public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
+  private static final int BLOCK = BlockSums.BLOCK_BYTES;
+
+  /// Called on one of the device's threads; takes the ownership of the object.
+  ///
+  /// @param headers of the response; they get the checksums that the reader needs
+  Body of(ObjectCall call, OpenObject object, BodyLayout layout, Headers headers)
+      throws StoreFault {
+    Optional<OpenObject.Unverified> unverified =
+        call.server().takesPipes() && call.headers().contains(BackendHeaders.VERIFIES)
+            ? unverified(object, layout)
+            : Optional.empty();
+    unverified.ifPresent(
+        blocks -> headers.set(BackendHeaders.BLOCK_SUMS, BlockSums.encode(blocks.checksums())));
+    return new StoredBody(
+        object,
+        layout,
+        call.device().lane(),
+        buffers,
+        chunkBytes,
+        (position, left) ->
+            unverified
+                .flatMap(
+                    blocks ->
+                        pipes.filled(blocks.file(), position, (int) Math.min(left, Pipes.BYTES)))
+                .map(PipedChunk::new));
+  }
+
+  private Optional<OpenObject.Unverified> unverified(OpenObject object, BodyLayout layout) {
+    long length = layout.length();
+    if (length <= chunkBytes
+        || length > BlockSums.MAX_BODY
+        || !(layout.parts().getFirst() instanceof BodyLayout.Stored only)) {
+      return Optional.empty();
+    }
+    long start = only.range().start();
+    boolean isWholeBlocks =
+        start % BLOCK == 0 && (length % BLOCK == 0 || only.range().end() == object.size());
+    return isWholeBlocks
+        ? object.unverified((int) (start / BLOCK), (int) Math.ceilDiv(length, BLOCK))
+        : Optional.empty();
+  }
+}
