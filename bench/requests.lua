@@ -5,7 +5,7 @@
 --
 -- Reads go to PREFIX-1 to PREFIX-NAMES at random. For writes, each thread has NAMES names of its own, which it uses
 -- in turn. If NAMES is 0, each request goes to a new name, and a DELETE with the same PREFIX and as many threads
--- removes what a PUT has written.
+-- removes what a PUT has written. Bodies are random. The METHOD "LIST" lists 1,000 names that begin with PREFIX.
 local ffi = require("ffi")
 ffi.cdef [[
   const void *EVP_sha256(void);
@@ -28,9 +28,9 @@ local function signer(access_key, secret_key)
   local scope, key = now:sub(1, 8) .. "/us-east-1/s3/aws4_request", "AWS4" .. secret_key
   for part in scope:gmatch("[^/]+") do key = hmac(key, part) end
   local signed, payload = "host;x-amz-content-sha256;x-amz-date", "UNSIGNED-PAYLOAD"
-  return function(method, path)
-    local canonical = ("%s\n%s\n\nhost:%s\nx-amz-content-sha256:%s\nx-amz-date:%s\n\n%s\n%s")
-      :format(method, path, wrk.headers["Host"], payload, now, signed, payload)
+  return function(method, path, query)
+    local canonical = ("%s\n%s\n%s\nhost:%s\nx-amz-content-sha256:%s\nx-amz-date:%s\n\n%s\n%s")
+      :format(method, path, query or "", wrk.headers["Host"], payload, now, signed, payload)
     local hash = hex(ffi.string(ffi.C.SHA256(canonical, #canonical, digest), 32))
     local signature = hex(hmac(key, ("AWS4-HMAC-SHA256\n%s\n%s\n%s"):format(now, scope, hash)))
     return {
@@ -54,8 +54,12 @@ local next_request
 function init(arguments)
   local method, bytes, prefix, names, user, secret = unpack(arguments)
   local fields = secret and signer(user, secret) or function() return { ["X-Auth-Token"] = user } end
-  local body = method == "PUT" and ("martlet "):rep(bytes / 8) or nil
+  local body = method == "PUT" and assert(io.open("/dev/urandom", "rb")):read(tonumber(bytes)) or nil
   local function to(name)
+    if method == "LIST" then
+      local query = (secret and "list-type=2" or "format=json&limit=1000") .. "&prefix=" .. prefix
+      return wrk.format("GET", wrk.path .. "?" .. query, fields("GET", wrk.path, query))
+    end
     local path = wrk.path .. "/" .. prefix .. "-" .. name
     return wrk.format(method, path, fields(method, path), body)
   end
@@ -68,6 +72,10 @@ function init(arguments)
     if #prepared == 0 then return to(number .. "-" .. sent) end
     return prepared[body and sent % #prepared + 1 or math.random(#prepared)]
   end
+end
+
+function done(_, latency)
+  print(("p99 in ms: %.1f"):format(latency:percentile(99) / 1000))
 end
 
 function request()
