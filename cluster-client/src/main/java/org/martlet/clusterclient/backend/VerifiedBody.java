@@ -18,7 +18,7 @@ import org.martlet.common.protocol.BlockSums;
 ///
 /// - Bounds: a block and two chunks.
 /// - Threads: one consumer; [#close] on any.
-public final class VerifiedBody implements Body {
+final class VerifiedBody implements Body {
   private final Body source;
   private final int[] sums;
   private final LongConsumer damaged;

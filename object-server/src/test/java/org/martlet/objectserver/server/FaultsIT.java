@@ -196,6 +196,20 @@ class FaultsIT {
     assertThat(node.send("HEAD", "/a/c/o").status()).as("quarantined").isEqualTo(404);
   }
 
+  @Test
+  void verifiesByItselfIfChecksumsMightNotFitBesideTheMetadata() throws Exception {
+    Headers headers = Headers.of("X-Timestamp", "1700000001.00000", "Content-Type", "text/plain");
+    for (int i = 0; i < 10; i++) {
+      headers.set("X-Object-Meta-" + i, "v".repeat(4000));
+    }
+    assertThat(node.send("PUT", "/a/c/o", Body.of(bytes(LARGE)), headers).status()).isEqualTo(201);
+
+    Answer answer = node.send("GET", "/a/c/o", BackendHeaders.VERIFIES, "true");
+
+    assertThat(answer.status()).isEqualTo(200);
+    assertThat(answer.headers().contains(BackendHeaders.BLOCK_SUMS)).isFalse();
+  }
+
   private static void readInto(Body body, List<Byte> got) throws Exception {
     for (Chunk chunk = next(body); chunk.size() > 0; chunk = next(body)) {
       byte[] bytes = new byte[chunk.size()];

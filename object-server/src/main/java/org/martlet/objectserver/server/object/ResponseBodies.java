@@ -3,6 +3,7 @@ package org.martlet.objectserver.server.object;
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.wire.PipedChunk;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BlockSums;
@@ -29,7 +30,9 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
   Body of(ObjectCall call, OpenObject object, BodyLayout layout, Headers headers)
       throws StoreFault {
     Optional<OpenObject.Unverified> unverified =
-        call.server().takesPipes() && call.headers().contains(BackendHeaders.VERIFIES)
+        call.server().takesPipes()
+                && call.headers().contains(BackendHeaders.VERIFIES)
+                && haveRoom(headers)
             ? unverified(object, layout)
             : Optional.empty();
     unverified.ifPresent(
@@ -46,6 +49,16 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
                     blocks ->
                         pipes.filled(blocks.file(), position, (int) Math.min(left, Pipes.BYTES)))
                 .map(PipedChunk::new));
+  }
+
+  /// Whether the checksums fit into the head, beside the fields that are added later.
+  private static boolean haveRoom(Headers headers) {
+    int bytes = 0;
+    for (int i = 0; i < headers.size(); i++) {
+      bytes += headers.nameAt(i).length() + headers.valueAt(i).length();
+    }
+    return bytes <= MessageLimits.DEFAULT.fieldBytes() / 2
+        && headers.size() <= MessageLimits.DEFAULT.fieldCount() / 2;
   }
 
   private Optional<OpenObject.Unverified> unverified(OpenObject object, BodyLayout layout) {

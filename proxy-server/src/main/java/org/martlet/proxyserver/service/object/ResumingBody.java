@@ -11,7 +11,6 @@ import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.NodeIterator;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
-import org.martlet.clusterclient.backend.VerifiedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.ContentRange;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// - Another device's copy is taken only if data timestamp, ETag and size are the same.
 /// - A whole object's CRC-32C is checked before its last piece is passed on. If it is wrong, the
 ///   body fails, so that the client sees a broken transfer instead of wrong content. That is left
-///   out if this process has verified each block: as the device, or in its place.
+///   out if all replicas are in this process, whose devices verify the very same buffers.
 /// - Threads: one consumer; continues on event loops; nothing blocks.
 final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
@@ -65,8 +64,7 @@ final class ResumingBody implements Body {
     boolean checked =
         answer.status() == 200
             && first.crc32c().isPresent()
-            && !(current instanceof VerifiedBody)
-            && !cluster.client().isLocal(node);
+            && !placement.members().stream().allMatch(cluster.client()::isLocal);
     this.crc = checked ? new CRC32C() : null;
   }
 
