@@ -372,6 +372,9 @@ class DiskFaultsProbeIT {
       assertThat(put(second, "d1", "o", LARGE)).isEqualTo(507);
       assertThat(get(second, "d1", "o").status()).isEqualTo(507);
       assertThat(get(first, "d1", "o").body()).isEqualTo(SMALL);
+
+      first.kill();
+      await("the free device is opened", () -> get(second, "d1", "o").status() == 200);
     }
   }
 }

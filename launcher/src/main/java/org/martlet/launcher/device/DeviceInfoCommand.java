@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
       "Show what a device is and holds: space, volumes with live and dead bytes, blobs, objects,"
           + " due listing updates, quarantine, audit, compaction.",
       "If a server has the device open, the command asks that server, with a signed request."
-          + " Otherwise it reads the device itself and locks it, so that a server that starts"
-          + " meanwhile cannot open it. Nothing is changed."
+          + " Otherwise it reads the device itself and locks it; a server that starts"
+          + " meanwhile opens it afterwards. Nothing is changed."
     },
     footer = {
       "",

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceHost;
+import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.DiskOutOfHandles;
 import org.slf4j.Logger;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// - A device is opened when it appears. If it has failed, was refused or was closed on request, it
 ///   is not tried again until it has been away, or an operator asks for it.
+/// - A device that another process has locked is opened when the lock is free.
 /// - Nothing is opened here while anything still works on the device that was here before.
 /// - Threads: one at a time; every method may block on the disk.
 final class DeviceSlot {
@@ -22,6 +24,9 @@ final class DeviceSlot {
   /// Looks at the place.
   interface Eyes {
     Sight look() throws DiskOutOfHandles;
+
+    /// Whether no process has locked this file.
+    boolean isFree(Path lock);
   }
 
   private final String name;
@@ -38,6 +43,9 @@ final class DeviceSlot {
   /// The reason, until the device has let go of its disk.
   private @Nullable String closing;
 
+  /// The lock of another process that keeps the device closed.
+  private @Nullable Path awaited;
+
   DeviceSlot(String name, Path directory, Eyes eyes, DeviceHost host) {
     this.name = name;
     this.directory = directory;
@@ -53,7 +61,7 @@ final class DeviceSlot {
     if (!open && isReleased()) {
       // A disk that fails now and then must not look like one that was mounted again.
       look()
-          .filter(now -> !now.equals(known))
+          .filter(now -> !now.equals(known) || (awaited != null && eyes.isFree(awaited)))
           .filter(now -> !(now instanceof Sight.Unreadable && known instanceof Sight.Device))
           .ifPresent(this::take);
     }
@@ -72,6 +80,7 @@ final class DeviceSlot {
 
   /// @return false if its disk hangs; closing goes on
   boolean close() {
+    awaited = null;
     if (open) {
       beginClosing("it was closed by martlet disk; 'martlet disk add' opens it again");
     }
@@ -137,6 +146,7 @@ final class DeviceSlot {
 
   private void take(Sight now) {
     known = now;
+    awaited = null;
     switch (now) {
       case Sight.Device device -> tryToOpen(device.directory());
       case Sight.NoDevice none -> refuse(none.reason());
@@ -149,6 +159,9 @@ final class DeviceSlot {
     try {
       host.open(name, found);
       open = true;
+    } catch (DeviceLocked e) {
+      awaited = e.lock();
+      refuse(e.getMessage() + "; it is opened when that one lets go of it");
     } catch (DeviceRefused e) {
       refuse(String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {

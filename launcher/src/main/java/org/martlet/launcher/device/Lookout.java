@@ -10,6 +10,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskLock;
 import org.martlet.common.disk.DiskOutOfHandles;
 import org.martlet.common.runtime.Failures;
 
@@ -52,6 +53,15 @@ final class Lookout implements DeviceSlot.Eyes {
       return new Sight.NoDevice(Failures.inWords(e));
     } catch (IOException e) {
       return new Sight.Unreadable(Failures.inWords(e));
+    }
+  }
+
+  @Override
+  public boolean isFree(Path lock) {
+    try (DiskLock taken = disk.tryLock(lock).orElse(null)) {
+      return taken != null;
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
       "Show what a device has of an object: its record, timestamps and headers, where it is"
           + " stored, whether every checksum is right, and which devices should have it.",
       "If a server has the device open, the command asks that server, with a signed request."
-          + " Otherwise it reads the device itself and locks it, so that a server that starts"
-          + " meanwhile cannot open it. Nothing is changed."
+          + " Otherwise it reads the device itself and locks it; a server that starts"
+          + " meanwhile opens it afterwards. Nothing is changed."
     },
     footer = {
       "",

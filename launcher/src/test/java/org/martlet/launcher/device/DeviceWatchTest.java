@@ -13,13 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.RealDisk;
 
 /// When a running service opens and closes a device.
-class DeviceWatchTest implements DeviceHost {
+class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes {
   private static final Sight OLD = new Sight.Device(new UUID(0, 1), Path.of("/d1"));
   private static final Sight NEW = new Sight.Device(new UUID(0, 2), Path.of("/d1"));
   private static final Sight UNMOUNTED = new Sight.NoDevice("no disk");
@@ -31,12 +32,26 @@ class DeviceWatchTest implements DeviceHost {
   private boolean hangs;
   private boolean workHangs;
   private boolean stale;
-  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), () -> sight, this);
+  private boolean locked;
+  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this);
+
+  @Override
+  public Sight look() {
+    return sight;
+  }
+
+  @Override
+  public boolean isFree(Path lock) {
+    return !locked;
+  }
 
   @Override
   public void open(String name, Path directory) throws DeviceRefused {
     calls.add("open");
     failure = Optional.empty();
+    if (locked) {
+      throw new DeviceLocked(directory, directory.resolve("lock"));
+    }
     if (stale) {
       throw new DeviceRefused("stale");
     }
@@ -142,6 +157,28 @@ class DeviceWatchTest implements DeviceHost {
     slot.open();
 
     assertThat(calls).containsExactly("open");
+  }
+
+  @Test
+  void aDeviceThatACommandReadsDuringTheStartIsOpenedAfterIt() {
+    locked = true;
+    assertThat(seeing(OLD)).last().asString().contains("in use by another process");
+    assertThat(seeing(OLD)).isEmpty();
+    locked = false;
+
+    assertThat(seeing(OLD)).containsExactly("open", "work");
+    failure = Optional.of("fsync failed");
+    assertThat(seeing(OLD)).containsExactly("stop", "release");
+  }
+
+  @Test
+  void aLockedDeviceThatAnOperatorHasClosedStaysClosed() {
+    locked = true;
+    seeing(OLD);
+    slot.close();
+    locked = false;
+
+    assertThat(seeing(OLD)).isEmpty();
   }
 
   @Test

@@ -10,4 +10,9 @@ package org.martlet.objectserver.store;
 ///     storage: replicas have to restore their content
 /// @param sweptBlobs files of uploads that were never completed
 public record RecoveryReport(
-    boolean indexRebuilt, long records, long cutBytes, long damagedBytes, long sweptBlobs) {}
+    boolean indexRebuilt, long records, long cutBytes, long damagedBytes, long sweptBlobs) {
+  /// An index is also rebuilt if the log lacks a volume or its end, whose records nobody can count.
+  public boolean mayHaveLostRecords() {
+    return damagedBytes > 0 || indexRebuilt;
+  }
+}

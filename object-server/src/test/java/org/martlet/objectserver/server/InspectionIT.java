@@ -188,4 +188,16 @@ class InspectionIT {
     assertThat(index).doesNotExist();
     node.start();
   }
+
+  @Test
+  void aLookAtADeviceLeavesNoLockFileThatItsServerMayBeUnableToOpen() throws Exception {
+    node.stop();
+    Path lock = root.resolve("sda/object.lock");
+    Files.delete(lock);
+
+    assertThat(offline(OfflineDevice::describe)).isPresent();
+
+    assertThat(lock).doesNotExist();
+    node.start();
+  }
 }

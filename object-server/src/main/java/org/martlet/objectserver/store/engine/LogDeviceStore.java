@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.Disk;
@@ -189,8 +189,7 @@ public final class LogDeviceStore implements DeviceStore {
           new DeviceOpening(config, environment, format, damagedIndex).open(health);
       LogDeviceStore store =
           new LogDeviceStore(config, environment, lock, new Named(format, times, disk), opened);
-      if (opened.report().damagedBytes() > 0 || opened.report().indexRebuilt()) {
-        // An index is rebuilt if the log lacks a volume or its end, whose records nobody can count.
+      if (opened.report().mayHaveLostRecords()) {
         store.passes.forgetCaughtUp();
       }
       store.passes.load();
@@ -204,10 +203,11 @@ public final class LogDeviceStore implements DeviceStore {
 
   private static DiskLock lock(DeviceStoreConfig config, StoreEnvironment environment)
       throws IOException {
+    Path file = config.root().resolve(LOCK);
     return environment
         .disk()
-        .tryLock(config.root().resolve(LOCK))
-        .orElseThrow(() -> new DeviceRefused(config.root() + " is in use by another process"));
+        .tryLock(file)
+        .orElseThrow(() -> new DeviceLocked(config.root(), file));
   }
 
   /// Rebuilds the index of a device from its volumes; the old index goes to quarantine.

@@ -34,8 +34,8 @@ import org.martlet.objectserver.volume.VolumeInfo;
 import org.martlet.objectserver.volume.VolumeScanner;
 import org.martlet.objectserver.volume.Volumes;
 
-/// Reads a device that no server has open. It changes nothing in the device's directory, except for
-/// the lock file, which it holds meanwhile.
+/// Reads a device that no server has open. It changes nothing in the device's directory, and holds
+/// its lock meanwhile.
 ///
 /// If the index lacks something, because the last run crashed or the index is damaged or missing,
 /// this reads it from the log: headers, names and metadata, not bodies.
@@ -95,7 +95,9 @@ public final class OfflineDevice implements AutoCloseable {
       IndexOpener indexes)
       throws IOException {
     DeviceIdentity identity = DeviceIdentity.read(disk, config.root(), clusterId);
-    Optional<DiskLock> lock = disk.tryLock(config.root().resolve(LogDeviceStore.LOCK));
+    Path file = config.root().resolve(LogDeviceStore.LOCK);
+    // If root made the file, the server's user could not lock it.
+    Optional<DiskLock> lock = disk.exists(file) ? disk.tryLock(file) : Optional.of(() -> {});
     if (lock.isEmpty()) {
       return Optional.empty();
     }
