@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.DeviceTable;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -13,7 +14,11 @@ import org.martlet.objectserver.store.engine.LogDeviceStore;
 
 /// Opens the stores of an object server's devices.
 record ObjectHost(
-    DeviceTable devices, ObjectServerConfig config, Cluster cluster, StoreEnvironment environment)
+    DeviceTable devices,
+    DeviceLogs logs,
+    ObjectServerConfig config,
+    Cluster cluster,
+    StoreEnvironment environment)
     implements DeviceHost {
   @Override
   public void open(String name, Path directory) throws IOException {
@@ -21,7 +26,15 @@ record ObjectHost(
     LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
     DeviceStoreConfig store =
         config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
-    devices.serve(name, LogDeviceStore.open(store, environment));
+    logs.opening(name);
+    try {
+      LogDeviceStore opened = LogDeviceStore.open(store, environment);
+      devices.serve(name, opened);
+      logs.opened(name, opened, opened.recovery());
+    } catch (IOException | RuntimeException | Error e) {
+      logs.closed(name);
+      throw e;
+    }
   }
 
   @Override
@@ -36,6 +49,7 @@ record ObjectHost(
 
   @Override
   public boolean release(String name, String why) {
+    logs.closed(name);
     return devices.release(name, why);
   }
 

@@ -17,7 +17,6 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.ownrows.OwnListings;
-import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -28,6 +27,7 @@ import org.martlet.launcher.device.DeviceWatch;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.recon.ReconPage;
 import org.martlet.objectserver.outbox.ContainerNode;
+import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.ObjectServer;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.server.ObjectServerEnvironment;
@@ -58,7 +58,8 @@ final class ObjectService implements AutoCloseable {
       SharedRuntime runtime,
       BackgroundPage background,
       ReconContext context,
-      OwnListings own)
+      OwnListings own,
+      DeviceLogs logs)
       throws IOException {
     DeviceDirectories.check(config.devices());
     LocalDevices here = new LocalDevices(config.http().host(), config.http().port());
@@ -85,7 +86,7 @@ final class ObjectService implements AutoCloseable {
             config.devices(),
             runtime.disk(),
             cluster.id(),
-            new ObjectHost(server.devices(), config, cluster, environment(cluster, runtime)));
+            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)));
     ReconPage recon =
         new ReconPage(
             context,
@@ -215,11 +216,6 @@ final class ObjectService implements AutoCloseable {
   /// The service, for the background work of this process.
   LocalServer local() {
     return local;
-  }
-
-  /// The logs, for a container service on the same devices.
-  OwnLogs logs() {
-    return server.devices().logs();
   }
 
   /// The ports of the service.

@@ -2,8 +2,8 @@ package org.martlet.launcher.role;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ownrows.OwnListings;
@@ -11,6 +11,7 @@ import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.recon.ReconContext;
+import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /// servers need no third process.
 public final class StorageNode {
   private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
+  private static final Duration LOG_PATIENCE = Duration.ofSeconds(30);
   private static final Path PROC = Path.of("/proc");
   private static final Path SWIFT_CONF = Path.of("/etc/swift/swift.conf");
 
@@ -84,18 +86,14 @@ public final class StorageNode {
     LiveFiles.LiveFile<BackgroundConfig> background = background(directory, runtime);
     StorageNode node = new StorageNode(directory, cluster, runtime, running);
     boolean shareDisks = objectFile.devices().root().equals(listingFile.devices().root());
-    // After a crash, a device's listings wait until the objects are open.
-    CompletableFuture<OwnLogs> logs = new CompletableFuture<>();
-    ContainerService listings;
+    DeviceLogs logs = new DeviceLogs(LOG_PATIENCE);
+    ContainerService listings = node.listings(listingFile, shareDisks ? logs : OwnLogs.NONE);
     ObjectService objects;
     try {
-      listings =
-          node.listings(
-              listingFile, (device, from, pages) -> logs.join().replay(device, from, pages));
-      objects = node.objects(objectFile, shareDisks ? listings.own() : OwnListings.NONE);
-      logs.complete(shareDisks ? objects.logs() : OwnLogs.NONE);
-    } finally {
-      logs.cancel(false);
+      objects = node.objects(objectFile, shareDisks ? listings.own() : OwnListings.NONE, logs);
+    } catch (IOException | RuntimeException e) {
+      logs.cancel();
+      throw e;
     }
     return node.begin(
         background,
@@ -114,7 +112,7 @@ public final class StorageNode {
     LiveFiles.LiveFile<BackgroundConfig> background =
         background(ServerCommand.directoryOf(file), runtime);
     StorageNode node = new StorageNode(ServerCommand.directoryOf(file), cluster, runtime, running);
-    ObjectService objects = node.objects(config, OwnListings.NONE);
+    ObjectService objects = node.objects(config, OwnListings.NONE, new DeviceLogs(LOG_PATIENCE));
     BackgroundService begun =
         node.begin(background, new BackgroundService.Services(objects.local(), null, null));
     cluster.forgetSettled(runtime.timer(), begun);
@@ -152,8 +150,9 @@ public final class StorageNode {
         .readOptional(ConfigRole.REPLICATOR, file, BackgroundConfig::read);
   }
 
-  private ObjectService objects(ObjectServerConfig config, OwnListings own) throws IOException {
-    ObjectService service = ObjectService.start(config, cluster, runtime, page, recon, own);
+  private ObjectService objects(ObjectServerConfig config, OwnListings own, DeviceLogs logs)
+      throws IOException {
+    ObjectService service = ObjectService.start(config, cluster, runtime, page, recon, own, logs);
     return running.addStorage("object-server", service, service.ports());
   }
 

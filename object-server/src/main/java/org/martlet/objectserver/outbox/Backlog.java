@@ -144,13 +144,13 @@ final class Backlog {
       List<DueMark> marks = device.store().dueMarks(after, PAGE);
       List<CompletableFuture<Delivery.Outcome>> underWay = new ArrayList<>();
       for (DueMark mark : marks) {
+        seen += outbox.isListed(device, mark) ? 0 : 1;
         Optional<Delivery> delivery = retry(mark);
         if (delivery.isPresent()) {
           note(delivery.get());
           underWay.add(delivery.get().done());
         }
       }
-      seen += marks.size();
       faulted = false;
       CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new))
           .whenComplete((done, failure) -> next(marks, underWay));

@@ -15,14 +15,14 @@ import org.slf4j.LoggerFactory;
 /// Reads the rows that are due on a device, for the listings on the same device.
 ///
 /// - Threads: any platform thread; blocks on the device.
-public final class DueRows {
+final class DueRows {
   private static final Logger LOG = LoggerFactory.getLogger(DueRows.class);
   private static final int PAGE = 500;
 
   private DueRows() {}
 
   /// See [org.martlet.common.ownrows.OwnLogs#replay].
-  public static boolean replay(DeviceStore store, long from, Consumer<List<LoggedRow>> pages) {
+  static boolean replay(DeviceStore store, long from, Consumer<List<LoggedRow>> pages) {
     boolean isWhole = true;
     try {
       List<DueMark> marks = store.dueMarks(Optional.of(DueMark.before(from)), PAGE);

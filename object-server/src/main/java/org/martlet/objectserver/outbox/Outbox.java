@@ -254,6 +254,12 @@ public final class Outbox implements AutoCloseable {
     wait.whenComplete((done, failure) -> timeout.cancel(false));
   }
 
+  /// Whether the row is in its listing, so that the mark only waits to be cleared.
+  boolean isListed(OutboxDevice device, DueMark mark) {
+    Delivery running = inFlight.get(new InFlight(device, mark));
+    return running != null && running.done().getNow(Delivery.Outcome.FAILED).isDelivered();
+  }
+
   /// Tries again to deliver a delayed update; called on one of the device's threads.
   ///
   /// @return the running delivery; empty if there is nothing to do now

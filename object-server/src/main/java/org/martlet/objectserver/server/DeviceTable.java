@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.martlet.common.http.Refused;
-import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.runtime.DeviceLane;
-import org.martlet.objectserver.outbox.DueRows;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
@@ -102,14 +100,6 @@ public final class DeviceTable {
   /// Whether any device answers requests; never blocks.
   public boolean anyAnswers() {
     return devices.values().stream().anyMatch(device -> device.store().lastStatus().answers());
-  }
-
-  /// The devices' logs, for the listings on the same devices.
-  public OwnLogs logs() {
-    return (name, from, pages) -> {
-      Device device = devices.get(name);
-      return device != null && DueRows.replay(device.store(), from, pages);
-    };
   }
 
   private Device device(String name, DeviceStore store) {

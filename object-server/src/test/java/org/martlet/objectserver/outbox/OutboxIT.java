@@ -1,6 +1,7 @@
 package org.martlet.objectserver.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -44,6 +46,7 @@ import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
+import org.martlet.objectserver.store.RecoveryReport;
 
 class OutboxIT {
   private static final Duration INTERVAL = Duration.ofMillis(20);
@@ -92,10 +95,14 @@ class OutboxIT {
 
   /// One that works on the node's device, after so much time.
   private Outbox another(Duration later) {
+    return another(later, OwnListings.NONE);
+  }
+
+  private Outbox another(Duration later, OwnListings own) {
     return new Outbox(
         CONFIG,
         container -> List.of(new ContainerNode(containers().endpoint(), "c0")),
-        OwnListings.NONE,
+        own,
         node.client,
         node.signature,
         InstantSource.offset(node.clock, later),
@@ -170,6 +177,8 @@ class OutboxIT {
 
   @Test
   void aRowForTheSameDeviceStaysDueUntilItsListingIsSynced() throws Exception {
+    // The backlog may see a mark before it is held, and send its row.
+    containers().answerWith(503);
     CompletableFuture<Boolean> synced = new CompletableFuture<>();
     List<LoggedRow> taken = shareTheDevice(synced);
     put("/a/c/earlier", 1);
@@ -183,7 +192,56 @@ class OutboxIT {
     assertThat(replayed).contains(taken.getLast()).doesNotContain(taken.getFirst());
 
     synced.complete(true);
+    containers().behave(containers()::store);
     allDelivered();
+  }
+
+  @Test
+  void aRowThatOnlyWaitsForItsSyncIsNoBacklog() throws Exception {
+    DueMark mark = leaveOne();
+    OutboxDevice device = new OutboxDevice("c0", node.store(), Runnable::run);
+    OwnListings.Taken unsynced = new OwnListings.Taken(new CompletableFuture<>());
+    try (Outbox outbox =
+        another(
+            Duration.ZERO,
+            (server, name, row) -> CompletableFuture.completedFuture(Optional.of(unsynced)))) {
+      ObjectRecord record = node.store().read(mark.key()).orElseThrow().record();
+      outbox.send(device, record, mark.sequence(), new DueTargets(1L << mark.target()), "").join();
+      outbox.attach(device);
+      eventually("a pass", () -> outbox.leftOver().getFirst().lastPass().isPresent());
+
+      assertThat(outbox.leftOver().getFirst().due()).isZero();
+      assertThat(due()).containsExactly(mark);
+    }
+  }
+
+  @Test
+  void listingsWaitForTheLogOfTheirOwnDeviceAndLearnIfItHasLostRecords() throws Exception {
+    containers().answerWith(503);
+    CompletableFuture<Boolean> synced = new CompletableFuture<>();
+    List<LoggedRow> taken = shareTheDevice(synced);
+    put("/a/c/o", 1);
+    DeviceLogs logs = new DeviceLogs(Duration.ZERO);
+    logs.opening("sda");
+    logs.opening("hung");
+    List<LoggedRow> replayed = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> isWhole =
+        CompletableFuture.supplyAsync(
+            () -> logs.replay("sda", 0, replayed::addAll), task -> new Thread(task).start());
+    assertThat(logs.replay("missing", 0, replayed::addAll)).isFalse();
+
+    logs.opened("sda", node.store(), new RecoveryReport(false, 1, 100, 0, 0));
+    assertThat(isWhole.get(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(replayed).contains(taken.getFirst());
+
+    logs.opened("sda", node.store(), new RecoveryReport(false, 1, 0, 100, 0));
+    assertThat(logs.replay("sda", 0, replayed::addAll)).as("damaged").isFalse();
+    logs.opened("sda", node.store(), new RecoveryReport(true, 1, 0, 0, 0));
+    assertThat(logs.replay("sda", 0, replayed::addAll)).as("rebuilt").isFalse();
+    logs.cancel();
+    assertThatThrownBy(() -> logs.replay("hung", 0, replayed::addAll))
+        .isInstanceOf(CancellationException.class);
+    synced.complete(true);
   }
 
   @Test
