@@ -65,7 +65,9 @@ final class LinkPlace {
     call.response()
         .whenComplete(
             (answer, failure) -> {
-              asked(answer == null || answer.status() == 101 ? PAUSE : PAUSE_AFTER_REFUSAL);
+              boolean isRefused =
+                  answer != null && answer.status() != 101 && answer.status() != 503;
+              asked(isRefused ? PAUSE_AFTER_REFUSAL : PAUSE);
               if (answer != null) {
                 answer.body().close();
               }

@@ -23,6 +23,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.server.Loopback;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.tls.ClientTlsConfig;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TestAuthority;
@@ -72,6 +73,31 @@ class TlsClientIT {
   void aServerOfTheClusterIsSpokenTo() throws Exception {
     TlsFiles files = authority.issue("server", "127.0.0.1");
     assertThat(ask(files, ClientTls.of(authority.trusted()))).isEqualTo("secure");
+  }
+
+  @Test
+  void aLinkIsMadeOverTlsToo() throws Exception {
+    BackendSignature key = BackendSignature.with(new byte[32], InstantSource.system());
+    HttpHandler tells =
+        request ->
+            CompletableFuture.completedFuture(Response.empty(request.isAdmitted() ? 204 : 200));
+    TlsFiles files = authority.issue("server", "127.0.0.1");
+    try (ServerTls tls = ServerTls.open(ServerTlsConfig.with(files), InstantSource.system());
+        Loopback both =
+            Loopback.serving(
+                tells, UnaryOperator.identity(), tls, ClientTls.of(authority.trusted()))) {
+      both.server().acceptLinks(key, host -> true);
+
+      Loopback.await(
+          "an answer over a link",
+          () ->
+              Loopback.get(
+                          both.client()
+                              .exchange(both.endpoint(), get(), Loopback.PATIENT, key)
+                              .response())
+                      .status()
+                  == 204);
+    }
   }
 
   @Test

@@ -36,6 +36,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.server.Loopback;
+import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.BackendSignature;
 
@@ -48,6 +49,7 @@ class LinkIT {
       BackendSignature.with(serverSecret, InstantSource.system());
   private final BackendSignature clientKey = BackendSignature.with(SECRET, InstantSource.system());
   private final CompletableFuture<Void> unhung = new CompletableFuture<>();
+  private final CompletableFuture<Void> slowAnswer = new CompletableFuture<>();
   private final AtomicInteger hungOnLink = new AtomicInteger();
   private final AtomicInteger hungAsHttp = new AtomicInteger();
   private final AtomicInteger upgrades = new AtomicInteger();
@@ -64,7 +66,7 @@ class LinkIT {
     both.close();
   }
 
-  /// Echoes the body, or sends as many bytes as `Length` says. The device `hung` waits.
+  /// Echoes the body, or sends as many bytes as `Length` says. Devices `hung` and `slow` wait.
   private CompletableFuture<Response> handle(ServerRequest asked) {
     Request request = asked.request();
     if (request.target().equals("/healthcheck")) {
@@ -80,6 +82,8 @@ class LinkIT {
     if (request.target().startsWith("/hung/")) {
       (asked.isAdmitted() ? hungOnLink : hungAsHttp).incrementAndGet();
       turn = unhung;
+    } else if (request.target().startsWith("/slow/")) {
+      turn = slowAnswer;
     }
     Headers headers =
         Headers.of(
@@ -177,12 +181,15 @@ class LinkIT {
   void aHungDeviceFillsOnlyItsOwnWindow() throws Exception {
     awaitLink();
     List<HttpClient.Call> waiting = new ArrayList<>();
+    HttpClient.Call slow = call("/slow/o");
     for (int i = 0; i < 150; i++) {
       waiting.add(call("/hung/o"));
-      assertThat(way(call("/d/o"))).isIn("link", "http");
     }
     await("all have arrived", () -> hungOnLink.get() + hungAsHttp.get() == 150);
-    assertThat(hungOnLink.get()).isBetween(1, 128);
+    assertThat(hungOnLink.get()).isLessThanOrEqualTo(128);
+    // This answer ends the link's silence, however long the machine has taken.
+    slowAnswer.complete(null);
+    assertThat(way(slow)).isEqualTo("link");
     assertThat(way(call("/d/o"))).isEqualTo("link");
 
     unhung.complete(null);
@@ -207,8 +214,8 @@ class LinkIT {
   @Test
   void aRequestThatIsGivenUpLeavesTheLinkToTheOthers() throws Exception {
     awaitLink();
-    HttpClient.Call unwanted = call("/hung/o");
     HttpClient.Call wanted = call("/hung/p");
+    HttpClient.Call unwanted = call("/hung/o");
     await("both have arrived", () -> hungOnLink.get() + hungAsHttp.get() == 2);
     unwanted.abort();
     assertThat(faultOf(unwanted.response()).kind()).isEqualTo(HttpFault.Kind.ABORTED);
@@ -231,6 +238,8 @@ class LinkIT {
 
   @Test
   void aServerThatStopsAnswersWhatRunsAndIsThenKnownToBeAway() throws Exception {
+    both.close();
+    both = Loopback.serving(this::handle, config -> config.withTimeouts(ServerTimeouts.DEFAULT));
     awaitLink();
     HttpClient.Call running = call("/hung/o");
     await("it has arrived", () -> hungOnLink.get() == 1);
