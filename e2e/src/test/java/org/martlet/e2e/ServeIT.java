@@ -96,12 +96,26 @@ class ServeIT {
       assertThat(second.stop()).as(second.output()).isZero();
     }
 
+    String disk = work.resolve("d2").toString();
     // Its clients go on with plain HTTP.
     try (MartletProcess third = start(Map.of(), "cluster", "init", "--serve");
         S3Client app = tenant.s3("app", "a secret of the app")) {
       third.await(Pattern.compile("S3, Swift +https://"));
       assertThat(app.getObjectAsBytes(get -> get.bucket("photos").key("cat")).asUtf8String())
           .isEqualTo("miaow");
+
+      // Commands find the home by a disk, and speak TLS.
+      assertThat(output("device-info", disk)).contains("its server at " + ADDRESS);
+      assertThat(output("segments", "--home", disk, "/AUTH_main/photos"))
+          .contains("/d1: it answered 507");
+      assertThat(third.stop()).as(third.output()).isZero();
     }
+    assertThat(output("object-server", "rebuild-index", disk)).contains("the index was rebuilt");
+  }
+
+  private static String output(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst(MartletProcess.home().resolve("martlet").toString());
+    return MartletProcess.run(command, null).output();
   }
 }

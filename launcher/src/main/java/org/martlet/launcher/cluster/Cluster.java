@@ -1,5 +1,6 @@
 package org.martlet.launcher.cluster;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,7 +29,11 @@ import org.martlet.common.config.SharedKeys;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.client.ClientTls;
+import org.martlet.common.http.client.HttpClientConfig;
+import org.martlet.common.http.client.NettyHttpClient;
+import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Sha256;
@@ -431,5 +436,10 @@ public final class Cluster {
 
   private static byte[] bytes(Secret secret) {
     return secret.reveal().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// A new client for this cluster's servers, with TLS if they use it.
+  public HttpClient client(EventLoops loops, MeterRegistry meters) {
+    return new NettyHttpClient(loops, HttpClientConfig.DEFAULT, tls(), meters);
   }
 }

@@ -20,8 +20,6 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
-import org.martlet.common.http.client.HttpClientConfig;
-import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.launcher.terminal.Sheet;
@@ -53,9 +51,7 @@ public final class NodeClient implements AutoCloseable {
     EventLoops loops = EventLoops.start();
     this.timeouts = timeouts(answer);
     this.signature = cluster.signature(InstantSource.system());
-    this.client =
-        new NettyHttpClient(
-            loops, HttpClientConfig.DEFAULT, cluster.tls(), new SimpleMeterRegistry());
+    this.client = cluster.client(loops, new SimpleMeterRegistry());
     this.closing =
         () -> {
           client.close();

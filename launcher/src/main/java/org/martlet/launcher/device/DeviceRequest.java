@@ -19,6 +19,9 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.runtime.Failures;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeOption;
+import org.martlet.launcher.machine.MachineDisk;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -27,6 +30,11 @@ import org.martlet.objectserver.store.engine.OfflineDevice;
 /// One request about a device. If a server has the device open, that server answers. Otherwise,
 /// this reads the device itself.
 final class DeviceRequest {
+  /// The help for `--cluster`.
+  static final String CLUSTER_OPTION =
+      "The cluster's file. Default: that of martlet up for a device in its data directory,"
+          + " else that in its machine's home, else /etc/martlet/cluster.toml.";
+
   private static final Path INSTALLED = Path.of("/etc/martlet/cluster.toml");
   private static final KeyValueConfig MEMORY =
       new KeyValueConfig(ByteSize.ofMiB(32), ByteSize.ofMiB(4), 2, 64);
@@ -51,7 +59,7 @@ final class DeviceRequest {
   }
 
   /// The cluster file for a device: that of `martlet up` for a device in its data directory,
-  /// otherwise the installed one.
+  /// otherwise that in its machine's home, otherwise the installed one.
   static Path clusterFileFor(Path device) {
     Path devices = device.toAbsolutePath().normalize().getParent();
     Path data = devices == null ? null : devices.getParent();
@@ -61,7 +69,7 @@ final class DeviceRequest {
         return embedded;
       }
     }
-    return INSTALLED;
+    return HomeOption.ofDisk(device).map(Home::clusterFile).orElse(INSTALLED);
   }
 
   Cluster cluster() {
@@ -80,7 +88,10 @@ final class DeviceRequest {
   /// The device's name in rings.
   String name() {
     Path name = directory.toAbsolutePath().normalize().getFileName();
-    return name == null ? "" : name.toString();
+    return HomeOption.ofDisk(directory)
+        .flatMap(home -> home.machine().diskAt(directory))
+        .map(MachineDisk::name)
+        .orElse(name == null ? "" : name.toString());
   }
 
   /// Reads a device that no server has open.

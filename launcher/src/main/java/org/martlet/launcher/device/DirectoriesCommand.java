@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceRefused;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -18,12 +19,8 @@ public abstract class DirectoriesCommand implements Callable<Integer> {
   private static final int SOME_FAILED = 1;
   private static final String ROOT = "root";
 
-  @Option(
-      names = "--cluster",
-      paramLabel = "FILE",
-      defaultValue = "/etc/martlet/cluster.toml",
-      description = "The cluster that the devices belong to; default: ${DEFAULT-VALUE}.")
-  private Path clusterFile = Path.of("/etc/martlet/cluster.toml");
+  @Option(names = "--cluster", paramLabel = "FILE", description = DeviceRequest.CLUSTER_OPTION)
+  private @Nullable Path clusterFile;
 
   @Parameters(
       paramLabel = "DIRECTORY",
@@ -40,7 +37,7 @@ public abstract class DirectoriesCommand implements Callable<Integer> {
   }
 
   protected final Path clusterFile() {
-    return clusterFile;
+    return clusterFile == null ? DeviceRequest.clusterFileFor(directories.getFirst()) : clusterFile;
   }
 
   /// @return the command's exit code

@@ -29,13 +29,7 @@ abstract class InfoCommand implements Callable<Integer> {
       description = "The device's directory, e.g. /srv/martlet/d1.")
   private Path directory = Path.of("");
 
-  @Option(
-      names = "--cluster",
-      paramLabel = "FILE",
-      description = {
-        "The cluster's file. Default: that of martlet up for a device in its data directory,"
-            + " else /etc/martlet/cluster.toml."
-      })
+  @Option(names = "--cluster", paramLabel = "FILE", description = DeviceRequest.CLUSTER_OPTION)
   private @Nullable Path clusterFile;
 
   @Option(

@@ -1,5 +1,6 @@
 package org.martlet.launcher.device;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -23,8 +24,6 @@ import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
-import org.martlet.common.http.client.HttpClientConfig;
-import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendSignature;
@@ -86,7 +85,7 @@ final class LiveServer {
     StringBuilder told =
         new StringBuilder("a server has " + name + " open, but no server answers for it:");
     try (EventLoops loops = EventLoops.start();
-        HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT)) {
+        HttpClient client = cluster.client(loops, new SimpleMeterRegistry())) {
       for (Endpoint candidate : candidates) {
         told.append("\n  ").append(candidate).append(": ");
         try {

@@ -35,6 +35,13 @@ public final class HomeOption {
     return new Homes(Optional.empty(), Path.of("/")).installed().root().equals(home.root());
   }
 
+  /// The home of the machine that a disk belongs to. Writes nothing.
+  public static Optional<Home> ofDisk(Path disk) {
+    return HomeCopies.newest(List.of(disk))
+        .map(HomeCopies::original)
+        .or(() -> new HomeOption().find().filter(home -> home.machine().diskAt(disk).isPresent()));
+  }
+
   /// Whether the command line has the option.
   public boolean isNamed() {
     return home != null;

@@ -32,6 +32,11 @@ public record Machine(
     return disks.stream().filter(disk -> disk.name().equals(name)).findFirst();
   }
 
+  public Optional<MachineDisk> diskAt(Path directory) {
+    Path path = directory.toAbsolutePath().normalize();
+    return disks.stream().filter(disk -> disk.path().equals(path)).findFirst();
+  }
+
   /// Where its disks are mounted.
   List<Path> paths() {
     return disks.stream().map(MachineDisk::path).toList();

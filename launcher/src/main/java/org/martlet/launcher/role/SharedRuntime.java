@@ -20,8 +20,6 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PeerKey;
-import org.martlet.common.http.client.HttpClientConfig;
-import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.local.LocalClient;
 import org.martlet.common.http.server.HealthPage;
 import org.martlet.common.http.server.HttpServer;
@@ -93,10 +91,7 @@ public final class SharedRuntime implements AutoCloseable {
     this.logsAllRequests = log::hasAllStorageRequests;
     this.key = cluster.signature(clock);
     this.loops = EventLoops.start();
-    this.client =
-        new LocalClient(
-            new NettyHttpClient(loops, HttpClientConfig.DEFAULT, cluster.tls(), metrics.registry()),
-            Ticker.systemTicker());
+    this.client = new LocalClient(cluster.client(loops, metrics.registry()), Ticker.systemTicker());
     timeouts.scheduleWithFixedDelay(client::sweep, 1, 1, TimeUnit.SECONDS);
     this.certificates = new Certificates(cluster.tls(), clock, metrics.registry());
     certificates.watch(timer);

@@ -1,5 +1,6 @@
 package org.martlet.launcher.segments;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -9,8 +10,6 @@ import org.martlet.background.segments.SegmentScan;
 import org.martlet.common.config.DurationText;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Timeouts;
-import org.martlet.common.http.client.HttpClientConfig;
-import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
@@ -142,7 +141,7 @@ public final class SegmentsCommand implements Callable<Integer> {
       throws ReplicaFault {
     InstantSource clock = InstantSource.system();
     try (EventLoops loops = EventLoops.start();
-        HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT)) {
+        HttpClient client = known.client(loops, new SimpleMeterRegistry())) {
       Duration patience = Duration.ofSeconds(timeout);
       CallEnvironment wire =
           new CallEnvironment(
