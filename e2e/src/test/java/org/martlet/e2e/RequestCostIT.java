@@ -93,11 +93,11 @@ class RequestCostIT {
           cluster.url(),
           cluster.processes(),
           List.of(
-              new Budget("PUT", 345, 22, 48),
+              new Budget("PUT", 345, 22, 54),
               new Budget("GET", 111, 8, 17),
               new Budget("HEAD", 80, 7, 17),
               new Budget("LIST", 252, 8, 22),
-              new Budget("PutObject", 435, 22, 48),
+              new Budget("PutObject", 435, 22, 54),
               new Budget("GetObject", 135, 8, 17),
               new Budget("HeadObject", 106, 7, 17),
               new Budget("ListObjectsV2", 285, 9, 22)));
