@@ -108,7 +108,7 @@ public final class KnownEntries<T> {
 
   /// @param valid how long a result is used without waiting for a new one
   private Optional<T> find(String name, long valid) throws InterruptedException {
-    Entry<T> entry = entries.asMap().computeIfAbsent(name, key -> new Entry<>());
+    Entry<T> entry = entry(name);
     Optional<String> present = mark(name);
     boolean isStrong = marks.isStrong();
     if (isStrong && present.isEmpty()) {
@@ -138,6 +138,12 @@ public final class KnownEntries<T> {
       return await(next);
     }
     return await(next, entry, last, mark);
+  }
+
+  /// Guava's `computeIfAbsent` takes a lock even if the entry is there.
+  private Entry<T> entry(String name) {
+    Entry<T> known = entries.getIfPresent(name);
+    return known != null ? known : entries.asMap().computeIfAbsent(name, key -> new Entry<>());
   }
 
   /// Empty if the cluster does not tell.
