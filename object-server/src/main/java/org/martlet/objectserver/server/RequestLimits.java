@@ -14,7 +14,7 @@ public record RequestLimits(int threads, int queue, Duration queueWait, ByteSize
   private static final long MAX_READ = ByteSize.ofMiB(8).bytes();
 
   public static final RequestLimits DEFAULT =
-      new RequestLimits(4, 1024, Duration.ofSeconds(2), ByteSize.ofKiB(128));
+      new RequestLimits(4, 1024, Duration.ofSeconds(2), ByteSize.ofKiB(512));
 
   public RequestLimits {
     if (threads < 1 || queue < 1 || !queueWait.isPositive()) {

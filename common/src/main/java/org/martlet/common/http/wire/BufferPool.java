@@ -49,6 +49,11 @@ public final class BufferPool {
     return (long) (units - free.availablePermits()) * UNIT;
   }
 
+  /// Whether readers may take more than they need: nearly all of the budget is free.
+  public boolean hasPlenty() {
+    return free.availablePermits() > units - units / 8 && NetworkBuffers.arePlenty();
+  }
+
   /// Whether it is time to copy what waits to be sent: less than half of the budget is free, and
   /// the process has other direct memory.
   boolean isScarce() {

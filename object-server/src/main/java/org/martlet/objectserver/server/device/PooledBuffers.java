@@ -25,4 +25,9 @@ public record PooledBuffers(BufferPool pool) implements ReadBuffers {
     WritableChunk chunk = pool.tryAllocate(bytes);
     return chunk == null ? null : new Pooled(chunk, chunk.buffer());
   }
+
+  @Override
+  public boolean hasPlenty() {
+    return pool.hasPlenty();
+  }
 }

@@ -11,6 +11,11 @@ public interface ReadBuffers {
   /// turn it into a chunk or release it.
   @Nullable Buffer tryAllocate(int bytes);
 
+  /// Whether there is enough for long reads, whose buffers a slow client keeps for a long time.
+  default boolean hasPlenty() {
+    return false;
+  }
+
   /// Memory that one owner fills.
   interface Buffer {
     /// The buffer, with its own position.

@@ -29,6 +29,10 @@ import org.martlet.objectserver.store.StoreFault;
 /// - Threads: reads run on the device's threads, one at a time; [#next] and [#close] on any, one at
 ///   a time. Reading the last byte closes the object.
 public final class StoredBody implements Body {
+  /// The most bytes of the first read, for which the response waits, and of all while memory is
+  /// short.
+  public static final int SHORT_READ = 128 << 10;
+
   private static final int ALIGNMENT = 64 * 1024;
   private static final int MAX_WHOLE = 1 << 20;
   private static final long RETRY_MILLIS = 20;
@@ -216,6 +220,13 @@ public final class StoredBody implements Body {
     }
   }
 
+  private int atOnce() {
+    if (object.isInMemory()) {
+      return Math.max(chunkBytes, MAX_WHOLE);
+    }
+    return offset > 0 && buffers.hasPlenty() ? chunkBytes : Math.min(chunkBytes, SHORT_READ);
+  }
+
   private @Nullable Chunk readStored(ByteRange range) throws StoreFault {
     long from = range.start() + offset;
     Optional<Chunk> unread =
@@ -224,8 +235,7 @@ public final class StoredBody implements Body {
       advance(range, unread.get().size());
       return unread.get();
     }
-    int atOnce = object.isInMemory() ? Math.max(chunkBytes, MAX_WHOLE) : chunkBytes;
-    int room = atOnce - (int) (from % ALIGNMENT);
+    int room = atOnce() - (int) (from % ALIGNMENT);
     int wanted = (int) Math.min(room, range.end() - from);
     ReadBuffers.@Nullable Buffer buffer = buffers.tryAllocate(wanted);
     if (buffer == null) {

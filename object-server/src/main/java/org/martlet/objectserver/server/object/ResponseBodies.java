@@ -63,7 +63,7 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
 
   private Optional<OpenObject.Unverified> unverified(OpenObject object, BodyLayout layout) {
     long length = layout.length();
-    if (length <= chunkBytes
+    if (length <= StoredBody.SHORT_READ
         || length > BlockSums.MAX_BODY
         || !(layout.parts().getFirst() instanceof BodyLayout.Stored only)) {
       return Optional.empty();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -13,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Refused;
@@ -101,6 +105,12 @@ class StoredBodyTest {
   private static final class CountedBuffers implements ReadBuffers {
     private final AtomicInteger outstanding = new AtomicInteger();
     private final AtomicInteger refusals = new AtomicInteger();
+    private volatile boolean plenty;
+
+    @Override
+    public boolean hasPlenty() {
+      return plenty;
+    }
 
     @Override
     public Buffer tryAllocate(int bytes) {
@@ -240,5 +250,20 @@ class StoredBodyTest {
 
     body.close();
     assertThatThrownBy(() -> pending.get(10, TimeUnit.SECONDS)).isNotNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readsAreLongOnlyAfterTheFirstAndWithPlentyOfMemory(boolean plenty) throws Exception {
+    buffers.plenty = plenty;
+    StoredBody body =
+        new StoredBody(object, BodyLayout.of(new ByteRange(0, SIZE)), lane, buffers, 4 * CHUNK);
+    List<Integer> sizes = new ArrayList<>();
+    for (Chunk chunk = body.next().join(); chunk.size() > 0; chunk = body.next().join()) {
+      sizes.add(chunk.size());
+      chunk.release();
+    }
+
+    assertThat(sizes).startsWith(CHUNK, plenty ? 4 * CHUNK : CHUNK);
   }
 }
