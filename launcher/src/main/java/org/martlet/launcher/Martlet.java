@@ -78,7 +78,7 @@ public final class Martlet implements Runnable {
   /// for 30 seconds, in which it may move to another machine, and remember an unknown name for 10.
   private static void followNames() {
     Security.setProperty("networkaddress.cache.ttl", "0");
-    Security.setProperty("networkaddress.cache.negative.ttl", "1");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
   private static void stopBroken() {

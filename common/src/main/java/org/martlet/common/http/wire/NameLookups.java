@@ -55,18 +55,31 @@ public final class NameLookups implements AutoCloseable {
   ///
   /// @param patience after this time, the last address will do, if there is one. If another server
   ///     has it by now, that one refuses requests for this name
-  @SuppressWarnings("FutureReturnValueIgnored") // a failure is passed on
   public CompletableFuture<InetAddress> address(String name, Duration patience) {
     InetAddress last = known.getIfPresent(name);
     if (last == null) {
       return lookUp(name);
     }
     CompletableFuture<InetAddress> own = new CompletableFuture<>();
-    lookUp(name)
-        .handle(
-            (found, failure) ->
-                failure == null ? own.complete(found) : own.completeExceptionally(failure));
+    answer(own, name, running.containsKey(name));
     return own.completeOnTimeout(last, patience.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /// @param joinsEarlier whether the lookup began before the call. Its failure then proves nothing:
+  ///     the machine may be back by now
+  @SuppressWarnings("FutureReturnValueIgnored") // a failure is passed on
+  private void answer(CompletableFuture<InetAddress> caller, String name, boolean joinsEarlier) {
+    lookUp(name)
+        .whenComplete(
+            (found, failure) -> {
+              if (failure == null) {
+                caller.complete(found);
+              } else if (joinsEarlier && !caller.isDone()) {
+                answer(caller, name, false);
+              } else {
+                caller.completeExceptionally(failure);
+              }
+            });
   }
 
   private CompletableFuture<InetAddress> lookUp(String name) {

@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.runtime.Waiting;
 
 class NameLookupsTest {
   private static final InetAddress FOUND = InetAddress.getLoopbackAddress();
@@ -24,8 +25,9 @@ class NameLookupsTest {
   @AutoClose private final NameLookups lookups = new NameLookups(this::resolve);
 
   private InetAddress resolve(String name) throws UnknownHostException {
+    boolean isUnknown = name.startsWith("gone") || lost.contains(name);
     asked.add(name);
-    if (name.startsWith("gone") || lost.contains(name)) {
+    if (isUnknown) {
       nameServerGivesUp.join();
       throw new UnknownHostException(name);
     }
@@ -57,6 +59,20 @@ class NameLookupsTest {
     nameServerGivesUp.complete(null);
     assertThat(patient.handle((found, failure) -> failure).join())
         .isInstanceOf(UnknownHostException.class);
+  }
+
+  @Test
+  void theFailureOfAnEarlierLookupHidesNoMachineThatIsBack() {
+    lookups.address("node1", FOREVER).join();
+    lost.add("node1");
+    lookups.address("node1", Duration.ZERO).join();
+    Waiting.await("the second question", Duration.ofSeconds(20), () -> asked.size() == 2);
+    lost.clear();
+
+    CompletableFuture<InetAddress> later = lookups.address("node1", FOREVER);
+    nameServerGivesUp.complete(null);
+
+    assertThat(later.join()).isEqualTo(FOUND);
   }
 
   @Test
