@@ -53,6 +53,7 @@ class ServeIT {
 
   @Test
   void keysAndDataOutliveTheDiskWithTheHomeAndTheFoundingOfACluster() throws IOException {
+    String disk = work.resolve("d2").toString();
     String id;
     String secret;
     try (MartletProcess first = serve(Map.of("MARTLET_BUCKETS", "photos"))) {
@@ -65,6 +66,8 @@ class ServeIT {
       }
       assertThat(status(18_031, "/ready")).as("the image's health check").isEqualTo(200);
       assertThat(status(18_027, "/")).as("the console").isEqualTo(200);
+      // A disk that has no vote yet cannot get one while another is lost.
+      assertThat(run("ring", "wait", "--home", disk, "--timeout", "120").exitCode()).isZero();
       assertThat(first.stop()).as(first.output()).isZero();
     }
 
@@ -96,7 +99,6 @@ class ServeIT {
       assertThat(second.stop()).as(second.output()).isZero();
     }
 
-    String disk = work.resolve("d2").toString();
     // Its clients go on with plain HTTP.
     try (MartletProcess third = start(Map.of(), "cluster", "init", "--serve");
         S3Client app = tenant.s3("app", "a secret of the app")) {
@@ -105,17 +107,18 @@ class ServeIT {
           .isEqualTo("miaow");
 
       // Commands find the home by a disk, and speak TLS.
-      assertThat(output("device-info", disk)).contains("its server at " + ADDRESS);
-      assertThat(output("segments", "--home", disk, "/AUTH_main/photos"))
+      assertThat(run("device-info", disk).output()).contains("its server at " + ADDRESS);
+      assertThat(run("segments", "--home", disk, "/AUTH_main/photos").output())
           .contains("/d1: it answered 507");
       assertThat(third.stop()).as(third.output()).isZero();
     }
-    assertThat(output("object-server", "rebuild-index", disk)).contains("the index was rebuilt");
+    assertThat(run("object-server", "rebuild-index", disk).output())
+        .contains("the index was rebuilt");
   }
 
-  private static String output(String... arguments) {
+  private static MartletProcess.Finished run(String... arguments) {
     List<String> command = new ArrayList<>(List.of(arguments));
     command.addFirst(MartletProcess.home().resolve("martlet").toString());
-    return MartletProcess.run(command, null).output();
+    return MartletProcess.run(command, null);
   }
 }

@@ -71,8 +71,15 @@ final class Operator {
     String where =
         "%s, on %s:%n%s%nprinted:%n%s"
             .formatted(source, machine, block.commands(), finished.output());
-    assertThat(finished.exitCode()).as(where).isEqualTo(block.exit());
-    assertThat(Handbook.missing(block.shown(), finished.output())).as(where).isEmpty();
+    assertThat(finished.exitCode()).as(() -> where + complaints(machine)).isEqualTo(block.exit());
+    assertThat(Handbook.missing(block.shown(), finished.output()))
+        .as(() -> where + complaints(machine))
+        .isEmpty();
     return finished.output();
+  }
+
+  private String complaints(String machine) {
+    String last = "grep -hE ' (WARN|ERROR) ' /run/systemctl/*.log | sort | tail -n 15";
+    return "its servers logged:\n" + machines.run(machine, Path.of("/root"), last).output();
   }
 }
