@@ -144,11 +144,26 @@ public final class RingWatcher {
   /// processes of this machine, until one of them knows that all data has moved everywhere.
   ///
   /// @param previous the rings to forget; nothing happens if these have changed
-  public synchronized void settledHere(List<Ring> previous) {
-    if (holder.previous().equals(previous)) {
-      holder.settled(previous);
-      kept = List.of();
+  /// @param server this process's address, under which [#recallSettled] finds the note
+  public synchronized void settledHere(List<Ring> previous, String server) {
+    if (!previous.isEmpty() && holder.previous().equals(previous)) {
+      forgetHere(previous);
+      new SettledMark(file, server, previous.getFirst(), loaded).set();
     }
+  }
+
+  /// Forgets the previous rings that this server had forgotten before its restart. By them, its
+  /// devices would be new again, and have no vote.
+  public synchronized void recallSettled(String server) {
+    List<Ring> previous = holder.previous();
+    if (!previous.isEmpty() && new SettledMark(file, server, previous.getFirst(), loaded).isSet()) {
+      forgetHere(previous);
+    }
+  }
+
+  private void forgetHere(List<Ring> previous) {
+    holder.settled(previous);
+    kept = List.of();
   }
 
   private void keepPrevious() {

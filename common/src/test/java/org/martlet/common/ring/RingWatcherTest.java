@@ -125,7 +125,7 @@ class RingWatcherTest {
     RingFile.write(file, second);
     proxy.check();
     storage.check();
-    storage.settledHere(storage.holder().previous());
+    storage.settledHere(storage.holder().previous(), "node:6200");
     RingFile.write(file, RingsForTests.random(3, 4, 2, 4));
     storage.check();
     proxy.check();
@@ -157,13 +157,34 @@ class RingWatcherTest {
     RingFile.write(file, second);
     watcher.check();
     List<Ring> old = watcher.holder().previous();
-    watcher.settledHere(List.of(second));
+    watcher.settledHere(List.of(second), "node:6200");
     assertThat(watcher.holder().previous()).as("not the one that was settled").isNotEmpty();
-    watcher.settledHere(old);
+    watcher.settledHere(old, "node:6200");
     watcher.check();
 
     assertThat(watcher.holder().previous()).isEmpty();
     assertThat(RingWatcher.open(file).holder().previous()).isNotEmpty();
+  }
+
+  @Test
+  void aRestartedServerRecallsOnlyTheMoveThatItHasSettledItself() throws IOException {
+    RingWatcher watcher = RingWatcher.open(file);
+    RingFile.write(file, second);
+    watcher.check();
+    watcher.settledHere(watcher.holder().previous(), "node:6200");
+
+    assertPrevious(restarted("node:6200"));
+    assertPrevious(restarted("node:6201"), first);
+
+    RingFile.write(file, RingsForTests.random(3, 4, 2, 4));
+    watcher.check();
+    assertPrevious(restarted("node:6200"), second, first);
+  }
+
+  private RingWatcher restarted(String server) throws IOException {
+    RingWatcher watcher = RingWatcher.open(file);
+    watcher.recallSettled(server);
+    return watcher;
   }
 
   @Test

@@ -169,27 +169,31 @@ public final class Cluster {
 
   /// Regularly forgets previous rings that this process no longer needs. Use this only without a
   /// proxy: a proxy uses the previous ring until the whole cluster has settled.
+  ///
+  /// @param server this process's address
   @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
-  public void forgetSettled(ScheduledExecutorService scheduler, SettledRings settled) {
+  public void forgetSettled(
+      ScheduledExecutorService scheduler, String server, SettledRings settled) {
+    rings.values().forEach(ring -> ring.recallSettled(server));
     // Soon: once proxies have forgotten these rings, a device that is new by them has no vote.
     long period = 250;
     scheduler.scheduleWithFixedDelay(
-        () -> forgetSettled(settled), period, period, TimeUnit.MILLISECONDS);
+        () -> forgetSettled(server, settled), period, period, TimeUnit.MILLISECONDS);
   }
 
-  private void forgetSettled(SettledRings settled) {
+  private void forgetSettled(String server, SettledRings settled) {
     try {
-      rings.forEach((name, ring) -> forgetSettled(name, ring, settled));
+      rings.forEach((name, ring) -> forgetSettled(name, ring, server, settled));
     } catch (RuntimeException e) {
       LOG.error("cannot find out which rings have settled", e);
     }
   }
 
   /// Reads the previous rings first, so that one that arrives meanwhile is not forgotten.
-  static void forgetSettled(String name, RingWatcher ring, SettledRings settled) {
+  static void forgetSettled(String name, RingWatcher ring, String server, SettledRings settled) {
     List<Ring> previous = ring.holder().previous();
     if (!previous.isEmpty() && settled.hasSettled(name, ring.holder().current().version())) {
-      ring.settledHere(previous);
+      ring.settledHere(previous, server);
     }
   }
 

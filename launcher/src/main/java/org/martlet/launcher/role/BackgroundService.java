@@ -4,6 +4,7 @@ import com.google.common.base.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -74,13 +75,16 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final Map<Space, Supplier<Ring>> rings;
   private final Budget budget;
   private final ReportService reports;
+  private final String address;
 
   private BackgroundService(
       Replicator replicator,
       ServiceLoops services,
       Map<Space, Supplier<Ring>> rings,
       Budget budget,
-      ReportService reports) {
+      ReportService reports,
+      String address) {
+    this.address = address;
     this.replicator = replicator;
     this.services = services;
     this.rings = rings;
@@ -92,7 +96,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   record Services(
       @Nullable LocalServer objects,
       @Nullable LocalServer containers,
-      @Nullable LocalServer accounts) {}
+      @Nullable LocalServer accounts) {
+    String address() {
+      return Objects.requireNonNull(objects == null ? containers : objects).endpoint().toString();
+    }
+  }
 
   static BackgroundService start(
       BackgroundConfig config,
@@ -133,7 +141,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         ServiceLoops.start(made, runtime.metrics().registry()),
         wiring.rings,
         budget,
-        reports);
+        reports,
+        services.address());
   }
 
   /// Builds the parts of the replicator.
@@ -323,6 +332,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   public boolean isComplete(String ring, long version) {
     ReplicationStatus status = replicator.status();
     return spacesOf(ring).allMatch(space -> status.isComplete(space, version));
+  }
+
+  /// The address of this process's first service.
+  String address() {
+    return address;
   }
 
   private Stream<Space> spacesOf(String ring) {

@@ -56,7 +56,7 @@ public final class StorageNode {
   static void start(Path directory, Cluster cluster, SharedRuntime runtime, Running running)
       throws IOException {
     BackgroundService background = startAll(directory, cluster, runtime, running);
-    cluster.forgetSettled(runtime.timer(), background);
+    cluster.forgetSettled(runtime.timer(), background.address(), background);
   }
 
   /// The same in a process with a proxy, which needs the previous rings longer.
@@ -115,7 +115,7 @@ public final class StorageNode {
     ObjectService objects = node.objects(config, OwnListings.NONE, new DeviceLogs(LOG_PATIENCE));
     BackgroundService begun =
         node.begin(background, new BackgroundService.Services(objects.local(), null, null));
-    cluster.forgetSettled(runtime.timer(), begun);
+    cluster.forgetSettled(runtime.timer(), begun.address(), begun);
   }
 
   /// Starts only the container and account services.
@@ -135,7 +135,7 @@ public final class StorageNode {
             background,
             new BackgroundService.Services(
                 null, listings.localContainers(), listings.localAccounts()));
-    cluster.forgetSettled(runtime.timer(), begun);
+    cluster.forgetSettled(runtime.timer(), begun.address(), begun);
   }
 
   /// The file beside the server's own; without it, everything has its default.

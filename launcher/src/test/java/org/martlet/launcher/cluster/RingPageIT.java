@@ -279,9 +279,9 @@ class RingPageIT {
     page.reportedBy(RingMoves.NO_DEVICES);
     assertThat(rings(storage)).contains("\"settled\":false", "\"complete\":true");
     RingWatcher watcher = inbox.rings().get("object");
-    Cluster.forgetSettled("object", watcher, (ring, version) -> version == 5);
+    Cluster.forgetSettled("object", watcher, "node:6200", (ring, version) -> version == 5);
     assertThat(watcher.holder().previous()).isNotEmpty();
-    Cluster.forgetSettled("object", watcher, (ring, version) -> version == 6);
+    Cluster.forgetSettled("object", watcher, "node:6200", (ring, version) -> version == 6);
     assertThat(watcher.holder().previous()).isEmpty();
   }
 
