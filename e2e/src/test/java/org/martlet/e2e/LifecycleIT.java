@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,16 +66,23 @@ class LifecycleIT {
             directory.resolve("logged"), Map.of("MARTLET_CLUSTER__LOG__STORAGE_ACCESS", "true"))) {
       SwiftClient client = cluster.client();
       client.put("/c", new byte[0]);
-      String id = client.put("/c/o", new byte[10]).headers().firstValue("X-Trans-Id").orElseThrow();
-      client.get("/c/o?temp_url_sig=0123456789abcdef0123456789abcdef");
+      // One object in four shares all its devices with the container, and needs no UPDATE.
+      List<String> ids = new ArrayList<>();
+      for (int i = 0; i < 16; i++) {
+        ids.add(
+            client.put("/c/" + i, new byte[10]).headers().firstValue("X-Trans-Id").orElseThrow());
+      }
+      String id = ids.getFirst();
+      client.get("/c/0?temp_url_sig=0123456789abcdef0123456789abcdef");
       assertThat(cluster.stop()).isZero();
       List<String> log = Files.readAllLines(cluster.data().resolve("logs/martlet.log"));
       assertThat(lines(log, "martlet.proxy.access", id)).hasSize(1);
       assertThat(lines(log, "martlet.object.access", id))
           .as("one for each replica, more where another device stands in")
           .hasSizeGreaterThanOrEqualTo(3);
-      assertThat(lines(log, "martlet.container.access", id))
-          .as("its rows")
+      assertThat(ids)
+          .flatMap(each -> lines(log, "martlet.container.access", each))
+          .as("their rows")
           .anyMatch(line -> line.contains("\"UPDATE "));
       assertThat(lines(log, "martlet.account.access", "tx")).isNotEmpty();
       assertThat(String.join("\n", log))
