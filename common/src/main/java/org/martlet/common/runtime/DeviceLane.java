@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 ///   while every thread hangs in the device ([#refuseOverdue], which a timer calls).
 /// - Work that continues an admitted request ([#resume]) is never refused: the number of running
 ///   requests bounds it. It goes first, because it frees the memory and files of these requests.
-/// - Threads: platform threads, which are never interrupted: that would close the files they use.
+/// - Threads: platform threads, which start when work finds none idle. They are never interrupted:
+///   that would close the files they use.
 public final class DeviceLane implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceLane.class);
 
@@ -46,6 +47,7 @@ public final class DeviceLane implements Executor {
 
   private record Waiting(long sinceNanos, Runnable work, Runnable refuse) {}
 
+  private final String name;
   private final Limits limits;
   private final LongSupplier nanos;
   private final Supplier<? extends Exception> busy;
@@ -56,20 +58,15 @@ public final class DeviceLane implements Executor {
   private final List<Thread> threads = new ArrayList<>();
   private boolean closed;
 
-  /// Starts the threads.
-  ///
   /// @param name of the threads, before their numbers
   /// @param nanos counts up from an arbitrary number, like [System#nanoTime]
   /// @param busy makes the exception for refused work
   public DeviceLane(
       String name, Limits limits, LongSupplier nanos, Supplier<? extends Exception> busy) {
+    this.name = name;
     this.limits = limits;
     this.nanos = nanos;
     this.busy = busy;
-    for (int i = 0; i < limits.threads(); i++) {
-      threads.add(Thread.ofPlatform().daemon().name(name + "-" + i).unstarted(this::work));
-    }
-    threads.forEach(Thread::start);
   }
 
   /// Runs new work. If there is no room or time for it, the future fails with the exception from
@@ -93,8 +90,8 @@ public final class DeviceLane implements Executor {
     lock.lock();
     try {
       if (!closed && queue.size() < limits.queue()) {
+        wakeOne();
         queue.add(waiting);
-        changed.signal();
         return;
       }
     } finally {
@@ -123,14 +120,23 @@ public final class DeviceLane implements Executor {
     lock.lock();
     try {
       if (!closed) {
+        wakeOne();
         admitted.add(work);
-        changed.signal();
         return;
       }
     } finally {
       lock.unlock();
     }
     work.run();
+  }
+
+  /// The caller holds the lock.
+  private void wakeOne() {
+    if (threads.size() == limits.threads() || lock.hasWaiters(changed)) {
+      changed.signal();
+    } else {
+      threads.add(Thread.ofPlatform().daemon().name(name + "-" + threads.size()).start(this::work));
+    }
   }
 
   private static <T extends @Nullable Object> void complete(

@@ -91,7 +91,7 @@ final class DeviceMeters {
         "lane.waiting",
         "requests that wait for a thread of the device",
         device,
-        of -> of.lane().depth());
+        of -> of.lanes().depth());
     gauge(
         "commit.queued",
         "changes that wait to be committed to the device",

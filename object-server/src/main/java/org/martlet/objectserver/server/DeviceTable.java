@@ -13,6 +13,7 @@ import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Gaps;
+import org.martlet.objectserver.server.device.Lanes;
 import org.martlet.objectserver.server.device.MergedChanges;
 import org.martlet.objectserver.server.device.QuarantineCounts;
 import org.martlet.objectserver.server.device.RepairQueue;
@@ -82,7 +83,7 @@ public final class DeviceTable {
   public void forget(String name) {
     Device device = devices.remove(name);
     if (device != null) {
-      device.lane().close(Duration.ZERO);
+      device.lanes().close(Duration.ZERO);
     }
     refused.remove(name);
     inspections.remove(name);
@@ -112,14 +113,13 @@ public final class DeviceTable {
           quarantined.add(key.policy());
           repairs.add(key, RepairQueue.Reason.DAMAGED);
         });
-    DeviceLane lane =
-        new DeviceLane(
-            "object-" + name,
+    Lanes lanes =
+        Lanes.of(
+            name,
             new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
-            surroundings.ticker()::read,
-            () -> new Refused(503, "The device is busy"));
+            surroundings.ticker()::read);
     return new Device(
-        name, store, lane, repairs, quarantined, gaps, new MergedChanges(Ticker.systemTicker()));
+        name, store, lanes, repairs, quarantined, gaps, new MergedChanges(Ticker.systemTicker()));
   }
 
   /// @throws Refused 507 if there is no such device, or it answers nothing now
@@ -160,7 +160,7 @@ public final class DeviceTable {
   /// Finishes the running work, and closes all devices; blocks.
   void close() {
     for (Device device : devices.values()) {
-      if (!device.lane().close(STOP)) {
+      if (!device.lanes().close(STOP)) {
         LOG.error(
             "device {} hangs: it is not closed, and recovers at the next start as after a crash",
             device.name());

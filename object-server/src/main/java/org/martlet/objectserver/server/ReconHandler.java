@@ -224,7 +224,7 @@ final class ReconHandler {
         "last_state",
         DeviceMeters.State.of(device.store().lastStatus()).tag(),
         "waiting",
-        device.lane().depth());
+        device.lanes().depth());
   }
 
   /// How long calls of the device's file system and commits took, if there are measurements.
@@ -293,7 +293,7 @@ final class ReconHandler {
     described.put("faults", faults(device.store().faults()));
     described.put("quarantined", device.store().faults().quarantinedObjects());
     described.put("quarantine", device.store().quarantine());
-    described.put("waiting", device.lane().depth());
+    described.put("waiting", device.lanes().depth());
     described.put("queued", device.store().queued());
     described.put("repairs", repairs(device));
     described.put("last_pass", lastPass(device));

@@ -287,6 +287,33 @@ class FaultsIT {
   }
 
   @Test
+  void smallRequestsDoNotWaitForTheSyncsOfLargeUploads() throws Exception {
+    int threads = RequestLimits.DEFAULT.threads();
+    DiskInjection hang =
+        node.faults
+            .inject(DiskOperation.FORCE, file -> file.toString().contains("/blobs/"), Fault.HANG)
+            .andAllAfter();
+    try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<Answer>> uploads = new ArrayList<>();
+      for (int i = 0; i < threads; i++) {
+        String path = "/a/c/" + i;
+        uploads.add(clients.submit(() -> put(path, bytes(LARGE))));
+      }
+      try {
+        Waiting.await("every upload in its sync", () -> hang.matches() == threads);
+        assertThat(put("/a/c/small", bytes(10)).status()).isEqualTo(201);
+        assertThat(node.send("GET", "/a/c/small").body()).isEqualTo(bytes(10));
+        assertThat(uploads).noneMatch(Future::isDone);
+      } finally {
+        node.faults.heal();
+      }
+      for (Future<Answer> upload : uploads) {
+        assertThat(upload.get().status()).isEqualTo(201);
+      }
+    }
+  }
+
+  @Test
   void refusesNewRequestsForADeviceThatHangs() throws Exception {
     put("/a/c/before", bytes(10));
     DiskInjection hang = node.faults.inject(DiskOperation.FORCE, Fault.HANG);

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.server.HttpServerConfig;
+import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -16,7 +17,7 @@ import org.martlet.objectserver.store.StoreFault;
 ///
 /// - Bound: twice [#CHUNKS_A_WRITE] chunks if the budget has memory to spare, otherwise two.
 ///
-/// - Threads: [#accept] and [#finish] by one at a time; writes on the device's threads.
+/// - Threads: [#accept] and [#finish] by one at a time; writes on the device's threads for blobs.
 public final class BlobSink implements BodyPump.Sink {
   /// Larger writes cost fewer changes of threads, and less in the file system.
   static final int CHUNKS_A_WRITE = 4;
@@ -37,6 +38,7 @@ public final class BlobSink implements BodyPump.Sink {
   }
 
   private final Device device;
+  private final DeviceLane lane;
   private final BodyBudget budget;
   private final Observer observer;
   private final boolean hasSpare;
@@ -47,6 +49,7 @@ public final class BlobSink implements BodyPump.Sink {
   /// The caller must [#close] it.
   BlobSink(Device device, BodyBudget budget, Observer observer) {
     this.device = device;
+    this.lane = device.lanes().blobs();
     this.budget = budget;
     this.hasSpare = budget.takeSpare(SPARE_BYTES);
     this.observer = observer;
@@ -55,18 +58,16 @@ public final class BlobSink implements BodyPump.Sink {
   /// Opens the file, and writes the bytes that were collected so far; frees nothing.
   public CompletableFuture<@Nullable Void> begin(List<ByteBuffer> gathered) {
     last =
-        device
-            .lane()
-            .resume(
-                () -> {
-                  BlobWriter opened = device.store().newBlob();
-                  writer = opened;
-                  for (ByteBuffer bytes : gathered) {
-                    observer.see(bytes.duplicate());
-                    opened.write(bytes);
-                  }
-                  return null;
-                });
+        lane.resume(
+            () -> {
+              BlobWriter opened = device.store().newBlob();
+              writer = opened;
+              for (ByteBuffer bytes : gathered) {
+                observer.see(bytes.duplicate());
+                opened.write(bytes);
+              }
+              return null;
+            });
     return last;
   }
 
@@ -95,7 +96,7 @@ public final class BlobSink implements BodyPump.Sink {
       chunks.forEach(Chunk::release);
       return CompletableFuture.failedFuture(failure);
     }
-    return device.lane().resume(() -> write(chunks));
+    return lane.resume(() -> write(chunks));
   }
 
   private @Nullable Void write(List<Chunk> chunks) throws StoreFault {
@@ -112,7 +113,7 @@ public final class BlobSink implements BodyPump.Sink {
   @SuppressWarnings("FutureReturnValueIgnored") // the last write fails if an earlier one does
   public <T> CompletableFuture<T> finish(Finish<T> step) {
     writeWaiting();
-    return last.thenCompose(written -> device.lane().resumeAsync(() -> step.finish(opened())));
+    return last.thenCompose(written -> lane.resumeAsync(() -> step.finish(opened())));
   }
 
   private BlobWriter opened() {
@@ -131,7 +132,7 @@ public final class BlobSink implements BodyPump.Sink {
     last.whenComplete(
         (done, failure) -> {
           budget.releaseSpare(hasSpare ? SPARE_BYTES : 0);
-          device.lane().execute(this::closeFile);
+          lane.execute(this::closeFile);
         });
   }
 

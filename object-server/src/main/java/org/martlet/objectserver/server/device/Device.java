@@ -8,7 +8,7 @@ import org.martlet.objectserver.store.DeviceStore;
 /// A device, for requests.
 ///
 /// @param name as in the ring
-/// @param lane the threads that may call the store
+/// @param lanes the threads that may call the store
 /// @param repairs objects that are known to need a repair
 /// @param quarantined counts the objects that were found damaged since it was opened
 /// @param gaps what it has lost to damage, and not got back yet
@@ -16,11 +16,16 @@ import org.martlet.objectserver.store.DeviceStore;
 public record Device(
     String name,
     DeviceStore store,
-    DeviceLane lane,
+    Lanes lanes,
     RepairQueue repairs,
     QuarantineCounts quarantined,
     Gaps gaps,
     MergedChanges merged) {
+  /// The threads for requests.
+  public DeviceLane lane() {
+    return lanes.requests();
+  }
+
   /// Refuses a request if the device answers nothing. Called on the lane, because measuring the
   /// free space may block. Changes need not call this: the store refuses them itself.
   ///

@@ -75,7 +75,7 @@ class BlobSinkIT {
         new Device(
             "sda",
             node.store(),
-            lane,
+            new Lanes(lane, lane),
             new RepairQueue(0),
             new QuarantineCounts(),
             new Gaps(),
