@@ -5,6 +5,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +70,7 @@ final class EndpointPool {
     boolean waits = false;
     lock.lock();
     try {
-      reused = closed || fresh ? null : idle.pollFirst();
+      reused = closed || fresh ? null : takeIdle(call);
       if (closed) {
         refusal = Refusal.CLOSED;
       } else if (reused == null && open < client.config().maxPerEndpoint()) {
@@ -91,6 +93,24 @@ final class EndpointPool {
     } else {
       connect(call);
     }
+  }
+
+  /// One on the loops for this kind of call; any other only if no further connection is allowed.
+  /// The caller holds the lock.
+  private @Nullable ClientConnection takeIdle(ClientCall call) {
+    EventLoopGroup wanted = loopsFor(call);
+    for (Iterator<ClientConnection> each = idle.iterator(); each.hasNext(); ) {
+      ClientConnection connection = each.next();
+      if (wanted.equals(connection.channel().eventLoop().parent())) {
+        each.remove();
+        return connection;
+      }
+    }
+    return open < client.config().maxPerEndpoint() ? null : idle.pollFirst();
+  }
+
+  private EventLoopGroup loopsFor(ClientCall call) {
+    return call.awaitsConsent() ? client.loops().uploads() : client.loops().group();
   }
 
   boolean isConnected() {
@@ -118,21 +138,23 @@ final class EndpointPool {
   /// A connection is free again; called on its loop.
   void release(ClientConnection connection) {
     ClientCall next = null;
-    boolean keep = false;
+    ClientConnection surplus = null;
     lock.lock();
     try {
       next = waiting.poll();
-      keep = !closed && (next != null || idle.size() < client.config().maxIdlePerEndpoint());
-      if (keep && next == null) {
+      if (next == null) {
+        // The oldest goes: it may be on other loops than the present calls need.
         idle.addFirst(connection);
+        surplus =
+            closed || idle.size() > client.config().maxIdlePerEndpoint() ? idle.pollLast() : null;
       }
     } finally {
       lock.unlock();
     }
     if (next != null) {
       connection.start(next, true);
-    } else if (!keep) {
-      connection.closeIdle();
+    } else if (surplus != null) {
+      surplus.onLoop(surplus::closeIdle);
     }
   }
 
@@ -299,11 +321,11 @@ final class EndpointPool {
 
   private void connect(ClientCall call, InetSocketAddress address) {
     EventLoop current = client.loops().current();
-    if (current != null) {
+    if (current != null && loopsFor(call).equals(current.parent())) {
       connect(call, address, current);
       return;
     }
-    EventLoop loop = client.loops().group().next();
+    EventLoop loop = loopsFor(call).next();
     try {
       loop.execute(() -> orFail(call, () -> connect(call, address, loop)));
     } catch (RejectedExecutionException e) {

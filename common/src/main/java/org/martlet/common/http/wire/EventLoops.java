@@ -39,6 +39,7 @@ public final class EventLoops implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
 
   private final EventLoopGroup group;
+  private final EventLoopGroup uploads;
   private final boolean epoll;
   private final NetworkBuffers buffers;
   private final HeadBudget heads;
@@ -48,6 +49,9 @@ public final class EventLoops implements AutoCloseable {
     IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     this.group =
         new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("http", true), io);
+    this.uploads =
+        new MultiThreadIoEventLoopGroup(
+            Math.max(1, threads / 2), new DefaultThreadFactory("http-upload", true), io);
     this.epoll = epoll;
     this.buffers = buffers;
     this.heads = heads;
@@ -92,6 +96,12 @@ public final class EventLoops implements AutoCloseable {
     return group;
   }
 
+  /// For connections that pass uploads on. Each byte leaves once for every replica, and short
+  /// requests would wait behind that on a shared loop. A loop's thread starts with its first use.
+  public EventLoopGroup uploads() {
+    return uploads;
+  }
+
   public ByteBufAllocator allocator() {
     return buffers;
   }
@@ -112,7 +122,7 @@ public final class EventLoops implements AutoCloseable {
     return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 
-  /// The loop that runs the caller; null on other threads.
+  /// The loop of [#group] that runs the caller; null on other threads.
   public @Nullable EventLoop current() {
     for (EventExecutor loop : group) {
       if (loop.inEventLoop()) {
@@ -136,8 +146,10 @@ public final class EventLoops implements AutoCloseable {
   @Override
   public void close() {
     lookups.close();
-    group
-        .shutdownGracefully(0, 2, TimeUnit.SECONDS)
-        .awaitUninterruptibly(Duration.ofSeconds(5).toMillis());
+    for (EventLoopGroup loops : List.of(uploads, group)) {
+      loops
+          .shutdownGracefully(0, 2, TimeUnit.SECONDS)
+          .awaitUninterruptibly(Duration.ofSeconds(5).toMillis());
+    }
   }
 }

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -141,23 +143,42 @@ class ClientPoolIT {
             ScriptedServer.running(
                 (peer, number) -> {
                   peer.readHead();
-                  peer.send(number == 1 ? OK : "HTTP/1.1 100 Continue\r\n\r\n");
+                  peer.send("HTTP/1.1 100 Continue\r\n\r\n");
+                  assertThat(peer.readBytes(70_000)).hasSize(70_000);
+                  peer.send(OK);
                   if (number == 1) {
                     peer.readHead();
                     peer.reset();
-                  } else {
-                    assertThat(peer.readBytes(70_000)).hasSize(70_000);
-                    peer.send(OK);
                   }
                 });
         Loopback loopback = Loopback.serving(FINE)) {
-      assertThat(text(ask(loopback, server, get()))).isEqualTo("ok");
-      Request request = new Request("PUT", "/", new Headers(), new EndlessBody(70_000));
-      HttpClient.Upload upload =
-          loopback.client().open(server.endpoint(), request, Loopback.PATIENT);
-      assertThat(Loopback.get(upload.consent())).isTrue();
-      upload.proceed();
-      assertThat(text(Loopback.get(upload.response()))).isEqualTo("ok");
+      assertThat(upload(loopback, server.endpoint())).isEqualTo("ok");
+      assertThat(upload(loopback, server.endpoint())).isEqualTo("ok");
+      assertThat(server.accepted()).isEqualTo(2);
+    }
+  }
+
+  private static String upload(Loopback loopback, Endpoint to) throws Exception {
+    Request request = new Request("PUT", "/", new Headers(), new EndlessBody(70_000));
+    HttpClient.Upload upload = loopback.client().open(to, request, Loopback.PATIENT);
+    assertThat(Loopback.get(upload.consent())).isTrue();
+    upload.proceed();
+    return text(Loopback.get(upload.response()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 2", "1, 1"})
+  void uploadsKeepToConnectionsOfTheirOwnIfMoreAreAllowed(int allowed, int used) throws Exception {
+    HttpHandler reader =
+        request ->
+            Bodies.readAll(request.request().body(), 70_000)
+                .thenApply(body -> Response.text(200, "ok"));
+    try (Loopback loopback = limited(reader, allowed, 1)) {
+      for (int round = 0; round < 3; round++) {
+        assertThat(text(loopback.exchange(get()))).isEqualTo("ok");
+        assertThat(upload(loopback, loopback.endpoint())).isEqualTo("ok");
+      }
+      assertThat(loopback.client().connections()).isEqualTo(used);
     }
   }
 
