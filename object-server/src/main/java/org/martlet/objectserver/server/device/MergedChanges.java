@@ -1,8 +1,12 @@
 package org.martlet.objectserver.server.device;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.ObjectClocks;
@@ -27,11 +31,24 @@ public final class MergedChanges {
 
   private final Ticker ticker;
   private final LinkedHashMap<Change, Long> mergedAt = new LinkedHashMap<>();
+  private final Multiset<Change> unwatched = ConcurrentHashMultiset.create();
   private long completeSince;
 
   public MergedChanges(Ticker ticker) {
     this.ticker = ticker;
     this.completeSince = ticker.read();
+  }
+
+  /// Runs the step that submits a merge and attaches [#add] to its outcome. Between the two, the
+  /// merge may be committed and even replaced, so it is unknown whether it was here.
+  public <T> T whileSubmitting(ObjectKey key, ObjectClocks merging, Supplier<T> step) {
+    Change change = new Change(key, merging);
+    unwatched.add(change);
+    try {
+      return step.get();
+    } finally {
+      unwatched.remove(change);
+    }
   }
 
   /// Notes the state of a record after a merge. A body under later metadata is not what its writer
@@ -45,12 +62,16 @@ public final class MergedChanges {
     }
   }
 
-  public synchronized boolean contains(ObjectKey key, ObjectClocks change) {
-    return mergedAt.containsKey(new Change(key, change));
-  }
-
-  /// How far back it knows all merges.
-  public synchronized Duration reach() {
-    return Duration.ofNanos(ticker.read() - completeSince);
+  /// For how long no merge has brought this change, at least; empty if one has.
+  ///
+  /// @param change empty if it is neither a body nor a tombstone
+  public synchronized Optional<Duration> notMergedFor(
+      ObjectKey key, Optional<ObjectClocks> change) {
+    Optional<Change> asked = change.map(clocks -> new Change(key, clocks));
+    if (asked.filter(mergedAt::containsKey).isPresent()) {
+      return Optional.empty();
+    }
+    boolean isUnknown = asked.filter(unwatched::contains).isPresent();
+    return Optional.of(Duration.ofNanos(isUnknown ? 0 : ticker.read() - completeSince));
   }
 }

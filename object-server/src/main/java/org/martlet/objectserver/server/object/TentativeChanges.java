@@ -1,6 +1,7 @@
 package org.martlet.objectserver.server.object;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Headers;
@@ -13,7 +14,6 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.objectserver.server.device.MergedChanges;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -170,15 +170,14 @@ final class TentativeChanges {
   @CanIgnoreReturnValue
   private static Headers withPast(
       Headers headers, ChangeCall call, Mutation change, Optional<ObjectClocks> there) {
-    MergedChanges merged = call.device().merged();
-    boolean isHeld =
-        written(change)
-            .map(record -> record.state().clocks())
-            .filter(ours -> there.equals(Optional.of(ours)) || merged.contains(change.key(), ours))
-            .isPresent();
-    return isHeld
+    Optional<ObjectClocks> ours = written(change).map(record -> record.state().clocks());
+    Optional<Duration> notHeld =
+        ours.isPresent() && ours.equals(there)
+            ? Optional.empty()
+            : call.device().merged().notMergedFor(change.key(), ours);
+    return notHeld.isEmpty()
         ? headers.set(BackendHeaders.HELD, "true")
-        : headers.set(BackendHeaders.NOT_HELD_FOR, merged.reach().toMillis());
+        : headers.set(BackendHeaders.NOT_HELD_FOR, notHeld.get().toMillis());
   }
 
   private static Optional<ObjectRecord> written(Mutation change) {

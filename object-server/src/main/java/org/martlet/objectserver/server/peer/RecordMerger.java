@@ -136,11 +136,15 @@ public final class RecordMerger {
   ///
   /// @param body see [#isBodyOf]; empty if there was none
   CompletableFuture<MergeResult> merge(Device device, Welcome welcome, Optional<NewBody> body) {
+    DueTargets due = welcome.due();
+    Mutation.Apply merge =
+        new Mutation.Apply(welcome.record().record(), body, Precondition.NONE, due);
     return device
-        .store()
-        .submit(
-            new Mutation.Apply(welcome.record().record(), body, Precondition.NONE, welcome.due()))
-        .thenApply(outcome -> result(device, welcome.due(), outcome));
+        .merged()
+        .whileSubmitting(
+            merge.key(),
+            merge.record().state().clocks(),
+            () -> device.store().submit(merge).thenApply(outcome -> result(device, due, outcome)));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark stays until its update is delivered

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ticker;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
@@ -30,9 +31,21 @@ class MergedChangesTest {
       merged.add(KEY, deletion(now));
     }
 
-    assertThat(merged.contains(KEY, deletion(10))).isFalse();
-    assertThat(merged.contains(KEY, deletion(11))).isTrue();
-    assertThat(merged.reach()).isEqualTo(Duration.ofNanos(now - 10));
+    assertThat(notMergedFor(10)).contains(Duration.ofNanos(now - 10));
+    assertThat(notMergedFor(11)).isEmpty();
+  }
+
+  @Test
+  void knowsNothingOfAChangeWhoseMergeNobodyWatchesYet() {
+    now = 50;
+    assertThat(merged.whileSubmitting(KEY, deletion(1), () -> notMergedFor(1)))
+        .contains(Duration.ZERO);
+    assertThat(merged.whileSubmitting(KEY, deletion(2), () -> notMergedFor(1)))
+        .contains(Duration.ofNanos(50));
+  }
+
+  private Optional<Duration> notMergedFor(long ticks) {
+    return merged.notMergedFor(KEY, Optional.of(deletion(ticks)));
   }
 
   private static ObjectClocks deletion(long ticks) {
