@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +119,7 @@ class ListingReplicationIT {
         new DeviceId(self),
         new Pass.Ages(before, before),
         hash -> false,
-        new PeerHealth(clock),
+        new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d1", clock),
         new MissingRecords(false),
         () -> true);

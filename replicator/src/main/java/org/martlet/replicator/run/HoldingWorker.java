@@ -34,9 +34,9 @@ final class HoldingWorker {
   /// How often to look for a new ring, or for a requested pass.
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /// How soon another pass follows if a peer had another ring, because it may have ours by then.
-  /// The pause doubles each time, up to the interval.
-  private static final Duration OTHER_RING_PAUSE = Duration.ofSeconds(2);
+  /// How soon another pass follows if the first with a ring has left work: a peer was away or had
+  /// another ring, or a copy could not leave yet. The pause doubles each time, up to the interval.
+  private static final Duration NEW_RING_PAUSE = Duration.ofSeconds(2);
 
   /// How soon a pass is repeated if the device does not vote yet. The pause doubles each time, up
   /// to the interval, and begins again when a peer is back.
@@ -103,6 +103,7 @@ final class HoldingWorker {
 
   /// Requests a pass as soon as the current one has ended.
   void passNow() {
+    health.probeAll();
     wanted = true;
   }
 
@@ -178,10 +179,10 @@ final class HoldingWorker {
 
   private Duration pause(boolean isNew) {
     Duration longest = config.interval();
-    if (!progress.hasMetOtherRings()) {
+    if (progress.isDoneWithRing()) {
       return longest;
     }
-    Duration next = isNew ? OTHER_RING_PAUSE : pause.multipliedBy(2);
+    Duration next = isNew ? NEW_RING_PAUSE : pause.multipliedBy(2);
     return next.compareTo(longest) < 0 ? next : longest;
   }
 

@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,10 +56,13 @@ public final class PeerHealth {
   public record Recovered(Collection<String> labels, long mark) {}
 
   private final InstantSource clock;
+  private final Duration longestPause;
   private final Map<String, Standing> records = new HashMap<>();
   private long recoveries;
 
-  public PeerHealth(InstantSource clock) {
+  /// @param interval of the passes: probes are not rarer than these
+  public PeerHealth(InstantSource clock, Duration interval) {
+    this.longestPause = Comparators.max(FIRST_PROBE, Comparators.min(interval, LAST_PROBE));
     this.clock = clock;
   }
 
@@ -122,6 +126,12 @@ public final class PeerHealth {
         .forEach(record -> record.probeAt = now);
   }
 
+  /// The same for every device that is down, because an operator asks.
+  synchronized void probeAll() {
+    Instant now = clock.instant();
+    records.values().forEach(record -> record.probeAt = now);
+  }
+
   /// The device answered a probe.
   synchronized void answered(RingDevice device) {
     @Nullable Standing record = records.get(label(device));
@@ -181,8 +191,7 @@ public final class PeerHealth {
         .toList();
   }
 
-  private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(LAST_PROBE) < 0 ? twice : LAST_PROBE;
+  private Duration longer(Duration pause) {
+    return Comparators.min(pause.multipliedBy(2), longestPause);
   }
 }

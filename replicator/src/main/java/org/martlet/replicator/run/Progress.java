@@ -85,9 +85,9 @@ public final class Progress implements DevicePass.Report {
     otherRings.add(PeerHealth.label(peer));
   }
 
-  /// Whether a peer had another ring in the current or the last pass.
-  synchronized boolean hasMetOtherRings() {
-    return !otherRings.isEmpty();
+  /// Whether the passes with this ring have reached every peer, and moved all that it moves.
+  synchronized boolean isDoneWithRing() {
+    return settled && complete && otherRings.isEmpty();
   }
 
   /// Notes what the local device said at the end of a pass ([Replica#inTouch]).

@@ -151,7 +151,7 @@ public final class Replicator implements AutoCloseable {
   }
 
   private PeerHealth watchPeers(Holding any) {
-    PeerHealth health = new PeerHealth(clock);
+    PeerHealth health = new PeerHealth(clock, config.interval());
     Prober prober = new Prober(any, health, threads.probes());
     threads.loops().apply(new Loop("probe-" + any.space(), prober::step)).ifPresent(probers::add);
     return health;

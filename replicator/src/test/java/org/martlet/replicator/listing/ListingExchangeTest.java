@@ -3,6 +3,7 @@ package org.martlet.replicator.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ class ListingExchangeTest {
         new DeviceId(self),
         new Pass.Ages(lapsed, lapsed),
         hash -> false,
-        new PeerHealth(clock),
+        new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d" + self, clock),
         new MissingRecords(false),
         () -> true);

@@ -34,7 +34,7 @@ class LostPrimaryTest {
   private final Set<PartitionId> clean = new HashSet<>();
   private final Set<PartitionId> alone = new HashSet<>();
   private Instant now = Instant.ofEpochSecond(1_700_000_000);
-  private final PeerHealth health = new PeerHealth(() -> now);
+  private final PeerHealth health = new PeerHealth(() -> now, Duration.ofHours(1));
 
   private static RingDevice device(int id) {
     return RingDevice.of(new DeviceId(id), 1, id, "10.0.0." + id, 6201, "d" + id, 1);

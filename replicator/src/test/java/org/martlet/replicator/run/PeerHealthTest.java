@@ -17,7 +17,7 @@ class PeerHealthTest {
       new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "no answer");
 
   private Instant now = Instant.ofEpochSecond(1_700_000_000);
-  private final PeerHealth health = new PeerHealth(() -> now);
+  private final PeerHealth health = new PeerHealth(() -> now, Duration.ofHours(1));
 
   private void after(long millis) {
     now = now.plusMillis(millis);
@@ -65,6 +65,27 @@ class PeerHealthTest {
     Duration afterSteadyTime = timeToProbe();
     assertThat(second).isGreaterThan(first);
     assertThat(afterSteadyTime).isEqualTo(first);
+  }
+
+  @Test
+  void probesAreNotRarerThanPasses() {
+    PeerHealth eager = new PeerHealth(() -> now, Duration.ofSeconds(3));
+    eager.failed(PEER, SILENT);
+    for (int probe = 0; probe < 10; probe++) {
+      after(3_000);
+      assertThat(eager.dueProbes()).containsExactly(PEER);
+    }
+  }
+
+  @Test
+  void anOperatorNeedNotWaitForADeviceThatComesAndGoes() {
+    health.failed(PEER, SILENT);
+    health.answered(PEER);
+    health.failed(PEER, SILENT);
+    health.probeNow();
+    assertThat(health.dueProbes()).isEmpty();
+    health.probeAll();
+    assertThat(health.dueProbes()).containsExactly(PEER);
   }
 
   private Duration timeToProbe() {

@@ -399,8 +399,8 @@ class ReplicatorTest {
             noting("handoffs", used),
             noting("comparisons", used));
     first.start();
-    primary(2).crash();
     step(first, "pass-");
+    primary(2).crash();
     put(first, primary(1));
     first.device.wantRepair(HASH, RepairSource.Reason.MISSED);
     used.clear();
@@ -484,6 +484,18 @@ class ReplicatorTest {
     assertThat(status(primary(1)).pass().waiting())
         .containsExactly(PeerHealth.label(deviceOf(other)) + " had another ring in this pass");
     assertThat(status(primary(1)).backlog().handoffsKept()).isEqualTo(1);
+  }
+
+  @Test
+  void aCopyThatCannotLeaveInTheFirstPassOfARingDoesNotWaitForTheInterval() {
+    primary(1).device.write(HASH, put(primary(0), primary(2)));
+    Ring ring = moved();
+    world.nodes().forEach(node -> node.device.ring = ring);
+    pass(4 * SECOND);
+    assertThat(primary(1).device.state(HASH)).as("its row is still due").isNotNull();
+    primary(1).device.clearDue();
+    pass(12 * SECOND);
+    assertThat(primary(1).device.state(HASH)).isNull();
   }
 
   private Ring moved() {
