@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -89,6 +90,7 @@ public final class HomeCopies {
   /// Makes a lost home again from a copy.
   static void restore(Home copy, Home lost) throws IOException {
     LOG.warn("{} is empty: restoring it from the copy in {}", lost.root(), copy.root());
+    lost.makeDirectories();
     copyFiles(copy, lost);
   }
 
@@ -141,11 +143,14 @@ public final class HomeCopies {
     if (!from.isWhole()) {
       throw new IOException(from.root() + " is damaged");
     }
-    to.makeDirectories();
     for (Path file : files) {
       Path source = from.root().resolve(file);
       Path target = to.root().resolve(file);
       if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
+        if (!Files.isDirectory(to.root())) {
+          // Else the secrets would go to the bare mount point of a disk that was just unmounted.
+          throw new NoSuchFileException(to.root().toString());
+        }
         to.own(Files.createDirectories(target.resolveSibling("")));
         AtomicFile.writeSecret(target, out -> Files.copy(source, out));
         to.own(target);
