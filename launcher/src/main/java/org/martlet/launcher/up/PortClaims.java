@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// Chooses ports that no other `up` chooses, although the servers open them only seconds later.
 ///
@@ -16,19 +17,28 @@ import java.util.List;
 final class PortClaims implements AutoCloseable {
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
+  /// Below the ephemeral ports: the system gives those to other programs in spite of a claim.
+  private static final int FIRST = 10_000;
+
+  private static final int COUNT = 4_000;
+
   private final List<DatagramSocket> claims = new ArrayList<>();
 
-  /// The wanted port if it is free, otherwise one from the system.
+  /// The wanted port if it is free, otherwise another.
   ///
   /// @param wanted 0 for any
   int claim(int wanted) throws IOException {
-    int port = wanted;
-    while (port == 0 || !tryClaim(port)) {
-      try (ServerSocket any = new ServerSocket(0, 1, HERE)) {
-        port = any.getLocalPort();
+    if (wanted != 0 && tryClaim(wanted)) {
+      return wanted;
+    }
+    int start = ThreadLocalRandom.current().nextInt(COUNT);
+    for (int i = 0; i < COUNT; i++) {
+      int port = FIRST + (start + i) % COUNT;
+      if (tryClaim(port)) {
+        return port;
       }
     }
-    return port;
+    throw new BindException("no port from %d to %d is free".formatted(FIRST, FIRST + COUNT - 1));
   }
 
   /// The claim comes first: a probe of a port that is another's would disturb its server.
