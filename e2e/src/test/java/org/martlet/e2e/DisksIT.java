@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.launcher.disk.DiskCommands;
-import org.martlet.launcher.status.StatusCommand;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -84,8 +83,10 @@ class DisksIT {
 
   /// On a busy machine, a late answer is another problem until the next look.
   private boolean isOneProblem(String remedy) {
-    String status = run(new StatusCommand());
-    return status.startsWith("The cluster is NOT healthy: 1 problem.") && status.contains(remedy);
+    String martlet = MartletProcess.home().resolve("martlet").toString();
+    String status =
+        MartletProcess.run(List.of(martlet, "status", "--home", dir("home")), null).output();
+    return status.contains("The cluster is NOT healthy: 1 problem.") && status.contains(remedy);
   }
 
   /// It is refused until the other disks vote.
@@ -131,15 +132,11 @@ class DisksIT {
     return work.resolve(name).toString();
   }
 
-  private String disk(String... arguments) {
-    return run(new DiskCommands(), arguments);
-  }
-
   /// What the command prints, also if it refuses.
-  private String run(Object command, String... arguments) {
+  private String disk(String... arguments) {
     StringWriter printed = new StringWriter();
     PrintWriter out = new PrintWriter(printed);
-    new CommandLine(command)
+    new CommandLine(new DiskCommands())
         .setOut(out)
         .setErr(out)
         .setExecutionExceptionHandler(

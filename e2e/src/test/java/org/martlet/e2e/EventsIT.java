@@ -133,8 +133,8 @@ class EventsIT {
         s3.deleteObject(request -> request.bucket("photos").key("in/never-there"));
       }
       cluster.kill();
-      cluster.start();
       receiver = receiver(port);
+      cluster.start();
       List<String> missed =
           List.of(
               "ObjectCreated:Put in/b 1",

@@ -120,7 +120,8 @@ final class NodeCluster implements AutoCloseable {
         add.addAll(List.of("r1z" + n + "-" + host + ":" + ring.getValue() + "/d1", "100"));
       }
       ringBuilder(add.toArray(String[]::new));
-      ringBuilder(builder, "rebalance");
+      // With a seed: what a PUT costs depends on the nodes that have its container.
+      ringBuilder(builder, "rebalance", "1");
     }
   }
 

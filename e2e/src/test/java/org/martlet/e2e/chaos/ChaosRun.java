@@ -51,6 +51,8 @@ final class ChaosRun {
       Thread mender = new Thread(cluster::close, "mender");
       Runtime.getRuntime().addShutdownHook(mender);
       try (CheckerProcess checker = CheckerProcess.start(cluster, options)) {
+        // Else the first fault may leave no majority, and nothing to check.
+        ProbeCluster.around(cluster, 1).awaitVotes();
         rounds(cluster, checker, new Convergence(cluster));
         checker.tell("figures");
         checker.reports().forEach(report -> say("%s", report));

@@ -26,6 +26,7 @@ final class ClusterFiles {
       """
       [replication]
       interval = "3 s"
+      percent_beside_clients = 100
       response_timeout = "%1$d s"
       idle_timeout = "%1$d s"
       [expirer]

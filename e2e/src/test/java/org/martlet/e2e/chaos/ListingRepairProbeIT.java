@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,12 @@ class ListingRepairProbeIT {
   void start(@TempDir Path work) throws IOException {
     cluster = ProbeCluster.start(work, 2, 2, true);
     otherProxy = new ProxyClient(cluster.cluster().proxy(2).url());
+  }
+
+  /// A device without a vote gets none while another is away.
+  @BeforeEach
+  void awaitVotes() {
+    cluster.awaitVotes();
   }
 
   @AfterEach

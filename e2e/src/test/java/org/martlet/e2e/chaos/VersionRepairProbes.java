@@ -88,6 +88,7 @@ abstract class VersionRepairProbes {
 
   @Test
   void replicasTellTheSameVersionsWhateverEachMissed() throws IOException {
+    cluster.awaitVotes();
     cluster.does(201, "PUT", "/v", "X-Versions-Enabled", "true");
     List<Place> primaries = cluster.primaries(OBJECT);
     String one = put("one");

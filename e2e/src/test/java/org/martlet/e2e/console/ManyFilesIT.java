@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Forwarder;
 import org.martlet.e2e.Listings;
+import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 
 /// A folder with many files is dropped on the page, and the cluster is killed meanwhile. With
@@ -48,6 +50,7 @@ class ManyFilesIT extends ConsoleCase {
       browser.awaitText("The server does not answer.");
       browser.picture("interrupted");
       cluster.start();
+      awaitReplication();
       forwarder.to(URI.create(console()).getPort());
       browser.awaitFor(
           LONG, "document.body.innerText.includes(arguments[0])", "files arrived and verified");
@@ -62,5 +65,15 @@ class ManyFilesIT extends ConsoleCase {
       }
       browser.go(console()); // Signing out may need a new connection.
     }
+  }
+
+  /// No read sees an upload that the kill has left on one device, until replication spreads it.
+  private void awaitReplication() {
+    String martlet = MartletProcess.home().resolve("martlet").toString();
+    String file = cluster.data().resolve("etc/cluster.toml").toString();
+    MartletProcess.Finished waited =
+        MartletProcess.run(
+            List.of(martlet, "ring", "wait", "--cluster", file, "--timeout", "120"), null);
+    assertThat(waited.exitCode()).as(waited.output()).isZero();
   }
 }
