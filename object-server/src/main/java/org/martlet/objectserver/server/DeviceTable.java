@@ -149,7 +149,7 @@ public final class DeviceTable {
     inspections.refuseOverdue();
     for (Device device : devices.values()) {
       try {
-        device.lane().refuseOverdue();
+        device.lanes().refuseOverdue();
         device.store().refuseOverdue();
       } catch (RuntimeException e) {
         LOG.error("device {}: cannot refuse requests that wait too long", device.name(), e);

@@ -287,7 +287,7 @@ class FaultsIT {
   }
 
   @Test
-  void smallRequestsDoNotWaitForTheSyncsOfLargeUploads() throws Exception {
+  void whileLargeUploadsSyncSmallRequestsGoOnAndFurtherUploadsAreRefused() throws Exception {
     int threads = RequestLimits.DEFAULT.threads();
     DiskInjection hang =
         node.faults
@@ -301,6 +301,10 @@ class FaultsIT {
       }
       try {
         Waiting.await("every upload in its sync", () -> hang.matches() == threads);
+        Future<Answer> further = clients.submit(() -> put("/a/c/x", bytes(ObjectNode.INLINE + 1)));
+        Waiting.await("it is queued", () -> hasWaitingWork());
+        node.clock.advance(Duration.ofSeconds(3));
+        assertThat(further.get(20, TimeUnit.SECONDS).status()).isEqualTo(503);
         assertThat(put("/a/c/small", bytes(10)).status()).isEqualTo(201);
         assertThat(node.send("GET", "/a/c/small").body()).isEqualTo(bytes(10));
         assertThat(uploads).noneMatch(Future::isDone);
@@ -311,6 +315,10 @@ class FaultsIT {
         assertThat(upload.get().status()).isEqualTo(201);
       }
     }
+  }
+
+  private boolean hasWaitingWork() {
+    return node.metrics.get("martlet.object.lane.waiting").gauge().value() > 0;
   }
 
   @Test

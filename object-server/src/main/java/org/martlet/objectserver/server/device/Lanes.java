@@ -8,8 +8,7 @@ import org.martlet.common.runtime.DeviceLane;
 /// The threads of one device. Blobs are written on threads of their own: their syncs take long, and
 /// a few uploads would leave no thread for reads.
 ///
-/// @param requests admits every request, and does all but the writing of blobs
-/// @param blobs only continues work that `requests` has admitted
+/// @param requests for all but the writing of blobs
 public record Lanes(DeviceLane requests, DeviceLane blobs) {
   /// @param limits of each lane
   public static Lanes of(String device, DeviceLane.Limits limits, LongSupplier nanos) {
@@ -20,6 +19,17 @@ public record Lanes(DeviceLane requests, DeviceLane blobs) {
 
   private static Refused busy() {
     return new Refused(503, "The device is busy");
+  }
+
+  /// The lane that admits a body: the one that would write it, so that it refuses more work when it
+  /// is behind.
+  public DeviceLane admitting(boolean isSmall) {
+    return isSmall ? requests : blobs;
+  }
+
+  public void refuseOverdue() {
+    requests.refuseOverdue();
+    blobs.refuseOverdue();
   }
 
   /// How many pieces of work wait for a thread.

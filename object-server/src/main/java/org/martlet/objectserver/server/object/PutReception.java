@@ -76,7 +76,8 @@ final class PutReception {
   CompletableFuture<MutationOutcome> receive(Standing standing) {
     small = request.expectedBytes() >= 0 && request.expectedBytes() <= inlineLimit;
     checkedBefore = !small || request.call().object().server().expectsContinue();
-    CompletableFuture<?> admitted = checkedBefore ? device.lane().call(this::checkBefore) : DONE;
+    CompletableFuture<?> admitted =
+        checkedBefore ? device.lanes().admitting(small).call(this::checkBefore) : DONE;
     return admitted
         .thenCompose(checked -> reserve())
         .thenRun(() -> consent(standing))

@@ -155,7 +155,11 @@ final class SingleMerge {
       case Decided decided -> CompletableFuture.failedFuture(new Known(decided.result()));
       case Welcome taken -> {
         welcome = taken;
-        yield device.lane().call(() -> check(taken)).thenCompose(checked -> toBlob(taken, reader));
+        yield device
+            .lanes()
+            .admitting(taken.bodyBytes() <= inlineLimit)
+            .call(() -> check(taken))
+            .thenCompose(checked -> toBlob(taken, reader));
       }
     };
   }
