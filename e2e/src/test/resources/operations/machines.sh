@@ -10,6 +10,10 @@ shift
 here=$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")
 
 mount -t proc proc /proc
+# This namespace has copies of the images that other tests have mounted. A copy would keep a file system alive, and
+# shut down, through the unmount that ends its power cut.
+findmnt -ln -o SOURCE,TARGET | sed -nE 's,^/dev/loop[0-9]+ +(.*/(junit|martlet-chaos).*),\1,p' |
+  while read -r image; do umount --lazy "$image" || true; done
 ip link set lo up
 ip link add bridge0 type bridge
 ip addr add 10.0.0.1/24 dev bridge0

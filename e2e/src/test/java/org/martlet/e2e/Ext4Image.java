@@ -30,6 +30,9 @@ public final class Ext4Image implements AutoCloseable {
   private static final int NO_LOG_FLUSH = 2;
   private static final List<String> PROGRAMS = List.of("mkfs.ext4", "mount", "umount");
 
+  /// Hold this while a new mount namespace has copies of the images: they outlive an unmount.
+  public static final Object UNMOUNTS = new Object();
+
   private final Path file;
   private final Path mountPoint;
   private final String options;
@@ -120,7 +123,9 @@ public final class Ext4Image implements AutoCloseable {
 
   /// All processes must have closed their files.
   public void unmount() {
-    command("umount", mountPoint.toString());
+    synchronized (UNMOUNTS) {
+      command("umount", mountPoint.toString());
+    }
     mounted = false;
   }
 

@@ -50,8 +50,7 @@ final class Machines implements AutoCloseable {
       }
     }
     MartletProcess.Finished probe =
-        MartletProcess.run(
-            List.of("unshare", "--mount", "--net", "--pid", "--fork", "ip", "link"), null);
+        MartletProcess.run(List.of("unshare", "--net", "--pid", "--fork", "ip", "link"), null);
     return probe.exitCode() == 0
         ? Optional.empty()
         : Optional.of("there are no namespaces here: " + probe.output());
@@ -80,15 +79,17 @@ final class Machines implements AutoCloseable {
                 home.resolve("e2e/src/test/resources/operations/machines.sh").toString(),
                 directory.toString()));
     command.addAll(names);
-    Process all = new ProcessBuilder(command).redirectErrorStream(true).start();
-    Machines machines = new Machines(all);
-    try {
-      machines.awaitReady(directory, names);
-    } catch (IOException | RuntimeException e) {
-      machines.close();
-      throw e;
+    synchronized (Ext4Image.UNMOUNTS) {
+      Process all = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Machines machines = new Machines(all);
+      try {
+        machines.awaitReady(directory, names);
+      } catch (IOException | RuntimeException e) {
+        machines.close();
+        throw e;
+      }
+      return machines;
     }
-    return machines;
   }
 
   private void awaitReady(Path directory, List<String> names) throws IOException {
