@@ -82,9 +82,9 @@ final class NamespaceNetwork implements Network {
       String outside = name + "v" + member;
       must("ip", "link", "add", outside, "type", "veth", "peer", "name", "eth0", "netns", space);
       must("ip", "link", "set", outside, "master", name, "up");
-      must("ip", "-n", space, "addr", "add", address(member) + "/24", "dev", "eth0");
-      must("ip", "-n", space, "link", "set", "eth0", "up");
-      must("ip", "-n", space, "link", "set", "lo", "up");
+      ip(member, List.of("addr", "add", address(member) + "/24", "dev", "eth0"));
+      ip(member, List.of("link", "set", "eth0", "up"));
+      ip(member, List.of("link", "set", "lo", "up"));
     }
   }
 
@@ -120,10 +120,16 @@ final class NamespaceNetwork implements Network {
   }
 
   private void neighbour(int from, String what, int to, List<String> more) {
-    List<String> command =
-        new ArrayList<>(
-            List.of("ip", "-n", space(from), "neigh", what, address(to), "dev", "eth0"));
-    command.addAll(more);
+    List<String> arguments = new ArrayList<>(List.of("neigh", what, address(to), "dev", "eth0"));
+    arguments.addAll(more);
+    ip(from, arguments);
+  }
+
+  /// Not `ip -n`, which copies all mounts, too.
+  private void ip(int member, List<String> arguments) {
+    List<String> command = new ArrayList<>(prefix(member));
+    command.add("ip");
+    command.addAll(arguments);
     must(command.toArray(String[]::new));
   }
 
