@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -91,7 +90,7 @@ public final class HomeCopies {
   static void restore(Home copy, Home lost) throws IOException {
     LOG.warn("{} is empty: restoring it from the copy in {}", lost.root(), copy.root());
     lost.makeDirectories();
-    copyFiles(copy, lost);
+    copyFiles(copy, lost, Optional.empty());
   }
 
   /// Brings the copy on a disk up to date.
@@ -100,9 +99,10 @@ public final class HomeCopies {
     if (isSame(home, copy)) {
       return;
     }
+    checkMounted(Optional.of(disk));
     copy.makeDirectories();
     copy.write(copy.root().resolve(MARK), home.root() + "\n");
-    List<Path> files = copyFiles(home, copy);
+    List<Path> files = copyFiles(home, copy, Optional.of(disk));
     for (Path file : files(copy)) {
       if (!files.contains(file)) {
         Files.delete(copy.root().resolve(file));
@@ -137,7 +137,9 @@ public final class HomeCopies {
   }
 
   /// `machine.json` comes last: a part of a home is not taken for one.
-  private static List<Path> copyFiles(Home from, Home to) throws IOException {
+  ///
+  /// @param disk on which the target lies, if that can be unmounted meanwhile
+  private static List<Path> copyFiles(Home from, Home to, Optional<Path> disk) throws IOException {
     List<Path> files = files(from);
     // After the list is made: files may be vanishing, and their copies must then stay.
     if (!from.isWhole()) {
@@ -147,16 +149,22 @@ public final class HomeCopies {
       Path source = from.root().resolve(file);
       Path target = to.root().resolve(file);
       if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
-        if (!Files.isDirectory(to.root())) {
-          // Else the secrets would go to the bare mount point of a disk that was just unmounted.
-          throw new NoSuchFileException(to.root().toString());
-        }
+        checkMounted(disk);
         to.own(Files.createDirectories(target.resolveSibling("")));
+        // Again after the directory is made: if the disk leaves later, the write finds none.
+        checkMounted(disk);
         AtomicFile.writeSecret(target, out -> Files.copy(source, out));
         to.own(target);
       }
     }
     return files;
+  }
+
+  /// The cluster's secrets must not go to a bare mount point.
+  private static void checkMounted(Optional<Path> disk) throws IOException {
+    if (disk.isPresent() && !Disks.isDevice(disk.get())) {
+      throw new IOException(disk.get() + " is not mounted");
+    }
   }
 
   /// Relative to the home; without links, locks and unfinished files.

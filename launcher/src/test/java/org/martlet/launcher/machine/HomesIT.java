@@ -82,6 +82,15 @@ class HomesIT {
   }
 
   @Test
+  void theMountPointOfADiskThatHasJustLeftGetsNoCopy() throws IOException {
+    Home home = found();
+    Files.move(second, system.resolve("away"));
+    Files.createDirectory(second);
+    assertThatThrownBy(() -> HomeCopies.update(home, second)).hasMessageContaining("not mounted");
+    assertThat(second).isEmptyDirectory();
+  }
+
+  @Test
   void aNewSystemDiskGetsTheHomeFromACopy() throws IOException {
     install();
     Home home = found();
