@@ -86,7 +86,7 @@ class DisksIT {
     String martlet = MartletProcess.home().resolve("martlet").toString();
     String status =
         MartletProcess.run(List.of(martlet, "status", "--home", dir("home")), null).output();
-    return status.contains("The cluster is NOT healthy: 1 problem.") && status.contains(remedy);
+    return status.startsWith("The cluster is NOT healthy: 1 problem.") && status.contains(remedy);
   }
 
   /// It is refused until the other disks vote.
