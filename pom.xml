@@ -23,6 +23,7 @@
     <module>common</module>
     <module>cluster-client</module>
     <module>identity</module>
+    <module>key-manager</module>
     <module>console</module>
     <module>replicator</module>
     <module>ring-builder</module>
@@ -156,7 +157,18 @@
       </dependency>
       <dependency>
         <groupId>org.martlet</groupId>
+        <artifactId>martlet-key-manager</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
         <artifactId>martlet-identity</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-key-manager</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -11,6 +11,7 @@ COPY container-server/pom.xml container-server/
 COPY cluster-client/pom.xml cluster-client/
 COPY e2e/pom.xml e2e/
 COPY identity/pom.xml identity/
+COPY key-manager/pom.xml key-manager/
 COPY launcher/pom.xml launcher/
 COPY manual/pom.xml manual/
 COPY object-server/pom.xml object-server/
@@ -25,6 +26,7 @@ COPY common/src common/src
 COPY container-server/src container-server/src
 COPY cluster-client/src cluster-client/src
 COPY identity/src identity/src
+COPY key-manager/src key-manager/src
 COPY launcher/src launcher/src
 COPY object-server/src object-server/src
 COPY proxy-server/src proxy-server/src

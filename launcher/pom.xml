@@ -52,6 +52,10 @@
     </dependency>
     <dependency>
       <groupId>org.martlet</groupId>
+      <artifactId>martlet-key-manager</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
       <artifactId>martlet-background</artifactId>
     </dependency>
     <dependency>
@@ -98,6 +102,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-identity</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-key-manager</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

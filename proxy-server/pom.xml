@@ -29,6 +29,10 @@
       <artifactId>martlet-identity</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-key-manager</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -65,6 +69,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-identity</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-key-manager</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
