@@ -21,6 +21,7 @@ import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
 
 /// The services under every API.
@@ -37,6 +38,7 @@ record Services(
     OpenPartsCache openParts,
     BucketNames names,
     OwnObjects own,
+    ScopeKeys keys,
     Set<String> eventReceivers) {
   static Services of(
       ServiceSettings config,
@@ -63,6 +65,7 @@ record Services(
     Containers plain =
         new Containers(listingServers, accounts, cache, cluster.policies(), config.accountLimits());
     ObjectAccess access = new ObjectAccess(cache);
+    ScopeKeys keys = ScopeKeys.NONE;
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
     ObjectLayers layers =
@@ -74,7 +77,8 @@ record Services(
                 config.objects(),
                 config.constraints().maxFileSize(),
                 config.constraints().containerListingLimit(),
-                SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()))
+                SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()),
+                keys)
             .withQuotas(access, cluster.policies(), openParts);
     OpenObjectSearch search =
         new OpenObjectSearch(
@@ -108,6 +112,7 @@ record Services(
         openParts,
         names,
         own,
+        keys,
         cluster.eventReceivers());
   }
 }

@@ -27,6 +27,7 @@ import org.martlet.proxyserver.service.object.PlainObjects;
 import org.martlet.proxyserver.service.object.RacingWrites;
 import org.martlet.proxyserver.service.object.RetentionAndLegalHold;
 import org.martlet.proxyserver.service.object.VersionLocks;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
 
 /// Builds the layers that add features to objects. Each layer sees objects as the one below shows
@@ -64,7 +65,8 @@ public record ObjectLayers(
       ObjectConfig config,
       ByteSize maxSize,
       int listingLimit,
-      SharedMemory heap) {
+      SharedMemory heap,
+      ScopeKeys keys) {
     Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());

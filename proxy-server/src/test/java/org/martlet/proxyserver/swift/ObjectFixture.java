@@ -36,6 +36,7 @@ import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectConfig;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectController;
 import org.martlet.proxyserver.swift.large.ManifestUpload;
@@ -104,7 +105,8 @@ final class ObjectFixture {
             config,
             constraints.maxFileSize(),
             listingLimit,
-            new SharedMemory(1 << 30));
+            new SharedMemory(1 << 30),
+            ScopeKeys.NONE);
     LargeObjectConfig large = new LargeObjectConfig(5000, ByteSize.ofMiB(1), Duration.ofDays(1));
     ManifestUpload manifests = new ManifestUpload(layers.large(), large, layers.heap());
     controller =

@@ -12,6 +12,7 @@ public sealed class Failure extends RuntimeException
     permits DeletedContainerFailure,
         ConditionFailure,
         DigestFailure,
+        KeyFailure,
         SegmentFailure,
         SizeFailure,
         SymlinkFailure {

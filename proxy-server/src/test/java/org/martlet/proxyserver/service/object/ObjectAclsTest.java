@@ -23,6 +23,7 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.PublicAcl;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 
 class ObjectAclsTest {
   private final FakeCluster fake = new FakeCluster();
@@ -37,7 +38,8 @@ class ObjectAclsTest {
           ObjectConfig.defaults(),
           ByteSize.ofMiB(8),
           100,
-          new SharedMemory(1 << 30));
+          new SharedMemory(1 << 30),
+          ScopeKeys.NONE);
 
   /// Somebody may write to an object without owning it.
   @Test
