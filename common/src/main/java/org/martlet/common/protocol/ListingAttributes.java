@@ -27,6 +27,9 @@ public final class ListingAttributes {
   /// The value of `BucketKeyEnabled`, then the blocked encryption types, separated by spaces.
   public static final String ENCRYPTION = CONTAINER + "Encryption";
 
+  /// The mode of a bucket's default encryption, then the id of its KMS key, if it names one.
+  public static final String DEFAULT_ENCRYPTION = CONTAINER + "Default-Encryption";
+
   public static final String CORS = CONTAINER + "Cors";
   public static final String PUBLIC_ACCESS_BLOCK = CONTAINER + "Public-Access-Block";
 
