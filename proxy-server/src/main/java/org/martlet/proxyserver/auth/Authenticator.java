@@ -37,7 +37,14 @@ public interface Authenticator {
     }
 
     /// The id of a key pair. The API checks the signature with the secret in the result.
-    record KeyId(String id) implements Proof {}
+    ///
+    /// @param isFromToken whether the cluster has sealed it into a token, so that nobody invented
+    // it
+    record KeyId(String id, boolean isFromToken) implements Proof {
+      public KeyId(String id) {
+        this(id, false);
+      }
+    }
 
     /// The same for a key from STS, with its session token.
     record TemporaryKey(String id, String token) implements Proof {

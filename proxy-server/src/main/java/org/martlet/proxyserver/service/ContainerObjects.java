@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -35,10 +36,9 @@ public final class ContainerObjects implements SmallObjects {
   /// The last time with ten digits: devices compare times as texts.
   private static final long LAST_SECOND = 9_999_999_999L;
 
-  /// Marks are settings of the container, so its lease covers them. A number follows the prefix.
-  private static final String MARK = "X-Container-Sysmeta-Change-Mark-";
-
-  private static final int MARKS = 16;
+  /// Marks are settings of the container, so its lease covers them.
+  private static final List<String> MARKS =
+      IntStream.range(0, 16).mapToObj(n -> "X-Container-Sysmeta-Change-Mark-" + n).toList();
 
   private final Objects objects;
   private final Containers containers;
@@ -179,6 +179,6 @@ public final class ContainerObjects implements SmallObjects {
   }
 
   private static String markOf(String name) {
-    return MARK + Math.floorMod(name.hashCode(), MARKS);
+    return MARKS.get(Math.floorMod(name.hashCode(), MARKS.size()));
   }
 }

@@ -31,6 +31,10 @@ final class AccessKeyIds {
     return PREFIX + encoded(all);
   }
 
+  static boolean hasShape(String id) {
+    return id.length() == LENGTH && id.startsWith(PREFIX);
+  }
+
   /// Whether this cluster made an id. A random id passes once in sixteen million times.
   boolean isGenuine(String id) {
     return decoded(id)
@@ -57,7 +61,7 @@ final class AccessKeyIds {
   }
 
   private static Optional<byte[]> decoded(String id) {
-    if (id.length() != LENGTH || !id.startsWith(PREFIX)) {
+    if (!hasShape(id)) {
       return Optional.empty();
     }
     byte[] bytes = new byte[RANDOM + MARK];

@@ -387,7 +387,7 @@ public final class AccessKeys implements Authenticator {
   @Override
   public Result authenticate(Proof proof) {
     return proof instanceof Proof.KeyId key
-        ? find(key.id()).map(this::pair).orElse(Result.NOT_MINE)
+        ? find(key).map(this::pair).orElse(Result.NOT_MINE)
         : Result.NOT_MINE;
   }
 
@@ -429,14 +429,19 @@ public final class AccessKeys implements Authenticator {
   ///
   /// @param id as a client sent it: any text
   public Optional<Signing> find(String id) {
-    boolean isMadeHere = ids.isGenuine(id);
+    return find(new Proof.KeyId(id));
+  }
+
+  private Optional<Signing> find(Proof.KeyId key) {
+    String id = key.id();
+    boolean isMadeHere = key.isFromToken() ? AccessKeyIds.hasShape(id) : ids.isGenuine(id);
     if (!isMadeHere && !(KeyPair.isId(id) && store.mayBeImported(id))) {
       return Optional.empty();
     }
     try {
       return (isMadeHere ? known : knownImported)
           .find(id)
-          .filter(found -> isMadeHere || found.secret().isPresent())
+          .filter(found -> found.secret().isPresent() || ids.isGenuine(id))
           .filter(found -> found.key().isValid(around.clock().instant()))
           .flatMap(this::signing);
     } catch (InterruptedException e) {

@@ -146,7 +146,8 @@ public final class TemporaryKeys implements Authenticator {
 
   /// Empty if the lasting key has ended, or has another secret or user by now.
   private Optional<Derived> derive(Session.OfKey origin, SessionTokens.Opened opened) {
-    if (!(lasting.authenticate(new Proof.KeyId(origin.keyId())) instanceof Result.KeyPair root)) {
+    if (!(lasting.authenticate(new Proof.KeyId(origin.keyId(), true))
+        instanceof Result.KeyPair root)) {
       return Optional.empty();
     }
     Optional<Derived> derived = opened.derived().get().filter(last -> last.isFrom(root));

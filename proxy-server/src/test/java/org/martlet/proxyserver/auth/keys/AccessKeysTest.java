@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.proxyserver.auth.Authenticator.Proof;
+import org.martlet.proxyserver.auth.Authenticator.Result;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Made;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
@@ -206,5 +208,19 @@ class AccessKeysTest {
                     Senders.user("test:tester3"),
                     new Wanted("test:tester3", "", Optional.empty(), false)))
         .hasMessageContainingAll("403", "STS");
+  }
+
+  @Test
+  void theKeyOfATokenEndsWithItsRevocationAndWithItsSealingKey() throws Exception {
+    Proof.KeyId revoked = new Proof.KeyId(make("test:tester", "test:tester").key().id(), true);
+    Proof.KeyId other = new Proof.KeyId(make("test:tester", "test:tester").key().id(), true);
+    assertThat(keys.authenticate(revoked)).isInstanceOf(Result.KeyPair.class);
+    keys.revoke(fixture.who("test:tester"), revoked.id());
+    assertThat(keys.authenticate(revoked)).isEqualTo(Result.NOT_MINE);
+    assertThat(keys.authenticate(other)).isInstanceOf(Result.KeyPair.class);
+
+    fixture.sealing.change(List.of(new byte[32]));
+    fixture.now = fixture.now.plus(AccessKeyConfig.DEFAULT.recheck());
+    assertThat(keys.authenticate(other)).isEqualTo(Result.NOT_MINE);
   }
 }

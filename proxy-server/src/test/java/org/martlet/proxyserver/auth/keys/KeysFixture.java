@@ -57,11 +57,12 @@ public final class KeysFixture {
   final Federation federation =
       new Federation(providers(""), auth, tokens, revocations, around.clock());
   public final KeySessions sessions = new FederatedKeys(federation, tokens, around.random());
+  final SealingKeys sealing = SealingKeysTest.keys("one");
   public final AccessKeys keys =
       new AccessKeys(
           new AccessKeyConfig(
               AccessKeyConfig.DEFAULT.recheck(), AccessKeyConfig.DEFAULT.outage(), 100, 3),
-          SealingKeysTest.keys("one"),
+          sealing,
           (account, container) -> stored,
           auth,
           sessions,
