@@ -75,6 +75,15 @@ public final class Attributes {
   /// Makes a device queue a note when the body is replaced or deleted.
   public static final String QUEUE_IF_REPLACED = SYSTEM + "Queue-If-Replaced";
 
+  /// Marks an encrypted object, and tells how to get its key. It comes with the head of a PUT.
+  public static final String CRYPTO = SYSTEM + "Crypto";
+
+  /// The sealed ETag of an encrypted object, with the other fingerprints of its content.
+  public static final String CRYPTO_DATA = CRYPTO + "-Data";
+
+  /// The sealed metadata of an encrypted object.
+  public static final String CRYPTO_META = TRANSIENT + "Crypto-Meta";
+
   /// What a POST and a copy do with an attribute.
   public enum Kind {
     /// A POST replaces it. A copy takes it, unless the client replaces the metadata.

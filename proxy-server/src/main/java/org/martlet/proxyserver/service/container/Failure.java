@@ -11,6 +11,7 @@ import org.martlet.common.model.ObjectPath;
 public sealed class Failure extends RuntimeException
     permits DeletedContainerFailure,
         ConditionFailure,
+        CustomerKeyFailure,
         DigestFailure,
         KeyFailure,
         SegmentFailure,

@@ -7,6 +7,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// An object that was found.
 ///
@@ -15,8 +16,19 @@ import org.martlet.proxyserver.service.container.SharedMemory;
 /// @param body read it to its end or close it; empty if no content was requested or allowed
 /// @param path the path of the object; after a link, it is not the requested one
 /// @param isJoined whether its content is joined from several objects
+/// @param encryption how it is stored; attributes and body are plaintext
 public record Found(
-    Result result, Headers attributes, Body body, ObjectPath path, boolean isJoined) {
+    Result result,
+    Headers attributes,
+    Body body,
+    ObjectPath path,
+    boolean isJoined,
+    Encryption encryption) {
+  /// An object that is not encrypted.
+  public Found(Result result, Headers attributes, Body body, ObjectPath path, boolean isJoined) {
+    this(result, attributes, body, path, isJoined, Encryption.NONE);
+  }
+
   /// The content that the reader gets.
   public enum Result {
     WHOLE,
@@ -39,6 +51,16 @@ public record Found(
     }
   }
 
+  /// Another view of the same object.
+  public Found showing(Result other, Headers others, Body content) {
+    return new Found(other, others, content, path, isJoined, encryption);
+  }
+
+  /// The large object that this manifest stands for.
+  public Found joined(Result other, Headers others, Body content) {
+    return new Found(other, others, content, path, true, encryption);
+  }
+
   /// Its clocks, version and registers.
   public ObjectHead head() {
     return ObjectHead.of(200, attributes);
@@ -55,7 +77,7 @@ public record Found(
       memory.close();
       return this;
     }
-    return new Found(result, attributes, memory.during(body), path, isJoined);
+    return showing(result, attributes, memory.during(body));
   }
 
   /// Discards the body without waiting for it.

@@ -8,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Operations on objects.
 ///
@@ -49,15 +50,26 @@ public interface Objects {
   /// @param condition an exclusive condition, see [WriteCondition]
   /// @param later further attributes, which replace those of the same name. Read once, after the
   ///     whole body was read, since they may depend on it
+  /// @param bucket the container whose keys and default encryption count, if it is not the
+  ///     object's own. Without it, nothing in the cluster's own accounts is encrypted by default
   record NewObject(
       Headers attributes,
       Optional<String> etag,
       boolean creationOnly,
       Optional<WriteCondition> condition,
-      Supplier<Headers> later) {
+      Supplier<Headers> later,
+      Encryption encryption,
+      Optional<ObjectPath> bucket) {
     public NewObject(
         Headers attributes, Optional<String> etag, boolean creationOnly, Supplier<Headers> later) {
-      this(attributes, etag, creationOnly, Optional.empty(), later);
+      this(
+          attributes,
+          etag,
+          creationOnly,
+          Optional.empty(),
+          later,
+          Encryption.BY_DEFAULT,
+          Optional.empty());
     }
 
     public NewObject(Headers attributes, Optional<String> etag, boolean creationOnly) {
@@ -66,28 +78,48 @@ public interface Objects {
 
     /// The same with other attributes and another ETag of the body.
     public NewObject with(Headers others, Optional<String> otherEtag) {
-      return new NewObject(others, otherEtag, creationOnly, condition, later);
+      return new NewObject(others, otherEtag, creationOnly, condition, later, encryption, bucket);
     }
 
     /// The same, if a condition holds.
     public NewObject onlyIf(Optional<WriteCondition> holds) {
-      return new NewObject(attributes, etag, creationOnly, holds, later);
+      return new NewObject(attributes, etag, creationOnly, holds, later, encryption, bucket);
+    }
+
+    public NewObject withLater(Supplier<Headers> others) {
+      return new NewObject(attributes, etag, creationOnly, condition, others, encryption, bucket);
+    }
+
+    public NewObject encrypted(Encryption how) {
+      return new NewObject(attributes, etag, creationOnly, condition, later, how, bucket);
+    }
+
+    /// The same as data of a bucket that is stored elsewhere, such as a part.
+    ///
+    /// @param path of that bucket, or of an object in it
+    public NewObject inScopeOf(ObjectPath path) {
+      return new NewObject(
+          attributes, etag, creationOnly, condition, later, encryption, Optional.of(path));
     }
   }
 
   /// The result of a write.
   ///
-  /// @param etag the body's MD5, in hexadecimal
+  /// @param etag the body's MD5, in hexadecimal; with SSE-C other digits of that length
   /// @param at the object's timestamp
   /// @param isVersion whether it is a version, with that timestamp as its name
-  record Stored(String etag, Timestamp at, boolean isVersion) {
+  record Stored(String etag, Timestamp at, boolean isVersion, Encryption encryption) {
+    public Stored(String etag, Timestamp at, boolean isVersion) {
+      this(etag, at, isVersion, Encryption.NONE);
+    }
+
     public Stored(String etag, Timestamp at) {
       this(etag, at, false);
     }
 
     /// The same result with another ETag.
     public Stored withEtag(String other) {
-      return new Stored(other, at, isVersion);
+      return new Stored(other, at, isVersion, encryption);
     }
   }
 

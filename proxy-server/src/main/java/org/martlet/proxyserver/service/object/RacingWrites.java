@@ -83,11 +83,7 @@ public final class RacingWrites {
   /// Looks also when the body has been read, before devices store it: a slow upload that has lost
   /// meanwhile leaves nothing behind.
   private NewObject guarded(ObjectTarget target, ContainerInfo before, NewObject object) {
-    return new NewObject(
-        object.attributes(),
-        object.etag(),
-        object.creationOnly(),
-        object.condition(),
+    return object.withLater(
         () -> {
           if (access.containerOf(target.path()).isAfterDeletionOf(before)) {
             throw new DeletedContainerFailure();

@@ -9,6 +9,7 @@ import org.martlet.common.http.RangeRequest;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.CustomerKey;
 
 /// Describes how to read an object.
 ///
@@ -24,7 +25,8 @@ public record Reading(
     Consistency consistency,
     Set<Reference> unresolved,
     int part,
-    Action purpose) {
+    Action purpose,
+    ReadingKeys keys) {
   /// How many replicas decide what the reader gets.
   public enum Consistency {
     /// A majority of the primaries: it has every write that a majority has acknowledged.
@@ -42,7 +44,8 @@ public record Reading(
 
   /// Reads the whole content.
   public static Reading content() {
-    return new Reading(true, Selection.ALL, Consistency.MAJORITY, Set.of(), 0, Action.GET_OBJECT);
+    return new Reading(
+        true, Selection.ALL, Consistency.MAJORITY, Set.of(), 0, Action.GET_OBJECT, ReadingKeys.ALL);
   }
 
   /// Reads only the attributes.
@@ -69,11 +72,11 @@ public record Reading(
   }
 
   public Reading with(Selection other) {
-    return new Reading(withBody, other, consistency, unresolved, part, purpose);
+    return new Reading(withBody, other, consistency, unresolved, part, purpose, keys);
   }
 
   public Reading with(Consistency other) {
-    return new Reading(withBody, selection, other, unresolved, part, purpose);
+    return new Reading(withBody, selection, other, unresolved, part, purpose, keys);
   }
 
   public Reading newest() {
@@ -108,7 +111,7 @@ public record Reading(
     } else {
       others.add(kind);
     }
-    return new Reading(withBody, selection, consistency, Set.copyOf(others), part, purpose);
+    return new Reading(withBody, selection, consistency, Set.copyOf(others), part, purpose, keys);
   }
 
   /// See [Selection#ignoringRangeOf].
@@ -122,14 +125,40 @@ public record Reading(
   }
 
   public Reading withPurpose(Action other) {
-    return new Reading(withBody, selection, consistency, unresolved, part, other);
+    return new Reading(withBody, selection, consistency, unresolved, part, other, keys);
+  }
+
+  public Optional<CustomerKey> customerKey() {
+    return keys.customerKey();
+  }
+
+  public Reading with(ReadingKeys other) {
+    return new Reading(withBody, selection, consistency, unresolved, part, purpose, other);
+  }
+
+  public Reading withCustomerKey(Optional<CustomerKey> key) {
+    return with(new ReadingKeys(ReadingKeys.Use.ALL, key));
+  }
+
+  /// See [ReadingKeys.Use#SERVER].
+  public Reading withoutCustomerKey() {
+    return with(ReadingKeys.SERVER);
+  }
+
+  /// See [ReadingKeys.Use#NONE].
+  public Reading withoutKeys() {
+    return with(ReadingKeys.NONE);
+  }
+
+  public boolean usesKeys() {
+    return keys.use() != ReadingKeys.Use.NONE;
   }
 
   public Reading withPart(int other) {
-    return new Reading(withBody, selection, consistency, unresolved, other, purpose);
+    return new Reading(withBody, selection, consistency, unresolved, other, purpose, keys);
   }
 
   public Reading withBody(boolean other) {
-    return new Reading(other, selection, consistency, unresolved, part, purpose);
+    return new Reading(other, selection, consistency, unresolved, part, purpose, keys);
   }
 }
