@@ -16,15 +16,18 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `device.json`: the identity of a device. It is the first file on a device, and is written once
-/// more when the format is raised.
+/// `device.json`: the identity of a device. It is the first file on a device, and is written again
+/// when the format is raised.
 ///
 /// - Shape: `docs/internals/disk-format.md`, "device.json".
 ///
 /// @param formatVersion the format of everything below the device's directory
 public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   /// The newest format that this program reads and writes.
-  public static final int FORMAT_VERSION = 2;
+  public static final int FORMAT_VERSION = 3;
+
+  /// The first format in which a device may hold encrypted records.
+  public static final int ENCRYPTION_FORMAT = 3;
 
   /// The oldest format. Every device has it until its format is raised.
   public static final int FIRST_FORMAT = 1;

@@ -77,11 +77,11 @@ class DeviceIdentityTest {
 
   @Test
   void refusesANewerFormat() throws IOException {
-    write("device.json", "{\"device\":\"" + DEVICE + "\",\"cluster\":\"c1\",\"format\":3}");
+    write("device.json", "{\"device\":\"" + DEVICE + "\",\"cluster\":\"c1\",\"format\":99}");
 
     assertThatThrownBy(() -> DeviceIdentity.read(disk, ROOT, "c1"))
         .isInstanceOf(DeviceRefused.class)
-        .hasMessageContaining("format 3");
+        .hasMessageContaining("format 99");
   }
 
   @Test

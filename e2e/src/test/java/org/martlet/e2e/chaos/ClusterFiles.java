@@ -180,7 +180,7 @@ final class ClusterFiles {
           hash_suffix = "%s"
           secret = "%s"
           ring_directory = "rings"
-          format = 2
+          format = 3
           """
                   .formatted(HASH_SUFFIX, SECRET)
               + policyTables());

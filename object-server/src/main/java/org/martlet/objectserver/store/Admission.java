@@ -1,7 +1,9 @@
 package org.martlet.objectserver.store;
 
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.state.Registers;
@@ -14,8 +16,36 @@ public final class Admission {
 
   private Admission() {}
 
-  /// Whether only a device of format 2 can store it.
-  public static boolean needsFormat2(Mutation mutation) {
+  /// The oldest disk format that can store it.
+  public static int formatNeeded(Mutation mutation) {
+    if (isEncrypted(mutation)) {
+      return DeviceIdentity.ENCRYPTION_FORMAT;
+    }
+    return needsFormat2(mutation) ? 2 : DeviceIdentity.FIRST_FORMAT;
+  }
+
+  private static boolean isEncrypted(Mutation mutation) {
+    return switch (mutation) {
+      case Mutation.Put put -> isEncrypted(put.record().state());
+      case Mutation.Apply apply -> isEncrypted(apply.record().state());
+      case Mutation.Post post -> isSealed(post.metadata());
+      case Mutation.Attended attended -> isEncrypted(attended.change());
+      case Mutation.Delete delete -> false;
+      case Mutation.SetRegisters set -> false;
+      case Mutation.Forget forget -> false;
+    };
+  }
+
+  /// Whether the body or the metadata is encrypted. A merge can pair either with a plain one.
+  public static boolean isEncrypted(ObjectState state) {
+    return state.data().headers().get(Attributes.CRYPTO) != null || isSealed(state.metadata());
+  }
+
+  private static boolean isSealed(Metadata metadata) {
+    return metadata.headers().get(Attributes.CRYPTO_META) != null;
+  }
+
+  private static boolean needsFormat2(Mutation mutation) {
     boolean state =
         switch (mutation) {
           case Mutation.Put put ->

@@ -76,10 +76,7 @@ public final class Answers {
     return switch (refusal) {
       case MutationOutcome.InsufficientStorage full -> new Refused(507, "The drive is full");
       case MutationOutcome.OldFormat old ->
-          new Refused(
-              501,
-              "The drive is written in format 1, which has no place for it: see 'martlet"
-                  + " finalize'");
+          new Refused(501, "The drive's disk format has no place for it: see 'martlet finalize'");
       case MutationOutcome.Busy busy -> new Refused(503, "The drive is busy");
       case MutationOutcome.Unavailable unavailable ->
           new Refused(507, "The drive cannot be used: " + unavailable.status());

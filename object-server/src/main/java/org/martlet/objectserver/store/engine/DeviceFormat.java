@@ -24,18 +24,22 @@ final class DeviceFormat {
     return identity.device();
   }
 
-  /// The version of new records.
   int version() {
     return identity.formatVersion();
   }
 
-  boolean isNewest() {
-    return version() == DeviceIdentity.FORMAT_VERSION;
+  /// The version of new volumes. Those of format 3 are the same as those of format 2.
+  int volumeVersion() {
+    return Math.min(version(), 2);
+  }
+
+  boolean keepsVersions() {
+    return version() >= 2;
   }
 
   /// Raises it to the newest version, durably, before anything is written in that version.
   synchronized void raise() throws IOException {
-    if (!isNewest()) {
+    if (version() < DeviceIdentity.FORMAT_VERSION) {
       identity = identity.upgrade(disk, root);
     }
   }

@@ -279,7 +279,7 @@ final class DeviceOpening {
             epoch,
             environment.random()::nextLong,
             () -> Timestamp.of(environment.clock().instant()).ticks(),
-            format::version);
+            format::volumeVersion);
     return new VolumeWriter(log.directory(), log.volumes(), settings, end.volume(), end.offset());
   }
 }

@@ -341,12 +341,12 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public ObjectKey current(ObjectKey own) throws StoreFault {
-    return format.isNewest() ? query(index -> index.current(own)) : own;
+    return format.keepsVersions() ? query(index -> index.current(own)) : own;
   }
 
   @Override
   public boolean hasVersions(ObjectKey own) throws StoreFault {
-    return format.isNewest() && query(index -> index.hasVersions(own));
+    return format.keepsVersions() && query(index -> index.hasVersions(own));
   }
 
   @Override
@@ -378,7 +378,7 @@ public final class LogDeviceStore implements DeviceStore {
     Admission.checkSize(mutation);
     CompletableFuture<MutationOutcome> answer = new CompletableFuture<>();
     MutationOutcome.Refusal refusal =
-        format.isNewest() || !Admission.needsFormat2(mutation)
+        format.version() >= Admission.formatNeeded(mutation)
             ? parts.health().refusal(Admission.stillToBeWritten(body))
             : new MutationOutcome.OldFormat();
     if (refusal == null) {

@@ -95,7 +95,7 @@ class GoldenFormat2Test {
 
   @Test
   void writesTheSameBytesAsEver() throws IOException {
-    Machine machine = Machine.ofNewestFormat();
+    Machine machine = Machine.ofFormat(2);
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       write(store);
       Map<Path, byte[]> contents = machine.disk.contents();
@@ -108,7 +108,7 @@ class GoldenFormat2Test {
 
   @Test
   void readsWhatWasOnceWritten() throws IOException {
-    Machine written = Machine.ofNewestFormat();
+    Machine written = Machine.ofFormat(2);
     Map<String, Object> expected;
     try (LogDeviceStore store = written.open(Machine.smallConfig())) {
       write(store);

@@ -67,8 +67,12 @@ final class Machine {
 
   /// A machine whose device is made in the newest format.
   static Machine ofNewestFormat() {
+    return ofFormat(DeviceIdentity.FORMAT_VERSION);
+  }
+
+  static Machine ofFormat(int format) {
     Machine machine = fresh();
-    machine.format = DeviceIdentity.FORMAT_VERSION;
+    machine.format = format;
     return machine;
   }
 

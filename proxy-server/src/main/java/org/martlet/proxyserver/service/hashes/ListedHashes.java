@@ -1,22 +1,23 @@
 package org.martlet.proxyserver.service.hashes;
 
-import java.util.Base64;
-import javax.crypto.Cipher;
-import org.martlet.proxyserver.service.container.Failure;
-import java.security.GeneralSecurityException;
-import java.util.HexFormat;
-import javax.crypto.Mac;
-import org.martlet.common.model.ObjectPath;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import org.martlet.common.protocol.SealedHash;
-import javax.crypto.spec.SecretKeySpec;
-import java.security.SecureRandom;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.function.UnaryOperator;
+
 import com.google.common.primitives.Bytes;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.SealedHash;
+import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.scope.ScopeKey;
 import org.martlet.proxyserver.service.scope.ScopeKeyId;
 
