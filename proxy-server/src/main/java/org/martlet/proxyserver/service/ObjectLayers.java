@@ -14,6 +14,8 @@ import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.proxyserver.service.object.BodyStore;
+import org.martlet.proxyserver.service.object.Intake;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectAcls;
 import org.martlet.proxyserver.service.object.ObjectConfig;
@@ -25,6 +27,7 @@ import org.martlet.proxyserver.service.object.ObjectWriter;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.PlainObjects;
 import org.martlet.proxyserver.service.object.RacingWrites;
+import org.martlet.proxyserver.service.object.ReplicatedStore;
 import org.martlet.proxyserver.service.object.RetentionAndLegalHold;
 import org.martlet.proxyserver.service.object.VersionLocks;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
@@ -70,20 +73,13 @@ public record ObjectLayers(
     Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
-    ObjectWriter writer =
-        new ObjectWriter(
-            cluster,
-            reader,
-            exclusive,
-            timestamps,
-            config,
-            maxSize,
-            heap,
-            Md5Workers.onOwnThreads());
+    ObjectWriter writer = new ObjectWriter(cluster, reader, exclusive, timestamps, config);
+    BodyStore store = new ReplicatedStore(reader, writer, config, heap);
+    Intake intake = new Intake(maxSize, Md5Workers.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
-    RacingWrites racing = new RacingWrites(access, cluster, writer, locks);
-    PlainObjects plain = new PlainObjects(access, reader, writer, locks, racing);
+    RacingWrites racing = new RacingWrites(access, cluster, store, writer, locks);
+    PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
     Objects linked = new SymlinkObjects(plain);
     Objects archiving = new VersionedWrites(linked, pages, access);
     Objects dynamic =

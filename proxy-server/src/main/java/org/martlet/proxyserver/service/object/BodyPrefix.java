@@ -42,7 +42,7 @@ final class BodyPrefix {
     byte[] bytes = new byte[length];
     int filled = 0;
     while (true) {
-      Chunk chunk = ObjectWriter.read(source);
+      Chunk chunk = ClientContent.next(source);
       int size = chunk.size();
       if (size == 0) {
         return new BodyPrefix(filled == length ? bytes : Arrays.copyOf(bytes, filled), true);
@@ -57,7 +57,7 @@ final class BodyPrefix {
       throws InterruptedException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(4096);
     while (bytes.size() <= enough.bytes()) {
-      Chunk chunk = ObjectWriter.read(source);
+      Chunk chunk = ClientContent.next(source);
       if (chunk.size() == 0) {
         return new BodyPrefix(bytes.toByteArray(), true);
       }

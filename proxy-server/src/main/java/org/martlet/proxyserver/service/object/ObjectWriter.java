@@ -1,29 +1,21 @@
 package org.martlet.proxyserver.service.object;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
-import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.StorageCluster;
-import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
-import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
@@ -33,23 +25,12 @@ import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
-import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.service.container.DigestFailure;
 import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.container.SizeFailure;
-import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.object.Objects.Deleted;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.Objects.Stored;
 
-/// Changes objects: stores a body under a name, replaces metadata, deletes.
-///
-/// A short body is read completely and sent from memory, repeatedly if necessary. A longer one
-/// streams to devices that have agreed to take it, and cannot be repeated if that fails.
+/// Changes the records of objects on their replicas. A [BodyStore] brings the bodies.
 ///
 /// - Durability: a success means what [org.martlet.clusterclient.quorum.WriteDecision] says.
 /// - Threads: any; blocks.
@@ -57,10 +38,6 @@ public final class ObjectWriter {
   /// The name of a version that is older than all others.
   private static final VersionId NO_MOMENT =
       new VersionId(Timestamp.ofTicks(Timestamp.TICKS_PER_SECOND));
-
-  /// A body up to this size stays in memory until the end of a conditional write, so that it can be
-  /// sent again.
-  private static final ByteSize REPEATABLE = ByteSize.ofMiB(4);
 
   /// How often a change of metadata or registers reads the object again.
   private static final int AMENDS_AGAIN = 4;
@@ -70,10 +47,6 @@ public final class ObjectWriter {
   private final PlainWriter plain;
   private final ExclusiveWriter exclusive;
   private final TimestampSource timestamps;
-  private final ObjectConfig config;
-  private final ByteSize maxSize;
-  private final SharedMemory repeatable;
-  private final Md5Workers hashing;
 
   /// Policies whose devices are known to store versions and tags. They never lose that ability.
   private final Set<Integer> withFormat2 = ConcurrentHashMap.newKeySet();
@@ -83,19 +56,12 @@ public final class ObjectWriter {
       ObjectReader reader,
       ExclusiveWriter exclusive,
       TimestampSource timestamps,
-      ObjectConfig config,
-      ByteSize maxSize,
-      SharedMemory heap,
-      Md5Workers hashing) {
-    this.hashing = hashing;
-    this.repeatable = heap.pool(64 << 20);
+      ObjectConfig config) {
     this.cluster = cluster;
     this.reader = reader;
     this.plain = new PlainWriter(cluster, timestamps, config.rounds());
     this.exclusive = exclusive;
     this.timestamps = timestamps;
-    this.config = config;
-    this.maxSize = maxSize;
   }
 
   private Write begin(ObjectTarget target, DeviceCommand command, Optional<String> event)
@@ -107,59 +73,33 @@ public final class ObjectWriter {
     }
   }
 
-  /// @throws Failure if the devices have not stored the body
-  private static Stored stored(Put put, Write write, BackendAnswer answer, BodyDigest.Result body) {
-    if (answer.status() != write.done()) {
-      throw Failure.ofStatus(answer.status());
-    }
-    return new Stored(body.etag(), write.at(), put.addsVersion());
-  }
-
-  /// Stores a body.
+  /// Stores a record.
   ///
+  /// @param body is called again for a further round, unless the command says that it is streamed
+  /// @return the record's timestamp
   /// @throws Failure if it is not stored
-  Stored put(ObjectTarget target, NewObject wanted, Body body) throws InterruptedException {
-    if (body.length() > maxSize.bytes()) {
-      throw new SizeFailure("Your request is too large.", body.length(), maxSize.bytes());
-    }
-    BlockingBody source = new BlockingBody(body);
-    if (wanted.condition().isPresent()) {
-      return putExclusively(target, wanted, wanted.condition().get(), source, body.length());
-    }
-    BodyPrefix beginning = BodyPrefix.read(source, body.length(), config.wholeBody());
-    return beginning.isWhole() && !wanted.creationOnly()
-        ? putWhole(target, wanted, beginning)
-        : stream(target, wanted, beginning, source, body.length());
-  }
-
-  private Stored putWhole(ObjectTarget target, NewObject wanted, BodyPrefix body)
+  Timestamp put(
+      ObjectTarget target, Put put, Optional<WriteCondition> condition, Round.Delivery body)
       throws InterruptedException {
-    Whole whole = whole(target, wanted, body);
-    Write write = begin(target, whole.command, target.creationEvent());
-    return stored(whole.command, write, write.send(() -> Body.of(body.bytes())), whole.result);
-  }
-
-  /// The command and the digests of a body that was read completely.
-  private record Whole(Put command, BodyDigest.Result result) {}
-
-  private static Whole whole(ObjectTarget target, NewObject wanted, BodyPrefix body) {
-    BodyDigest.Result result = BodyDigest.of(body.bytes());
-    checkEtag(wanted, result);
-    Headers attributes = wanted.attributes().copy();
-    wanted.later().get().forEach(attributes::set);
-    return new Whole(
-        command(target, attributes, Transfer.known(result.checksums()), false), result);
-  }
-
-  private static Put command(
-      ObjectTarget target, Headers attributes, Transfer transfer, boolean creationOnly) {
-    return new Put(
-        target.versioning(),
-        Optional.empty(),
-        attributes,
-        Register.in(attributes),
-        transfer,
-        creationOnly ? Optional.of("*") : Optional.empty());
+    boolean isStreamed = put.transfer().hasTrailers();
+    if (condition.isPresent()) {
+      return exclusively(
+          target,
+          condition.get(),
+          !isStreamed,
+          claim -> {
+            BackendRequest request = claimed(target, claim, condition.get(), put);
+            Round round = new Round.Claimed(cluster.exclusiveWrites(), claim, request);
+            return new Sent<>(claim.at(), body.in(round));
+          });
+    }
+    if (isStreamed && ObjectRegisters.areIn(put.attributes())) {
+      // Devices would report this only after they have received the whole body.
+      requireFormat2(target);
+    }
+    Write write = begin(target, put, target.creationEvent());
+    body.in(new Round.Plain(write));
+    return write.at();
   }
 
   /// The second step of a conditional write or deletion.
@@ -169,41 +109,6 @@ public final class ObjectWriter {
         command instanceof Put ? target.creationEvent() : target.deletionEvent();
     return target.request(
         claim.change(command).withEvent(event).withIfDeleteAt(condition.deleteAt()));
-  }
-
-  private Stored putExclusively(
-      ObjectTarget target,
-      NewObject wanted,
-      WriteCondition condition,
-      BlockingBody source,
-      long length)
-      throws InterruptedException {
-    try (SharedMemory.Part memory = repeatable.part(Payer.writersOf(target.path().account()))) {
-      long kept = length < 0 ? REPEATABLE.bytes() : length;
-      boolean fits = kept <= REPEATABLE.bytes() && memory.take(kept);
-      ByteSize enough = fits ? REPEATABLE : config.wholeBody();
-      BodyPrefix beginning = BodyPrefix.read(source, length, enough);
-      if (!beginning.isWhole()) {
-        return exclusively(
-            target,
-            condition,
-            false,
-            claim -> stream(target, wanted, beginning, source, length, claim));
-      }
-      Whole whole = whole(target, wanted, beginning);
-      return exclusively(
-          target,
-          condition,
-          true,
-          claim -> {
-            BackendRequest request =
-                claimed(target, claim, condition, whole.command)
-                    .withBody(() -> Body.of(beginning.bytes()));
-            Stored stored =
-                new Stored(whole.result.etag(), claim.at(), whole.command.addsVersion());
-            return new Sent<>(stored, cluster.exclusiveWrites().change(claim, request));
-          });
-    }
   }
 
   /// Returns if devices have disk format 2, which stores versions and tags. It tries to change a
@@ -227,126 +132,6 @@ public final class ObjectWriter {
     }
     // Servers without versioning would have changed the object itself.
     throw Failure.ofStatus(501);
-  }
-
-  /// @param length the announced length; -1 if there is none
-  private Stored stream(
-      ObjectTarget target, NewObject wanted, BodyPrefix beginning, BlockingBody source, long length)
-      throws InterruptedException {
-    if (ObjectRegisters.areIn(wanted.attributes())) {
-      // Devices would report this only after they have received the whole body.
-      requireFormat2(target);
-    }
-    Put put =
-        command(target, wanted.attributes(), Transfer.streamed(length), wanted.creationOnly());
-    Write write = begin(target, put, target.creationEvent());
-    try (UploadFanout upload = write.upload(limits());
-        BodyDigest digest = new BodyDigest(hashing)) {
-      BackendAnswer answer = send(upload, wanted, beginning, source, digest);
-      return stored(put, write, answer, digest.result());
-    }
-  }
-
-  /// The same, after devices have promised to accept the write.
-  private Sent<Stored> stream(
-      ObjectTarget target,
-      NewObject wanted,
-      BodyPrefix beginning,
-      BlockingBody source,
-      long length,
-      Claim claim)
-      throws InterruptedException {
-    Put put = command(target, wanted.attributes(), Transfer.streamed(length), false);
-    BackendRequest request = claimed(target, claim, wanted.condition().orElseThrow(), put);
-    try (UploadFanout upload = cluster.exclusiveWrites().upload(claim, request, limits());
-        BodyDigest digest = new BodyDigest(hashing)) {
-      BackendAnswer answer = send(upload, wanted, beginning, source, digest);
-      Outcome outcome = answer.status() == 201 ? Outcome.TAKEN : Outcome.UNKNOWN;
-      return new Sent<>(new Stored(digest.result().etag(), claim.at(), put.addsVersion()), outcome);
-    }
-  }
-
-  private UploadFanout.UploadLimits limits() {
-    return new UploadFanout.UploadLimits(config.replicaQueue().bytes(), config.stallTimeout());
-  }
-
-  private BackendAnswer send(
-      UploadFanout upload,
-      NewObject wanted,
-      BodyPrefix beginning,
-      BlockingBody source,
-      BodyDigest digest)
-      throws InterruptedException {
-    Optional<BackendAnswer> refused = upload.open();
-    if (refused.isPresent()) {
-      return refused.get();
-    }
-    boolean wantsMore = pass(beginning, source, digest, upload);
-    BodyDigest.Result result = digest.result();
-    Headers later = new Headers();
-    if (wantsMore) {
-      checkEtag(wanted, result);
-      wanted.later().get().forEach(later::set);
-    }
-    return upload.finish(CommandCodec.encodeTrailers(result.checksums(), later));
-  }
-
-  /// Passes the body on, piece by piece.
-  ///
-  /// @return false if the result was decided before the end
-  private boolean pass(
-      BodyPrefix beginning, BlockingBody source, BodyDigest digest, UploadFanout upload)
-      throws InterruptedException {
-    source.allowLongChunks();
-    boolean wantsMore = true;
-    if (beginning.bytes().length > 0) {
-      digest.update(ByteBuffer.wrap(beginning.bytes()));
-      wantsMore = upload.write(Chunk.of(beginning.bytes()));
-    }
-    while (wantsMore && !beginning.isWhole()) {
-      Chunk chunk = read(source);
-      if (chunk.size() == 0) {
-        return true;
-      }
-      try {
-        digest.update(chunk.bytes());
-        if (digest.length() > maxSize.bytes()) {
-          throw new SizeFailure(null, digest.length(), maxSize.bytes());
-        }
-        wantsMore = upload.write(chunk.retain());
-      } finally {
-        chunk.release();
-      }
-    }
-    return wantsMore;
-  }
-
-  static Chunk read(BlockingBody source) throws InterruptedException {
-    try {
-      return source.read();
-    } catch (HttpFault e) {
-      throw brokenOff(e);
-    }
-  }
-
-  /// The failure for a client whose body does not arrive as announced.
-  private static Failure brokenOff(HttpFault fault) throws InterruptedException {
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
-    return switch (fault.kind()) {
-      case TIMEOUT -> new Failure(Failure.Kind.CLIENT_TOO_SLOW);
-      case TOO_LARGE -> new Failure(Failure.Kind.TOO_LARGE);
-      case PROTOCOL -> new Failure(Failure.Kind.INVALID);
-      case EXHAUSTED -> new Failure(Failure.Kind.UNAVAILABLE);
-      case CONNECT, CLOSED, ABORTED -> new Failure(Failure.Kind.CLIENT_GONE);
-    };
-  }
-
-  private static void checkEtag(NewObject wanted, BodyDigest.Result result) {
-    if (wanted.etag().isPresent() && !wanted.etag().get().equals(result.etag())) {
-      throw new DigestFailure(wanted.etag().get(), result.etag());
-    }
   }
 
   /// Replaces an object's metadata.

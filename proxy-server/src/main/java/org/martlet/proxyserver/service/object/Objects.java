@@ -8,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.container.DigestFailure;
 import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Operations on objects.
@@ -74,6 +75,16 @@ public interface Objects {
 
     public NewObject(Headers attributes, Optional<String> etag, boolean creationOnly) {
       this(attributes, etag, creationOnly, Headers::new);
+    }
+
+    /// The further attributes, once the whole body was read.
+    ///
+    /// @throws DigestFailure if its MD5 is not the announced one
+    Headers completed(String md5) {
+      if (etag.isPresent() && !etag.get().equals(md5)) {
+        throw new DigestFailure(etag.get(), md5);
+      }
+      return later.get();
     }
 
     /// The same with other attributes and another ETag of the body.

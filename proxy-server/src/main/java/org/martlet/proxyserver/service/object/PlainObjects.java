@@ -2,14 +2,12 @@ package org.martlet.proxyserver.service.object;
 
 import java.util.List;
 import java.util.Optional;
-import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.service.container.Caller;
@@ -20,24 +18,24 @@ import org.martlet.proxyserver.service.container.FollowUp;
 import org.martlet.proxyserver.service.container.Tags;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 
-/// Objects in the form that devices store. This is the lowest layer. It checks rights, and finds
+/// Objects as a [BodyStore] keeps them. This is the lowest layer. It checks rights, and finds
 /// the container's storage policy.
 public final class PlainObjects implements Objects {
   private final ObjectAccess access;
-  private final ObjectReader reader;
-  private final ObjectWriter writer;
+  private final Intake intake;
+  private final BodyStore store;
   private final VersionLocks locks;
   private final RacingWrites racing;
 
   public PlainObjects(
       ObjectAccess access,
-      ObjectReader reader,
-      ObjectWriter writer,
+      Intake intake,
+      BodyStore store,
       VersionLocks locks,
       RacingWrites racing) {
     this.access = access;
-    this.reader = reader;
-    this.writer = writer;
+    this.intake = intake;
+    this.store = store;
     this.locks = locks;
     this.racing = racing;
   }
@@ -54,31 +52,15 @@ public final class PlainObjects implements Objects {
     if (!container.exists()) {
       throw denial.orElseGet(() -> new Failure(Failure.Kind.MISSING));
     }
-    BackendAnswer answer =
-        reader.read(
-            target(caller, path, container),
-            needsTags ? how.newest() : how,
-            Timestamp.of(caller.at()));
-    if (answer.status() >= 500) {
-      answer.discard();
-      throw ObjectVersions.failure(answer);
-    }
-    try {
-      ContainerInfo known =
-          needsTags ? container.forObject(ObjectTags.in(answer.headers())) : container;
-      if (needsTags) {
-        denial = denial(caller, effect, known);
-      }
-      checkAcl(caller, effect, known, ObjectAcls.in(answer.headers()), denial);
-    } catch (RuntimeException refusal) {
-      answer.discard();
-      throw refusal;
-    }
-    if (answer.status() == 404 && how.conditions().ifMatch().orElse("").strip().equals("*")) {
-      answer.discard();
-      return new Found(Found.Result.CONDITION_FAILED, new Headers(), Body.empty(), path, false);
-    }
-    return new Found(result(answer), answer.headers(), answer.body(), path, false);
+    return store.read(
+        target(caller, path, container),
+        needsTags ? how.newest() : how,
+        Timestamp.of(caller.at()),
+        head -> {
+          ContainerInfo known = needsTags ? container.forObject(ObjectTags.in(head)) : container;
+          Optional<RuntimeException> refusal = needsTags ? denial(caller, effect, known) : denial;
+          checkAcl(caller, effect, known, ObjectAcls.in(head), refusal);
+        });
   }
 
   /// The reason why the container does not let the caller read an object. If objects may be more
@@ -112,20 +94,6 @@ public final class PlainObjects implements Objects {
     }
   }
 
-  private static Found.Result result(BackendAnswer answer) {
-    return switch (answer.status()) {
-      case 200 -> Found.Result.WHOLE;
-      case 206 -> Found.Result.PART;
-      case 304 -> Found.Result.UNCHANGED;
-      case 412 -> Found.Result.CONDITION_FAILED;
-      case 416 -> Found.Result.BAD_RANGE;
-      default -> {
-        answer.discard();
-        throw ObjectVersions.failure(answer);
-      }
-    };
-  }
-
   @Override
   public Stored write(Caller caller, ObjectPath path, NewObject object, Body body)
       throws InterruptedException {
@@ -133,9 +101,12 @@ public final class PlainObjects implements Objects {
     ObjectTarget target = target(caller, path, container);
     Optional<ObjectLockConfiguration> lock =
         ObjectLockConfiguration.of(container).filter(there -> target.versioning() == Versioning.ON);
-    return lock.isPresent()
-        ? racing.put(target.lockable(), container, lock.get().locked(object, caller.at()), body)
-        : racing.put(target, container, object, body);
+    try (ClientContent content = intake.open(body)) {
+      return lock.isPresent()
+          ? racing.put(
+              target.lockable(), container, lock.get().locked(object, caller.at()), content)
+          : racing.put(target, container, object, content);
+    }
   }
 
   @Override
@@ -145,7 +116,7 @@ public final class PlainObjects implements Objects {
         ObjectAccess.allowed(
             caller, ObjectEffects.ofUpdate(path, attributes), access.containerOf(path));
     ObjectTarget target = target(caller, path, container);
-    Optional<ObjectHead> seen = Optional.empty();
+    Optional<Found> seen = Optional.empty();
     if (target.versioning() != Versioning.NEVER) {
       // Replicas may have different current versions.
       Found current =
@@ -158,10 +129,9 @@ public final class PlainObjects implements Objects {
         ObjectLockConfiguration.refuseChange(attributes);
         locks.mustBeFree(target, version);
       }
-      seen = Optional.of(current.head());
+      seen = Optional.of(current);
     }
-    return new Changed(
-        writer.post(target, new Post(seen.map(ObjectHead::version), attributes), seen));
+    return new Changed(store.post(target, attributes, seen));
   }
 
   @Override

@@ -5,7 +5,6 @@ import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
-import org.martlet.common.http.Body;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
@@ -31,21 +30,27 @@ import org.martlet.proxyserver.service.object.Objects.Stored;
 public final class RacingWrites {
   private final ObjectAccess access;
   private final StorageCluster cluster;
+  private final BodyStore store;
   private final ObjectWriter writer;
   private final VersionLocks locks;
 
   public RacingWrites(
-      ObjectAccess access, StorageCluster cluster, ObjectWriter writer, VersionLocks locks) {
+      ObjectAccess access,
+      StorageCluster cluster,
+      BodyStore store,
+      ObjectWriter writer,
+      VersionLocks locks) {
     this.access = access;
     this.cluster = cluster;
+    this.store = store;
     this.writer = writer;
     this.locks = locks;
   }
 
   /// @param before the container when the write began
-  Stored put(ObjectTarget target, ContainerInfo before, NewObject object, Body body)
+  Stored put(ObjectTarget target, ContainerInfo before, NewObject object, Content body)
       throws InterruptedException {
-    Stored stored = writer.put(target, guarded(target, before, object), body);
+    Stored stored = store.put(target, guarded(target, before, object), body);
     if (access.containerOf(target.path()).keepsWriteTo(before)) {
       return stored;
     }
@@ -62,7 +67,7 @@ public final class RacingWrites {
       throws InterruptedException {
     Deleted deleted;
     try {
-      deleted = writer.delete(target, condition);
+      deleted = store.delete(target, condition);
     } catch (Failure missing) {
       // There was nothing to hide, but the marker is stored.
       confirm(target, before, missing.marker().map(ObjectVersions::id));

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.service.object;
 
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -135,7 +136,9 @@ final class ResumingBody implements Body {
   }
 
   private boolean matches(CRC32C computed) {
-    return BodyDigest.crcText(computed).equalsIgnoreCase(first.crc32c().orElse(""));
+    return HexFormat.of()
+        .toHexDigits((int) computed.getValue())
+        .equalsIgnoreCase(first.crc32c().orElse(""));
   }
 
   /// Continues from the next device that has the same content.

@@ -44,16 +44,15 @@ class ObjectWriterTest {
   private final FakeCluster fake = new FakeCluster();
   private final TimestampSource timestamps = new TimestampSource(this::now);
   private final SharedMemory heap = new SharedMemory(1 << 30);
+  private final ObjectReader reader =
+      new ObjectReader(fake.cluster, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1)));
   private final ObjectWriter writer =
       new ObjectWriter(
           fake.cluster,
-          new ObjectReader(fake.cluster, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1))),
+          reader,
           new ExclusiveWriter(fake.cluster, timestamps, new Backoff()),
           timestamps,
-          ObjectConfig.defaults(),
-          ByteSize.ofMiB(8),
-          heap,
-          Md5Workers.onOwnThreads());
+          ObjectConfig.defaults());
   private final ObjectTarget target =
       new ObjectTarget(ObjectPath.object("a", "c", "o"), 0, "tx", false, Versioning.NEVER);
 
@@ -78,7 +77,7 @@ class ObjectWriterTest {
       Body body = Bodies.sliced(new byte[size], () -> ended[0] = true);
       Supplier<Headers> later = () -> Headers.of(LATE, ended[0] ? "read" : "asked too early");
 
-      writer.put(target, object(creationOnly, later), body);
+      put(object(creationOnly, later), body);
 
       assertThat(fake.primaries("a", "c", "o"))
           .allSatisfy(
@@ -93,8 +92,7 @@ class ObjectWriterTest {
     Objects.NewObject wanted =
         object(false, Headers::new).onlyIf(Optional.of(WriteCondition.ABSENT));
     // These devices promise nothing, so the write ends after its claims.
-    assertThatThrownBy(() -> writer.put(target, wanted, Body.of(new byte[5 << 20])))
-        .isInstanceOf(Failure.class);
+    assertThatThrownBy(() -> put(wanted, Body.of(new byte[5 << 20]))).isInstanceOf(Failure.class);
     assertThat(freeAtLastTimestamp).isEqualTo(heap.left());
   }
 
@@ -133,6 +131,13 @@ class ObjectWriterTest {
     assertThatNoException().isThrownBy(() -> writer.post(target, BLUE, Optional.of(seen)));
   }
 
+  private void put(Objects.NewObject object, Body body) throws InterruptedException {
+    try (var content = new Intake(ByteSize.ofMiB(8), Md5Workers.onOwnThreads()).open(body)) {
+      new ReplicatedStore(reader, writer, ObjectConfig.defaults(), heap)
+          .put(target, object, content);
+    }
+  }
+
   private static ObjectHead keepFromTheFuture(List<FakeDevice> devices) {
     Timestamp at = Timestamp.parse("2000.00000");
     devices.forEach(device -> device.keep("/a/c/o", at.ticks(), "body"));
@@ -163,7 +168,7 @@ class ObjectWriterTest {
           throw new IllegalStateException("asked before the end");
         };
 
-    assertThatThrownBy(() -> writer.put(target, object(false, never), body))
+    assertThatThrownBy(() -> put(object(false, never), body))
         .isInstanceOfSatisfying(
             Failure.class, e -> assertThat(e.kind()).isEqualTo(Failure.Kind.INVALID));
 
@@ -181,7 +186,7 @@ class ObjectWriterTest {
     ObjectTags.add(new Tags(Map.of("a", "1")), attributes);
     Objects.NewObject tagged = new Objects.NewObject(attributes, Optional.empty(), false);
 
-    assertThatThrownBy(() -> writer.put(target, tagged, Body.of(new byte[size])))
+    assertThatThrownBy(() -> put(tagged, Body.of(new byte[size])))
         .isInstanceOfSatisfying(
             Failure.class,
             failure -> {

@@ -69,14 +69,7 @@ final class SimulatedProxy {
   /// One for each request, because the lock at which exclusive writers take turns is a real one.
   private ObjectWriter writer() {
     return new ObjectWriter(
-        cluster,
-        reader,
-        new ExclusiveWriter(cluster, timestamps, pause),
-        timestamps,
-        CONFIG,
-        ByteSize.ofMiB(1),
-        new SharedMemory(1 << 30),
-        Md5Workers.onCallers());
+        cluster, reader, new ExclusiveWriter(cluster, timestamps, pause), timestamps, CONFIG);
   }
 
   Optional<Seen> read(ObjectTarget target, Reading how) throws InterruptedException {
@@ -99,8 +92,11 @@ final class SimulatedProxy {
       throws InterruptedException {
     NewObject object =
         new NewObject(Headers.of(RegisterDevices.NOTE, content), Optional.empty(), false);
-    writer()
-        .put(target, object.onlyIf(condition), Body.of(content.getBytes(StandardCharsets.UTF_8)));
+    Body body = Body.of(content.getBytes(StandardCharsets.UTF_8));
+    try (var sent = new Intake(ByteSize.ofMiB(1), Md5Workers.onCallers()).open(body)) {
+      new ReplicatedStore(reader, writer(), CONFIG, new SharedMemory(1 << 30))
+          .put(target, object.onlyIf(condition), sent);
+    }
   }
 
   void post(ObjectTarget target, String note) throws InterruptedException {
