@@ -15,6 +15,7 @@ import org.martlet.launcher.device.InitDeviceCommand;
 import org.martlet.launcher.device.ObjectInfoCommand;
 import org.martlet.launcher.device.RejoinDeviceCommand;
 import org.martlet.launcher.disk.DiskCommands;
+import org.martlet.launcher.encryption.EncryptionCommand;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.ring.RingCommand;
 import org.martlet.launcher.ring.SecretCommand;
@@ -153,6 +154,7 @@ public final class Martlet implements Runnable {
             new RejoinDeviceCommand(),
             new FinalizeCommand(),
             new SecretCommand(),
+            new EncryptionCommand(),
             new LogLevelCommand()),
         CommandGroup.of(
             "Set up a cluster by hand",

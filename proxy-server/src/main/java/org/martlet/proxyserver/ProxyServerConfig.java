@@ -17,6 +17,7 @@ import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keystone.KeystoneConfig;
 import org.martlet.proxyserver.s3.S3Config;
 import org.martlet.proxyserver.service.object.ObjectConfig;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
@@ -42,6 +43,7 @@ import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 /// @param s3 the S3 API
 /// @param accessKeys the access keys that users make for it
 /// @param identity external users and temporary keys
+/// @param encryption at rest; empty without a master key
 public record ProxyServerConfig(
     ListenConfig listen,
     ListenTlsConfig tls,
@@ -61,7 +63,8 @@ public record ProxyServerConfig(
     S3Config s3,
     AccessKeyConfig accessKeys,
     IdentityConfig identity,
-    Optional<KeystoneConfig> keystone) {
+    Optional<KeystoneConfig> keystone,
+    Optional<EncryptionConfig> encryption) {
   /// @throws IllegalArgumentException if something needs TLS, but there is no certificate
   public ProxyServerConfig {
     keystone.ifPresent(table -> table.checkAgainst(tempAuth));
@@ -108,7 +111,8 @@ public record ProxyServerConfig(
         root.table("s3", S3Config::read),
         root.table("access_keys", AccessKeyConfig::read),
         root.table("identity", IdentityConfig::read),
-        root.table("keystone", KeystoneConfig::read));
+        root.table("keystone", KeystoneConfig::read),
+        root.table("encryption", EncryptionConfig::read));
   }
 
   public ProxyServerConfig with(
@@ -132,7 +136,8 @@ public record ProxyServerConfig(
         s3,
         accessKeys,
         identity,
-        keystone);
+        keystone,
+        encryption);
   }
 
   private static Constraints constraints(ConfigTable table) {
