@@ -295,6 +295,7 @@ public final class ProxyServer implements AutoCloseable {
             services.access(),
             services.layers(),
             services.uploads(),
+            services.keys(),
             services.names(),
             new Grantees(access::mayMeanAnybody),
             rules,

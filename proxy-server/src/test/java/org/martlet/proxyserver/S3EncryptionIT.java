@@ -73,7 +73,7 @@ class S3EncryptionIT {
     expectEncrypted(200, part);
     String ownKey = FIELD + "-customer-algorithm";
     String second = "/photos/m?partNumber=2&uploadId=" + id;
-    expect(501, "SSE-C", tester.ask("PUT", second, "hello", ownKey, "AES256"));
+    expect(400, "secure connection", tester.ask("PUT", second, "hello", ownKey, "AES256"));
     String etag = part.headers().firstValue("ETag").orElseThrow();
     String parts =
         "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
@@ -148,7 +148,6 @@ class S3EncryptionIT {
     for (HttpResponse<String> ownKeys :
         List.of(
             tester.ask("PUT", "/photos/a", "", FIELD, "aws:kms"),
-            tester.ask("PUT", "/photos/a", "", FIELD + "-customer-algorithm", "AES256"),
             tester.ask("PUT", "/photos?encryption", document(AES.replace("AES256", "aws:kms"))))) {
       expect(501, "SSE-C or SSE-KMS", ownKeys);
       assertThat(ownKeys.body()).doesNotContain(advice);

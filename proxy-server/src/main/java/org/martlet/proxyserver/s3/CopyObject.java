@@ -9,6 +9,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
+import org.martlet.proxyserver.s3.encryption.CustomerKeyHeaders;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -22,6 +25,7 @@ import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
 import org.martlet.proxyserver.service.object.ObjectTags;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// CopyObject: translates the request for an [ObjectCopy].
 final class CopyObject {
@@ -48,11 +52,15 @@ final class CopyObject {
   static CopiedObject source(S3Request request) {
     CopySourceHeader source = request.arguments().source().orElseThrow();
     ObjectPath bucket = request.source(source.bucket());
-    return new CopiedObject(S3Request.object(bucket, source.key()), source.version());
+    return new CopiedObject(
+        S3Request.object(bucket, source.key()),
+        source.version(),
+        CustomerKeyHeaders.COPY_SOURCE.in(request.headers(), request.context()::isSecure));
   }
 
   Response copy(S3Request request) throws InterruptedException {
     ObjectPath to = writes.target(request);
+    Encryption encryption = writes.encryption(request);
     CopiedObject from = source(request);
     boolean replaces = replaces(request.headers(), "x-amz-metadata-directive");
     Set<Carried> carried = EnumSet.allOf(Carried.class);
@@ -65,11 +73,17 @@ final class CopyObject {
       carried.remove(Carried.TAGS);
       ObjectTags.add(TagRules.ofNewObject(request.headers()), given);
     }
-    if (from.path().equals(to) && from.version().isEmpty() && !replaces && !hasNewClass(request)) {
+    boolean changesNothing =
+        from.path().equals(to)
+            && from.version().isEmpty()
+            && !replaces
+            && !hasNewClass(request)
+            && !hasNewEncryption(request, from);
+    if (changesNothing) {
       throw new S3Exception(
           ErrorCode.INVALID_REQUEST,
           "This copy request is illegal because it is trying to copy an object to itself without"
-              + " changing the object's metadata.");
+              + " changing the object's metadata or encryption attributes.");
     }
     Optional<ChecksumAlgorithm> algorithm = ChecksumAlgorithm.wantedIn(request.headers());
     try (ObjectCopy copy =
@@ -89,7 +103,9 @@ final class CopyObject {
       try (UploadBody body =
           UploadBody.ofCopy(copy.body(), algorithm.orElseGet(() -> algorithmOf(source)))) {
         Objects.NewObject summed =
-            new Objects.NewObject(wanted.attributes(), wanted.etag(), false, body::attributes)
+            wanted
+                .withLater(body::attributes)
+                .encrypted(encryption)
                 .onlyIf(ConditionalWrites.in(request.headers()));
         Objects.Stored stored = copy.store(to, summed, body);
         Response answer = answer(stored, body.checksums().getFirst());
@@ -103,6 +119,7 @@ final class CopyObject {
   private static Response answer(Objects.Stored stored, Checksum checksum) {
     Headers answer = Headers.of("Content-Type", "application/xml");
     VersionIds.show(stored, answer);
+    EncryptionHeaders.showChosen(stored.encryption(), answer);
     Response document =
         Buckets.xml(
             XmlWriter.answer("CopyObjectResult")
@@ -120,6 +137,12 @@ final class CopyObject {
   private static boolean hasNewClass(S3Request request) {
     return request.headers().contains(ObjectWrites.STORAGE_CLASS)
         && !request.headers().contains("x-amz-metadata-directive");
+  }
+
+  /// Whether a copy of an object onto itself shall encrypt it anew, or take SSE-C away.
+  private static boolean hasNewEncryption(S3Request request, CopiedObject from) {
+    return from.key().isPresent()
+        || EncryptionOffer.isAskedFor(request.headers(), request.customerKey());
   }
 
   /// The algorithm of an object's checksum, or the default if it has none.

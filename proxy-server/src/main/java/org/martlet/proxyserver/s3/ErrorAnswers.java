@@ -9,14 +9,17 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.s3.encryption.EncryptionErrors;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.container.ConditionFailure;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.DeletedContainerFailure;
 import org.martlet.proxyserver.service.container.DigestFailure;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
 import org.martlet.proxyserver.service.container.SizeFailure;
 
@@ -62,6 +65,8 @@ final class ErrorAnswers {
           new S3Exception(
               ErrorCode.INVALID_REQUEST,
               "A segment of this large object is gone, has changed, or you may not read it.");
+      case KeyFailure key -> EncryptionErrors.of(key);
+      case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);
       default -> byKind(failure, about, bucketExists);
     };

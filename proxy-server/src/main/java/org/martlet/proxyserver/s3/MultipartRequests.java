@@ -46,6 +46,7 @@ final class MultipartRequests {
 
   Response create(S3Request request) throws InterruptedException {
     ObjectPath path = writes.target(request);
+    writes.encryption(request);
     Headers attributes = ObjectFields.stored(request.headers());
     ObjectTags.add(TagRules.ofNewObject(request.headers()), attributes);
     acls.add(request, path, attributes);
@@ -56,14 +57,12 @@ final class MultipartRequests {
   }
 
   Response part(S3Request request) throws InterruptedException {
-    writes.checkEncryption(request.headers());
     ObjectWrites.mustTellLength(request);
     return uploads.uploadPart(
         request.caller(), request.object(), uploadId(request), partNumber(request), request::body);
   }
 
   Response copyPart(S3Request request) throws InterruptedException {
-    writes.checkEncryption(request.headers());
     return answers.answer(request.caller(), () -> copied(request));
   }
 

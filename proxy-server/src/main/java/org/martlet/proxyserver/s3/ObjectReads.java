@@ -18,6 +18,8 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.s3.answer.AttributesDocument;
 import org.martlet.proxyserver.s3.answer.PartsPage;
 import org.martlet.proxyserver.s3.body.Checksum;
+import org.martlet.proxyserver.s3.encryption.EncryptionErrors;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.FailedCondition;
 import org.martlet.proxyserver.s3.error.S3Errors;
@@ -68,7 +70,10 @@ final class ObjectReads {
   Response read(S3Request request) throws InterruptedException {
     boolean isHead = request.context().method().equals("HEAD");
     Headers overrides = request.arguments().overrides().headers().get();
-    Reading how = (isHead ? Reading.head() : Reading.content()).with(selection(request));
+    Reading how =
+        (isHead ? Reading.head() : Reading.content())
+            .with(selection(request))
+            .withCustomerKey(request.customerKey());
     OptionalInt part = request.arguments().partNumber();
     Found found =
         part.isPresent()
@@ -80,7 +85,9 @@ final class ObjectReads {
     if (!found.isContent()) {
       return withoutContent(request, found);
     }
+    EncryptionErrors.refuseNeedlessKey(how.customerKey(), found);
     Headers headers = ObjectFields.shown(found.attributes());
+    EncryptionHeaders.show(found.encryption(), headers);
     VersionIds.show(found.attributes(), versioning.apply(request.object()), headers);
     showRegisters(request, found, headers);
     if (request.versionId().isEmpty()) {
@@ -135,7 +142,7 @@ final class ObjectReads {
             yield Found.Result.PART;
           }
         };
-    return new Found(result, attributes, whole.body(), whole.path(), whole.isJoined());
+    return whole.showing(result, attributes, whole.body());
   }
 
   /// Shows the checksum of what the answer has, whole objects or parts of uploads, and not for
@@ -156,12 +163,16 @@ final class ObjectReads {
     Set<String> wanted = AttributesDocument.wanted(request.headers());
     PartsPage page = PartsPage.in(request.headers());
 
-    Reading how = Reading.head().withVersion(request.versionId().map(ObjectVersions::id));
+    Reading how =
+        Reading.head()
+            .withVersion(request.versionId().map(ObjectVersions::id))
+            .withCustomerKey(request.customerKey());
     // As at Amazon, it takes both rights.
     objects
         .read(request.caller(), request.object(), how.withPurpose(Action.GET_OBJECT_ATTRIBUTES))
         .discard();
     Found found = objects.read(request.caller(), request.object(), how);
+    EncryptionErrors.refuseNeedlessKey(how.customerKey(), found);
     found.discard();
     Headers headers = Headers.of("Content-Type", "application/xml");
     headers.set("Last-Modified", found.attributes().getOr("Last-Modified", ""));

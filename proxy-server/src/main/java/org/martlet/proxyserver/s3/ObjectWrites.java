@@ -3,20 +3,21 @@ package org.martlet.proxyserver.s3;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
-import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.UploadBody;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.lock.LockFields;
-import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.VersionIds;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.DeletedContainerFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.ObjectAccess;
@@ -25,6 +26,7 @@ import org.martlet.proxyserver.service.object.ObjectTags;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// PutObject and DeleteObject.
 final class ObjectWrites {
@@ -51,7 +53,7 @@ final class ObjectWrites {
   private final ObjectAccess access;
   private final ObjectVersions versions;
   private final AclRequests acls;
-  private final EncryptionFields encryption;
+  private final EncryptionOffer offer;
   private final LifecycleHeaders lifecycle;
   private final int maxKeyBytes;
 
@@ -61,20 +63,21 @@ final class ObjectWrites {
       ObjectAccess access,
       ObjectVersions versions,
       AclRequests acls,
-      EncryptionFields encryption,
+      EncryptionOffer offer,
       LifecycleHeaders lifecycle,
       int maxKeyBytes) {
     this.objects = objects;
     this.access = access;
     this.versions = versions;
     this.acls = acls;
-    this.encryption = encryption;
+    this.offer = offer;
     this.lifecycle = lifecycle;
     this.maxKeyBytes = maxKeyBytes;
   }
 
   Response put(S3Request request) throws InterruptedException {
     ObjectPath path = target(request);
+    Encryption wanted = encryption(request);
     mustTellLength(request);
     Headers attributes = ObjectFields.stored(request.headers());
     if (request.signed().form().isFramed()) {
@@ -90,9 +93,10 @@ final class ObjectWrites {
           "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with"
               + " Object Lock parameters");
     }
-    Objects.Stored stored = store(request, path, attributes, body);
+    Objects.Stored stored = store(request, path, attributes, wanted, body);
     Headers answer = Headers.of("ETag", ObjectFields.quoted(stored.etag()));
     VersionIds.show(stored, answer);
+    EncryptionHeaders.showChosen(stored.encryption(), answer);
     lifecycle.ofWritten(path, attributes, body.size(), stored.at(), answer);
     Checksum checksum = body.checksums().getFirst();
     answer
@@ -119,11 +123,12 @@ final class ObjectWrites {
   }
 
   private Objects.Stored store(
-      S3Request request, ObjectPath path, Headers attributes, UploadBody body)
+      S3Request request, ObjectPath path, Headers attributes, Encryption how, UploadBody body)
       throws InterruptedException {
     try {
       Objects.NewObject wanted =
           new Objects.NewObject(attributes, body.leaveMd5(), false, body::attributes)
+              .encrypted(how)
               .onlyIf(ConditionalWrites.in(request.headers()));
       return objects.write(request.caller(), path, wanted, body);
     } catch (Failure failure) {
@@ -148,7 +153,6 @@ final class ObjectWrites {
     ObjectPath path = request.object();
     checkKey(String.valueOf(path.object()));
     ConditionalWrites.in(request.headers());
-    checkEncryption(request.headers());
     String storageClass = request.headers().getOr(STORAGE_CLASS, "STANDARD");
     if (!CLASSES.contains(storageClass)) {
       throw new S3Exception(ErrorCode.INVALID_STORAGE_CLASS)
@@ -167,15 +171,10 @@ final class ObjectWrites {
     }
   }
 
-  /// Refuses encryption that this server cannot do, such as with a client's key: clients would rely
-  /// on it once the object is stored.
-  void checkEncryption(Headers headers) {
-    for (String name : headers.names()) {
-      String lower = FieldName.lower(name);
-      if (lower.startsWith(EncryptionFields.PREFIX)) {
-        encryption.check(lower, headers.getOr(name, ""));
-      }
-    }
+  /// The encryption that a request asks for its new object. Call [#target] first.
+  Encryption encryption(S3Request request) {
+    BucketEncryption bucket = BucketEncryption.of(access.containerOf(request.object()));
+    return offer.forObject(request.headers(), request.customerKey(), bucket);
   }
 
   Response delete(S3Request request) throws InterruptedException {

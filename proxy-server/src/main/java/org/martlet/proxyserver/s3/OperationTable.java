@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.proxyserver.s3.answer.SlowAnswers;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.event.Notifications;
@@ -18,7 +19,6 @@ import org.martlet.proxyserver.s3.listing.ObjectsQuery;
 import org.martlet.proxyserver.s3.listing.VersionsQuery;
 import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.settings.Settings;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
 import org.martlet.proxyserver.service.ObjectLayers;
@@ -55,7 +55,7 @@ final class OperationTable {
       S3Api.Services services,
       S3Api.Limits limits,
       ClusterSecret secret,
-      EncryptionFields encryption,
+      EncryptionOffer encryption,
       Rules rules) {
     this.containers = services.containers();
     ObjectLayers layers = services.layers();

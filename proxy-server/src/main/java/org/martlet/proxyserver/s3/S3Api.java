@@ -19,10 +19,10 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Rule;
 import org.martlet.proxyserver.rights.Authorizer;
 import org.martlet.proxyserver.s3.acl.Grantees;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.PresignedUrlFields;
@@ -38,6 +38,8 @@ import org.martlet.proxyserver.service.container.Effect;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.proxyserver.service.seal.CustomerKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ public final class S3Api implements Filter.Next {
   private final Authorizer authorizer;
   private final Containers containers;
   private final BucketAccounts accounts;
-  private final EncryptionFields encryption;
+  private final EncryptionOffer encryption;
   private final Rules rules;
   private final S3Cors cors;
   private final DocumentMemory documents;
@@ -77,6 +79,7 @@ public final class S3Api implements Filter.Next {
       ObjectAccess access,
       ObjectLayers layers,
       Uploads uploads,
+      ScopeKeys keys,
       BucketNames names,
       Grantees grantees,
       Rule rule,
@@ -104,7 +107,7 @@ public final class S3Api implements Filter.Next {
     this.authorizer = authorizer;
     this.containers = services.containers();
     this.accounts = new BucketAccounts(containers, services.names());
-    this.encryption = new EncryptionFields(config.encryptedDisks());
+    this.encryption = new EncryptionOffer(services.keys(), config.encryptedDisks());
     this.rules = new Rules(services.rule());
     this.cors = new S3Cors(containers, accounts, signatures, config.domains());
     this.requests = services.requests();
@@ -168,11 +171,12 @@ public final class S3Api implements Filter.Next {
       about.ifPresent(context::route);
       checkRules(request, about);
       checkRights(request, about);
+      Optional<CustomerKey> key = request.customerKey();
       return documents.charging(
           context,
           request.operation(),
           request.account(),
-          () -> encryption.show(request.operation(), operations.answer(request)));
+          () -> confirmed(request, key, operations.answer(request)));
     } catch (S3Exception problem) {
       if (WRONG_KEYS.contains(problem.code())) {
         wrongKeys.run();
@@ -189,6 +193,13 @@ public final class S3Api implements Filter.Next {
     } catch (IOException | RuntimeException e) {
       return error(unexpected(context, e), context);
     }
+  }
+
+  private Response confirmed(S3Request request, Optional<CustomerKey> key, Response answer) {
+    if (answer.status() < 300 && request.operation().isOnContent()) {
+      encryption.confirm(key, answer.headers());
+    }
+    return answer;
   }
 
   private Response error(S3Exception problem, RequestContext context) {
@@ -265,7 +276,7 @@ public final class S3Api implements Filter.Next {
     put.route(object);
     try {
       rules.check("PUT", object);
-      Response stored = encryption.show(request.operation(), operations.putObject(request));
+      Response stored = confirmed(request, request.customerKey(), operations.putObject(request));
       return form.answer(stored, context.scheme() + "://" + context.headers().getOr("Host", ""));
     } catch (Failure failure) {
       if (form.problem().isPresent()) {

@@ -9,12 +9,14 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
+import org.martlet.proxyserver.s3.encryption.CustomerKeyHeaders;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.QueryArguments;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.sign.Signed;
 import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.proxyserver.service.seal.CustomerKey;
 
 /// A request with a valid signature, or without one.
 ///
@@ -54,6 +56,13 @@ record S3Request(
 
   Headers headers() {
     return context.headers();
+  }
+
+  /// The key of SSE-C for the request's object.
+  ///
+  /// @throws S3Exception if it is not valid, or came without TLS
+  Optional<CustomerKey> customerKey() {
+    return CustomerKeyHeaders.OBJECT.in(headers(), context::isSecure);
   }
 
   S3Caller caller() {

@@ -2,6 +2,7 @@ package org.martlet.proxyserver.s3;
 
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.inventory.Inventories;
@@ -9,7 +10,6 @@ import org.martlet.proxyserver.s3.inventory.InventoryId;
 import org.martlet.proxyserver.s3.lifecycle.BucketLifecycle;
 import org.martlet.proxyserver.s3.settings.AccessSettings;
 import org.martlet.proxyserver.s3.settings.CorsSetting;
-import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.settings.EncryptionSetting;
 import org.martlet.proxyserver.s3.settings.OwnershipSetting;
 import org.martlet.proxyserver.s3.settings.WebsiteSetting;
@@ -29,7 +29,7 @@ final class SettingRequests {
       Containers containers,
       BucketLifecycle lifecycle,
       Inventories inventories,
-      EncryptionFields encryption) {
+      EncryptionOffer encryption) {
     this.access = new AccessSettings(containers);
     this.lifecycle = lifecycle;
     this.cors = new CorsSetting(containers);

@@ -18,10 +18,10 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.front.Requests;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.s3.settings.EncryptionFields;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Signed;
 import org.martlet.proxyserver.service.FixedInfo;
@@ -33,6 +33,7 @@ import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 
 class CopyObjectTest {
   private static final String MD5 = "5d41402abc4b2a76b9719d911017c592";
@@ -47,7 +48,14 @@ class CopyObjectTest {
     AclRequests acls = new AclRequests(null, null, null);
     LifecycleHeaders lifecycle = new LifecycleHeaders(bucket -> ContainerInfo.of(new Headers()));
     ObjectWrites writes =
-        new ObjectWrites(objects, access, null, acls, new EncryptionFields(false), lifecycle, 1024);
+        new ObjectWrites(
+            objects,
+            access,
+            null,
+            acls,
+            new EncryptionOffer(ScopeKeys.NONE, false),
+            lifecycle,
+            1024);
     CopyObject copyObject = new CopyObject(objects, writes, acls, lifecycle);
     List<String> all = new ArrayList<>(List.of("x-amz-copy-source", "photos/a"));
     all.addAll(List.of(headers));

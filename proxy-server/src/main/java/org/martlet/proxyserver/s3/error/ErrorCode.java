@@ -42,6 +42,8 @@ public enum ErrorCode {
   INVALID_CHUNK_SIZE(
       "InvalidChunkSizeError", 400, "Signed chunks but the last must have at least 8192 bytes."),
   INVALID_DIGEST("InvalidDigest", 400, "The Content-MD5 that you specified is not valid."),
+  INVALID_ENCRYPTION_ALGORITHM(
+      "InvalidEncryptionAlgorithmError", 400, "The algorithm of SSE-C must be AES256."),
   INVALID_LOCATION_CONSTRAINT(
       "InvalidLocationConstraint", 400, "The specified location constraint is not valid."),
   INVALID_OBJECT_STATE("InvalidObjectState", 403, "The object's state does not allow that."),
@@ -61,6 +63,8 @@ public enum ErrorCode {
       "InvalidToken", 400, "The session token is not valid for this key, or was revoked."),
   INVALID_URI("InvalidURI", 400, "The URI cannot be read."),
   KEY_TOO_LONG("KeyTooLongError", 400, "The key is too long."),
+  KMS_INVALID_STATE("KMS.KMSInvalidStateException", 400, "The key cannot be used."),
+  KMS_NOT_FOUND("KMS.NotFoundException", 400, "There is no such key."),
   MALFORMED_ACL("MalformedACLError", 400, "The XML is not a valid access control policy."),
   MALFORMED_POLICY("MalformedPolicy", 400, "The policy is not valid."),
   MALFORMED_POST_REQUEST(

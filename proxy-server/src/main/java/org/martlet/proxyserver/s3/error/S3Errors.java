@@ -15,7 +15,7 @@ public final class S3Errors {
 
   /// Arguments whose values are secrets: programs write errors to their logs.
   private static final Pattern SECRET =
-      Pattern.compile("authorization|.*(-customer-key|security-token)");
+      Pattern.compile("authorization|.*(-customer-.*|security-token)");
 
   private S3Errors() {}
 

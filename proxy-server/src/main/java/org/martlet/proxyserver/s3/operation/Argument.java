@@ -52,7 +52,22 @@ enum Argument {
   TAGS(In.HEADER, "x-amz-tagging"),
   LOCK(In.HEADER, "x-amz-object-lock-*"),
   BYPASS(In.HEADER, "x-amz-bypass-governance-retention"),
-  ENCRYPTION(In.HEADER, "x-amz-server-side-encryption*"),
+  ENCRYPTION(
+      In.HEADER,
+      "x-amz-server-side-encryption",
+      "x-amz-server-side-encryption-aws-kms-key-id",
+      "x-amz-server-side-encryption-bucket-key-enabled",
+      "x-amz-server-side-encryption-context"),
+  CUSTOMER_KEY(
+      In.HEADER,
+      "x-amz-server-side-encryption-customer-algorithm",
+      "x-amz-server-side-encryption-customer-key",
+      "x-amz-server-side-encryption-customer-key-md5"),
+  COPY_SOURCE_KEY(
+      In.HEADER,
+      "x-amz-copy-source-server-side-encryption-customer-algorithm",
+      "x-amz-copy-source-server-side-encryption-customer-key",
+      "x-amz-copy-source-server-side-encryption-customer-key-md5"),
   NEW_BUCKET(In.HEADER, "x-amz-bucket-object-lock-enabled", "x-amz-object-ownership"),
   /// Amazon has these, but no operation here takes them.
   UNSUPPORTED(
@@ -61,6 +76,7 @@ enum Argument {
       "x-amz-copy-source-server-side-encryption-*",
       "x-amz-if-match-*",
       "x-amz-rename-source*",
+      "x-amz-server-side-encryption*",
       "x-amz-website-redirect-location",
       "x-amz-write-offset-bytes",
       // Swift's: without them, the request would destroy what it means to keep.
@@ -88,13 +104,18 @@ enum Argument {
       (name.endsWith("*") ? byBeginning : byName).put(name.replace("*", ""), argument);
     }
 
+    /// A whole name counts before a beginning.
     Optional<Argument> find(String name) {
+      Argument named = byName.get(name);
+      if (named != null) {
+        return Optional.of(named);
+      }
       for (Map.Entry<String, Argument> each : byBeginning.entrySet()) {
         if (name.startsWith(each.getKey())) {
           return Optional.of(each.getValue());
         }
       }
-      return Optional.ofNullable(byName.get(name));
+      return Optional.empty();
     }
   }
 
@@ -123,7 +144,10 @@ enum Argument {
     return switch (this) {
       case VERSION_ID, PART_NUMBER, IF_MATCH, IF_UNMODIFIED_SINCE -> false;
       case COPY_SOURCE, COPY_SOURCE_RANGE, UNSUPPORTED -> false;
-      case DIRECTIVES, METADATA, BYPASS, OVERRIDES -> true;
+      case DIRECTIVES, METADATA, BYPASS, OVERRIDES, CUSTOMER_KEY -> true;
+      // An upload with it has lost its source, or would be stored without the key.
+      case COPY_SOURCE_KEY ->
+          operation != S3Operation.PUT_OBJECT && operation != S3Operation.UPLOAD_PART;
       // With the marker of another kind of listing, a client would get the first page for ever.
       case MARKER,
           START_AFTER,

@@ -230,13 +230,14 @@ public enum S3Operation {
       case VERSION_ID_MARKER -> this == LIST_OBJECT_VERSIONS;
       case IF_MATCH -> readsObject || storesObject || this == DELETE_OBJECT;
       case IF_NONE_MATCH -> readsObject || storesObject;
-      case COPY_SOURCE -> isIn(COPY_OBJECT, UPLOAD_PART_COPY);
+      case COPY_SOURCE, COPY_SOURCE_KEY -> isIn(COPY_OBJECT, UPLOAD_PART_COPY);
       case COPY_SOURCE_RANGE -> this == UPLOAD_PART_COPY;
       case DIRECTIVES -> this == COPY_OBJECT;
       case METADATA, TAGS, LOCK -> makesObject;
       case ACL -> makesObject || isIn(CREATE_BUCKET, PUT_BUCKET_ACL, PUT_OBJECT_ACL);
       case BYPASS -> isIn(DELETE_OBJECT, DELETE_OBJECTS, PUT_OBJECT_RETENTION);
-      case ENCRYPTION -> makesObject || storesPart;
+      case ENCRYPTION -> makesObject;
+      case CUSTOMER_KEY -> isOnContent() || isIn(GET_OBJECT_ATTRIBUTES, LIST_PARTS);
       case NEW_BUCKET -> this == CREATE_BUCKET;
       case CONTENT_RANGE, UNSUPPORTED -> false;
     };

@@ -4,12 +4,12 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -17,13 +17,12 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.proxyserver.service.container.BucketEncryption;
+import org.martlet.proxyserver.service.container.BucketEncryption.Mode;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Containers;
 
 /// Reads and changes how a bucket encrypts new objects: `?encryption`.
-///
-/// Where disks are encrypted, all objects are, and in one way. So the setting has no effect. It is
-/// stored because programs such as Terraform expect to read what they have set.
 ///
 /// - Rights: the caller of this class checks them.
 /// - Errors: an [S3Exception], or a `Failure` of the service.
@@ -37,7 +36,7 @@ public final class EncryptionSetting {
   private static final String BUCKET_KEY = "BucketKeyEnabled";
   private static final String BLOCKED = "BlockedEncryptionTypes";
   private static final String TYPE = "EncryptionType";
-  private static final Set<String> TYPES = Set.of("NONE", "SSE-C");
+  private static final Set<String> TYPES = Set.of("NONE", BucketEncryption.SSE_C);
 
   private static final XmlShape SHAPE =
       parent(
@@ -48,29 +47,31 @@ public final class EncryptionSetting {
               leaf(BUCKET_KEY),
               parent(BLOCKED, leaf(TYPE).repeated())));
 
-  private static final String NEVER_SET = "false";
-
   private final Containers containers;
-  private final EncryptionFields fields;
+  private final EncryptionOffer offer;
 
-  public EncryptionSetting(Containers containers, EncryptionFields fields) {
+  public EncryptionSetting(Containers containers, EncryptionOffer offer) {
     this.containers = containers;
-    this.fields = fields;
+    this.offer = offer;
   }
 
-  /// GetBucketEncryption.
+  /// GetBucketEncryption. Without a default of the bucket's own, it shows the cluster's.
   public Response read(Caller caller, ObjectPath bucket) throws InterruptedException {
-    @Nullable String stored = containers.fresh(caller, bucket).header(ListingAttributes.ENCRYPTION);
-    if (!fields.hasDisks()) {
+    BucketEncryption stored = BucketEncryption.of(containers.fresh(caller, bucket));
+    Optional<String> algorithm = offer.defaultOf(stored);
+    if (algorithm.isEmpty() && stored.blockedTypes().isEmpty()) {
       throw Settings.missing(ErrorCode.SERVER_SIDE_ENCRYPTION_CONFIGURATION_NOT_FOUND, bucket);
     }
-    List<String> values = List.of((stored == null ? NEVER_SET : stored).split(" "));
     XmlWriter out = XmlWriter.answer(ROOT).start(RULE);
-    out.start(DEFAULT).element(ALGORITHM, EncryptionFields.ALGORITHM).end();
-    out.element(BUCKET_KEY, values.getFirst());
-    if (values.size() > 1) {
+    if (algorithm.isPresent()) {
+      out.start(DEFAULT).element(ALGORITHM, algorithm.get());
+      stored.kmsKeyId().ifPresent(id -> out.element(KEY, id));
+      out.end();
+    }
+    out.element(BUCKET_KEY, Boolean.toString(stored.hasBucketKey()));
+    if (!stored.blockedTypes().isEmpty()) {
       out.start(BLOCKED);
-      values.stream().skip(1).forEach(type -> out.element(TYPE, type));
+      stored.blockedTypes().forEach(type -> out.element(TYPE, type));
       out.end();
     }
     return Settings.xml(out);
@@ -80,46 +81,48 @@ public final class EncryptionSetting {
   public Response put(Caller caller, ObjectPath bucket, byte[] document)
       throws InterruptedException {
     XmlElement rule = new XmlReader().read(document, SHAPE).required(RULE);
-    rule.child(DEFAULT).ifPresent(EncryptionSetting::check);
-    fields.mustHaveDisks("PutBucketEncryption");
-    containers.update(caller, bucket, Headers.of(ListingAttributes.ENCRYPTION, stored(rule)));
+    Optional<XmlElement> byDefault = rule.child(DEFAULT);
+    Mode asked = byDefault.map(EncryptionSetting::mode).orElse(Mode.NONE);
+    Optional<String> keyId = byDefault.flatMap(one -> one.textOf(KEY)).filter(id -> !id.isEmpty());
+    if (keyId.isPresent() && asked != Mode.KMS) {
+      throw S3Errors.invalidArgument(
+          KEY, keyId.get(), KEY + " belongs only to aws:kms: leave it out.");
+    }
+    List<String> blocked = blocked(rule);
+    boolean hasBucketKey = rule.isTrue(BUCKET_KEY);
+    // No key is made for a bucket that does not exist.
+    containers.fresh(caller, bucket);
+    Mode mode = offer.forBucket(bucket, asked, keyId);
+    containers.update(
+        caller, bucket, new BucketEncryption(mode, keyId, hasBucketKey, blocked).stored());
     return Response.empty(200);
   }
 
-  private static void check(XmlElement byDefault) {
+  private static Mode mode(XmlElement byDefault) {
     String algorithm = byDefault.textOf(ALGORITHM).orElse("");
-    if (EncryptionFields.isOfKeyService(algorithm)) {
-      throw EncryptionFields.withoutOwnKeys(ALGORITHM + " " + algorithm);
-    }
-    if (!algorithm.equals(EncryptionFields.ALGORITHM)) {
-      throw malformed(ALGORITHM + " must be " + EncryptionFields.ALGORITHM + ".");
-    }
-    if (byDefault.textOf(KEY).filter(key -> !key.isEmpty()).isPresent()) {
-      throw S3Errors.invalidArgument(
-          KEY,
-          byDefault.textOf(KEY).orElse(""),
-          KEY + " does not belong to " + algorithm + ": leave it out.");
-    }
+    EncryptionHeaders.refuseDualLayer(algorithm);
+    return switch (algorithm) {
+      case EncryptionHeaders.AES256 -> Mode.SERVER_KEY;
+      case EncryptionHeaders.KMS -> Mode.KMS;
+      default -> throw malformed(ALGORITHM + " must be AES256 or aws:kms.");
+    };
   }
 
-  private static String stored(XmlElement rule) {
-    StringBuilder stored = new StringBuilder().append(rule.isTrue(BUCKET_KEY));
-    for (String type : rule.child(BLOCKED).map(all -> all.textsOf(TYPE)).orElse(List.of())) {
-      if (!TYPES.contains(type)) {
-        throw malformed(TYPE + " must be NONE or SSE-C.");
-      }
-      stored.append(' ').append(type);
+  private static List<String> blocked(XmlElement rule) {
+    List<String> types = rule.child(BLOCKED).map(all -> all.textsOf(TYPE)).orElse(List.of());
+    if (!TYPES.containsAll(types)) {
+      throw malformed(TYPE + " must be NONE or SSE-C.");
     }
-    return stored.toString();
+    return types.stream().distinct().toList();
   }
 
   private static S3Exception malformed(String text) {
     return new S3Exception(ErrorCode.MALFORMED_XML, text);
   }
 
-  /// DeleteBucketEncryption. Objects are encrypted as before.
+  /// DeleteBucketEncryption. Stored objects stay encrypted.
   public Response delete(Caller caller, ObjectPath bucket) throws InterruptedException {
-    containers.update(caller, bucket, Headers.of(ListingAttributes.ENCRYPTION, ""));
+    containers.update(caller, bucket, BucketEncryption.UNSET.stored());
     return Response.empty(204);
   }
 }

@@ -6,6 +6,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeRequest;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Selection;
+import org.martlet.proxyserver.s3.encryption.EncryptionErrors;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.FailedCondition;
 import org.martlet.proxyserver.s3.error.S3Errors;
@@ -17,11 +18,13 @@ import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
+import org.martlet.proxyserver.service.seal.CustomerKey;
 
 /// The object that a request copies, whole or in part.
 ///
 /// @param version the id of the version to copy; empty for the current one
-public record CopiedObject(ObjectPath path, Optional<String> version) {
+/// @param key for an object with SSE-C
+public record CopiedObject(ObjectPath path, Optional<String> version, Optional<CustomerKey> key) {
   private static final String FIELD = "x-amz-copy-source-version-id";
 
   /// Opens it for a copy.
@@ -35,10 +38,13 @@ public record CopiedObject(ObjectPath path, Optional<String> version) {
         Selection.of(version.map(ObjectVersions::id), range, Conditions.in(conditions));
     ObjectCopy copy;
     try {
-      copy = ObjectCopy.of(objects, caller, path, Reading.content().with(selection));
+      copy =
+          ObjectCopy.of(
+              objects, caller, path, Reading.content().with(selection).withCustomerKey(key));
     } catch (Failure failure) {
       throw failure.kind() == Failure.Kind.MISSING ? missing(failure) : failure;
     }
+    EncryptionErrors.refuseNeedlessKey(key, copy.source());
     Found.Result result = copy.source().result();
     if (result == Found.Result.CONDITION_FAILED || result == Found.Result.UNCHANGED) {
       copy.close();

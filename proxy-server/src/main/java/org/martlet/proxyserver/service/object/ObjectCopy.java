@@ -13,6 +13,7 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Objects.Stored;
 import org.martlet.proxyserver.service.object.Reading.Reference;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// One copy within the cluster: opens the newest state of the source, decides which of its
 /// attributes the copy gets, and stores the copy. Close it in any case.
@@ -136,8 +137,11 @@ public final class ObjectCopy implements AutoCloseable {
     return kept;
   }
 
+  /// The MD5 of the content. The ETag of SSE-C is something else.
   private Optional<String> etag() {
-    return Optional.ofNullable(source.attributes().get("ETag")).map(Conditions::unquoted);
+    return Optional.ofNullable(source.attributes().get("ETag"))
+        .filter(etag -> !(source.encryption() instanceof Encryption.Customer))
+        .map(Conditions::unquoted);
   }
 
   /// Stores the copy.

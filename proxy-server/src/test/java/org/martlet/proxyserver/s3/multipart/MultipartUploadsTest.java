@@ -299,7 +299,7 @@ class MultipartUploadsTest {
             KEY,
             id,
             2,
-            new CopiedObject(photo("source"), Optional.empty()),
+            new CopiedObject(photo("source"), Optional.empty(), Optional.empty()),
             new Headers(),
             Optional.of("bytes=4-7"));
     assertThat(text(copied)).contains("<ChecksumCRC32>" + crc32("last") + "</ChecksumCRC32>");
@@ -375,7 +375,7 @@ class MultipartUploadsTest {
                         KEY,
                         id,
                         1,
-                        new CopiedObject(photo("source"), Optional.empty()),
+                        new CopiedObject(photo("source"), Optional.empty(), Optional.empty()),
                         new Headers(),
                         Optional.of(range))))
         .isEqualTo(wanted);

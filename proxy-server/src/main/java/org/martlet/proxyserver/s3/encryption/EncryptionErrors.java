@@ -1,0 +1,49 @@
+package org.martlet.proxyserver.s3.encryption;
+
+import java.util.Optional;
+import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
+import org.martlet.proxyserver.service.container.KeyFailure;
+import org.martlet.proxyserver.service.object.Found;
+import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.proxyserver.service.seal.Encryption;
+
+/// Amazon's errors for keys that are missing, wrong or needless.
+public final class EncryptionErrors {
+  private EncryptionErrors() {}
+
+  public static S3Exception of(KeyFailure failure) {
+    ErrorCode code =
+        switch (failure.reason()) {
+          case UNAVAILABLE, NOT_CONFIGURED -> ErrorCode.SERVICE_UNAVAILABLE;
+          case LOST -> ErrorCode.KMS_INVALID_STATE;
+          case UNKNOWN_KMS_KEY -> ErrorCode.KMS_NOT_FOUND;
+        };
+    S3Exception problem = new S3Exception(code, String.valueOf(failure.text()));
+    if (failure.reason() == KeyFailure.Reason.UNAVAILABLE) {
+      problem.headers().set("Retry-After", KeyFailure.RETRY_AFTER_SECONDS);
+    }
+    return problem;
+  }
+
+  public static S3Exception of(CustomerKeyFailure failure) {
+    return failure.isMissing()
+        ? new S3Exception(
+            ErrorCode.INVALID_REQUEST,
+            "The object was stored using a form of Server Side Encryption. The correct parameters"
+                + " must be provided to retrieve the object: send its key of SSE-C.")
+        : new S3Exception(ErrorCode.ACCESS_DENIED, String.valueOf(failure.text()));
+  }
+
+  /// Refuses a key for an object without SSE-C, which the client would believe to be protected by
+  /// it. The object's body is then discarded.
+  public static void refuseNeedlessKey(Optional<CustomerKey> key, Found found) {
+    if (key.isPresent() && !(found.encryption() instanceof Encryption.Customer)) {
+      found.discard();
+      throw new S3Exception(
+          ErrorCode.INVALID_REQUEST,
+          "The encryption parameters are not applicable to this object: it does not have SSE-C.");
+    }
+  }
+}
