@@ -10,6 +10,7 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.service.container.ConditionFailure;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// The container that keeps the earlier versions of another container's objects. Both belong to the
 /// same account. A version is named `<length of the name in hexadecimal><name>/<clock>`.
@@ -45,6 +46,21 @@ public record Archive(String location, boolean isHistory) {
   /// The failure of a write that cannot keep the earlier version. Swift has 412 for it.
   static Failure unusable() {
     return new ConditionFailure("X-Versions-Location");
+  }
+
+  /// Refuses SSE-C for a new object of a container with an archive: the request that replaces the
+  /// object would not have the key to copy it.
+  static void refuseCustomerKey(ContainerInfo container, Encryption encryption) {
+    if (encryption instanceof Encryption.Customer && of(container).isPresent()) {
+      throw noCustomerKeys(Failure.Kind.INVALID);
+    }
+  }
+
+  static Failure noCustomerKeys(Failure.Kind kind) {
+    return new Failure(
+        kind,
+        "X-Versions-Location and X-History-Location cannot keep or restore an object with SSE-C."
+            + " Remove that setting from the container, and enable its versioning instead.");
   }
 
   ObjectPath container(ObjectPath object) {

@@ -12,6 +12,7 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Effect;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.PublicAcl;
 import org.martlet.proxyserver.service.object.CurrentObject;
 import org.martlet.proxyserver.service.object.Found;
@@ -73,7 +74,7 @@ final class EtagCondition implements WriteCondition {
   /// Devices tell a conditional write neither the object's ACL nor its tags, so it takes a read.
   private Predicate<Timestamp> judgeCurrent() {
     Optional<Timestamp> judged =
-        head(Reading.head().asStored(Reference.SYMLINK).asStored(Reference.MANIFEST))
+        head(Reading.head().asStored(Reference.SYMLINK).asStored(Reference.MANIFEST).withoutKeys())
             .flatMap(CurrentObject::in)
             .map(CurrentObject::written);
     return written -> judged.equals(Optional.of(written));
@@ -106,7 +107,10 @@ final class EtagCondition implements WriteCondition {
 
   private boolean isRead(String etag) {
     return !etag.isEmpty()
-        && head(Reading.head()).map(MarkedEtags::of).filter(etag::equals).isPresent();
+        && head(Reading.head().withoutCustomerKey())
+            .map(MarkedEtags::of)
+            .filter(etag::equals)
+            .isPresent();
   }
 
   /// Reads with the caller's rights; empty if there is no object, or only a loop of symlinks.
@@ -115,6 +119,8 @@ final class EtagCondition implements WriteCondition {
       Found found = objects.read(caller, path, how.newest());
       found.discard();
       return Optional.of(found.attributes());
+    } catch (KeyFailure unknown) {
+      throw unknown;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING || failure.kind() == Failure.Kind.CONFLICT) {
         return Optional.empty();

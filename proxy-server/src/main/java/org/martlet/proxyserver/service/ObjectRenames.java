@@ -31,7 +31,8 @@ import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
 
 /// Renames objects within an account: stores the same object under the new name, with all its
-/// attributes, tags and ACL, and then deletes the old name. Links and manifests stay what they are.
+/// attributes, tags, ACL and encryption, and then deletes the old name. Links and manifests stay
+/// what they are.
 ///
 /// Both steps are exclusive writes, so a rename replaces no object, and deletes none that was
 /// written meanwhile. If a proxy dies between them, the object has both names.
@@ -184,7 +185,7 @@ public final class ObjectRenames {
 
   private Optional<Headers> head(Caller caller, ObjectPath path) throws InterruptedException {
     try {
-      Found found = stored.read(new FollowUp(caller), path, HEAD);
+      Found found = stored.read(new FollowUp(caller), path, HEAD.withoutKeys());
       found.discard();
       return Optional.of(found.attributes());
     } catch (Failure failure) {

@@ -33,7 +33,8 @@ public final class OpenObjectSearch implements BucketNames.OpenObjects {
   static final int MAX_OBJECTS = 1_000;
   private static final int MAX_ENTRIES = 1_000;
   private static final int AT_ONCE = 16;
-  private static final Reading HEAD = Reading.head().newest().asStored(Reading.Reference.SYMLINK);
+  private static final Reading HEAD =
+      Reading.head().newest().asStored(Reading.Reference.SYMLINK).withoutKeys();
 
   private final Objects stored;
   private final Containers containers;

@@ -4,6 +4,10 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
+import org.martlet.proxyserver.service.object.Objects.NewObject;
+import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// An upload that is neither completed nor aborted.
 ///
@@ -11,7 +15,32 @@ import org.martlet.common.protocol.Attributes;
 /// @param token its id, which contains the time when it began
 /// @param parts the container of its parts
 /// @param attributes the attributes for the object
-public record OpenUpload(ObjectPath path, UploadToken token, ObjectPath parts, Headers attributes) {
+/// @param encryption of its parts and of the object, as it was decided when the upload began
+public record OpenUpload(
+    ObjectPath path,
+    UploadToken token,
+    ObjectPath parts,
+    Headers attributes,
+    Encryption encryption) {
+  /// The same upload with its key, if it has SSE-C.
+  ///
+  /// @throws CustomerKeyFailure if the key is missing, or is another one
+  public OpenUpload unlockedBy(Optional<CustomerKey> key) {
+    return encryption instanceof Encryption.Customer customer
+        ? new OpenUpload(path, token, parts, attributes, customer.unlockedBy(key))
+        : this;
+  }
+
+  /// Whether it has SSE-C, and was not given its key.
+  public boolean isLocked() {
+    return encryption instanceof Encryption.Customer customer && customer.key().isEmpty();
+  }
+
+  /// Something to store for this upload, with its encryption and the keys of its bucket.
+  NewObject newObject(Headers stored, Optional<String> md5) {
+    return new NewObject(stored, md5, false).encrypted(encryption).inScopeOf(path);
+  }
+
   /// The user who began it, or `anonymous`; empty if an earlier release began it.
   public Optional<String> initiator() {
     return UploadInitiator.in(attributes.getOr(Attributes.LISTED_TYPE, ""));

@@ -47,6 +47,10 @@ final class SymlinkObjects extends ObjectLayer {
       if (steps == SymlinkFailure.MAX_STEPS) {
         throw SymlinkFailure.tooLong();
       }
+      if (!how.usesKeys() && link.get().bytes().isPresent()) {
+        // Only the keys can tell whether a static link still leads to its content.
+        return read(caller, first.path(), asked.withoutCustomerKey());
+      }
       ObjectPath target = link.get().from(found.path());
       Optional<String> etag = link.get().etag();
       found = step(caller, target, how);

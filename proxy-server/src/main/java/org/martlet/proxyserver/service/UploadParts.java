@@ -23,12 +23,12 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.container.ListingPart;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Objects.Stored;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Consistency;
@@ -98,6 +98,9 @@ final class UploadParts {
       throws InterruptedException {
     Optional<UploadToken> before;
     try {
+      if (upload.isLocked()) {
+        throw CustomerKeyFailure.missing();
+      }
       before = counting(caller, upload, number);
     } catch (RuntimeException | InterruptedException e) {
       body.close();
@@ -109,7 +112,7 @@ final class UploadParts {
     ObjectPath bytes = in(upload, bytes(upload, number, attempt));
     Stored stored =
         objects.write(
-            caller, bytes, new NewObject(Headers.of("Content-Type", TYPE), md5, false), counted);
+            caller, bytes, upload.newObject(Headers.of("Content-Type", TYPE), md5), counted);
     UploadedPart part =
         new UploadedPart(
             number, stored.etag(), size.get(), stored.at().secondsRoundedUp(), facts.get().copy());
@@ -124,7 +127,11 @@ final class UploadParts {
               .set(Attributes.UPLOAD + "Etag", part.etag())
               .set(Attributes.UPLOAD + "Size", part.size());
       part.facts().forEach(attributes::set);
-      objects.write(caller, record(upload, number), object(attributes), Body.empty());
+      objects.write(
+          caller,
+          record(upload, number),
+          upload.newObject(attributes, Optional.empty()),
+          Body.empty());
     }
     return part;
   }
@@ -143,16 +150,16 @@ final class UploadParts {
     return !store.list(caller, upload.parts(), row).isEmpty();
   }
 
-  private static NewObject object(Headers attributes) {
-    return new NewObject(attributes, Optional.empty(), false);
-  }
-
   /// The last attempt to send a part.
   Optional<Recorded> find(Caller caller, OpenUpload upload, int number, Consistency consistency)
       throws InterruptedException {
     Found found;
     try {
-      found = objects.read(caller, record(upload, number), Reading.head().with(consistency));
+      found =
+          objects.read(
+              caller,
+              record(upload, number),
+              Reading.head().with(consistency).withoutCustomerKey());
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Optional.empty();

@@ -41,6 +41,7 @@ import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Multipart uploads. Clients may send parts in any order and more than once. Completing an upload
 /// copies nothing.
@@ -54,6 +55,8 @@ import org.martlet.proxyserver.service.policy.Action;
 /// - Threads: any; blocks.
 public final class Uploads {
   private static final int AT_ONCE = 16;
+  private static final Reading RECORD =
+      Reading.head().newest().asStored(Reference.MANIFEST).asStored(Reference.SYMLINK);
 
   private final Objects objects;
   private final LargeObjects large;
@@ -103,9 +106,11 @@ public final class Uploads {
   /// Begins an upload.
   ///
   /// @param attributes the attributes for the object
-  public OpenUpload begin(Caller caller, ObjectPath path, Headers attributes)
+  /// @param encryption for the parts and the object; a default is looked up now, and stays
+  public OpenUpload begin(Caller caller, ObjectPath path, Headers attributes, Encryption encryption)
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, path, attributes);
+    Archive.refuseCustomerKey(container, encryption);
     Caller inner = new FollowUp(caller);
     ObjectPath bucket = containerOf(path);
     store.open(inner, bucket, container.policy());
@@ -116,12 +121,10 @@ public final class Uploads {
     Headers kept = attributes.copy().set(Attributes.DLO_MANIFEST, prefix);
     UploadInitiator.addTo(kept, caller.origin().user());
     kept.setIfAbsent("Content-Type", "application/octet-stream");
-    objects.write(
-        inner,
-        UploadKeys.record(path, token),
-        new NewObject(kept, Optional.empty(), false),
-        Body.empty());
-    return open(path, token, kept);
+    NewObject record =
+        new NewObject(kept, Optional.empty(), false).encrypted(encryption).inScopeOf(bucket);
+    Stored stored = objects.write(inner, UploadKeys.record(path, token), record, Body.empty());
+    return open(path, token, kept, stored.encryption());
   }
 
   private static ObjectPath containerOf(ObjectPath object) {
@@ -133,19 +136,23 @@ public final class Uploads {
   /// @param action what the caller is going to do with it
   public Optional<OpenUpload> find(Caller caller, Action action, ObjectPath path, String id)
       throws InterruptedException {
+    return find(caller, action, path, id, RECORD.withoutCustomerKey());
+  }
+
+  private Optional<OpenUpload> find(
+      Caller caller, Action action, ObjectPath path, String id, Reading how)
+      throws InterruptedException {
     // The object's headers and tags were judged when the upload began.
     access.allowed(caller, Effect.of(action, path).tentative());
     Optional<UploadToken> token = UploadToken.parse(id);
     if (token.isEmpty()) {
       return Optional.empty();
     }
-    Reading record =
-        Reading.head().newest().asStored(Reference.MANIFEST).asStored(Reference.SYMLINK);
+
     try {
-      Found found =
-          objects.read(new FollowUp(caller), UploadKeys.record(path, token.get()), record);
+      Found found = objects.read(new FollowUp(caller), UploadKeys.record(path, token.get()), how);
       found.discard();
-      return Optional.of(open(path, token.get(), found.attributes()));
+      return Optional.of(open(path, token.get(), found.attributes(), found.encryption()));
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Optional.empty();
@@ -154,7 +161,8 @@ public final class Uploads {
     }
   }
 
-  private static OpenUpload open(ObjectPath path, UploadToken token, Headers stored) {
+  private static OpenUpload open(
+      ObjectPath path, UploadToken token, Headers stored, Encryption encryption) {
     String prefix = PercentCoding.decodeName(stored.getOr(Attributes.DLO_MANIFEST, "")).orElse("");
     int slash = prefix.indexOf('/');
     if (slash <= 0) {
@@ -173,11 +181,16 @@ public final class Uploads {
     ObjectRegisters.keep(stored, attributes);
     String account = UploadNames.account(path.account());
     return new OpenUpload(
-        path, token, ObjectPath.container(account, prefix.substring(0, slash)), attributes);
+        path,
+        token,
+        ObjectPath.container(account, prefix.substring(0, slash)),
+        attributes,
+        encryption);
   }
 
   /// Stores a part. Of several attempts, the one that began last counts.
   ///
+  /// @param upload with its key, if it has SSE-C
   /// @param number from 1
   /// @param md5 the MD5 that the body must have, in hexadecimal
   /// @param facts further attributes of the part, which begin with `X-Object-Sysmeta-`; read once
@@ -260,7 +273,7 @@ public final class Uploads {
     attributes.set(Attributes.LISTED_SIZE, size);
     summary.apply(listed).forEach(attributes::set);
     String etag = etag(List.copyOf(etags.values()));
-    NewObject object = new NewObject(attributes, Optional.empty(), false).onlyIf(bound);
+    NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);
     Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);
     forget(inner, upload);
     return completion;
@@ -323,7 +336,7 @@ public final class Uploads {
   ///
   /// @param etag without quotes
   /// @param modified in seconds since the epoch
-  public record Finished(String etag, long modified, Headers attributes) {}
+  public record Finished(String etag, long modified, Headers attributes, Encryption encryption) {}
 
   /// The object made from an upload, if its name still refers to it.
   public Optional<Finished> finished(Caller caller, ObjectPath path, String id)
@@ -332,7 +345,9 @@ public final class Uploads {
     try {
       Found found =
           objects.read(
-              new FollowUp(caller), path, Reading.head().newest().asStored(Reference.SYMLINK));
+              new FollowUp(caller),
+              path,
+              Reading.head().newest().asStored(Reference.SYMLINK).withoutCustomerKey());
       found.discard();
       Headers attributes = found.attributes();
       return attributes.getOr(Attributes.UPLOAD_ID, "").equals(id) && !id.isEmpty()
@@ -340,7 +355,8 @@ public final class Uploads {
               new Finished(
                   Conditions.unquoted(attributes.getOr("ETag", "")),
                   HttpDate.parse(attributes.getOr("Last-Modified", "")).orElse(0),
-                  attributes))
+                  attributes,
+                  found.encryption()))
           : Optional.empty();
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
@@ -350,11 +366,12 @@ public final class Uploads {
     }
   }
 
-  /// Ends an upload without making an object.
+  /// Ends an upload without making an object. It needs no key.
   ///
   /// @return false if there is no such upload
   public boolean abort(Caller caller, ObjectPath path, String id) throws InterruptedException {
-    Optional<OpenUpload> upload = find(caller, Action.ABORT_MULTIPART_UPLOAD, path, id);
+    Optional<OpenUpload> upload =
+        find(caller, Action.ABORT_MULTIPART_UPLOAD, path, id, RECORD.withoutKeys());
     if (upload.isEmpty()) {
       return false;
     }

@@ -8,8 +8,11 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.service.ArchivedVersions.Version;
 import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FollowUp;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.object.CurrentObject;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectAccess;
@@ -19,13 +22,18 @@ import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Swift's versioned writes: copies objects to the [Archive] of their container before they are
 /// overwritten or deleted.
 ///
 /// Copies have exactly the stored form, also for links and manifests. The right to change the
-/// object is enough: none to the archive is needed.
+/// object is enough: none to the archive is needed. A copy of an encrypted object is encrypted
+/// anew, so without its key the object can be neither replaced nor restored.
 final class VersionedWrites extends ObjectLayer {
+  private static final Reading HEAD =
+      Reading.head().newest().asStored(Reference.SYMLINK).withoutKeys();
+
   private final ListingPages pages;
   private final ObjectAccess access;
 
@@ -38,7 +46,9 @@ final class VersionedWrites extends ObjectLayer {
   @Override
   public Stored write(Caller caller, ObjectPath path, NewObject object, Body body)
       throws InterruptedException {
-    Optional<Archive> archive = Archive.of(access.writable(caller, path, object.attributes()));
+    ContainerInfo container = access.writable(caller, path, object.attributes());
+    Archive.refuseCustomerKey(container, object.encryption());
+    Optional<Archive> archive = Archive.of(container);
     if (archive.isPresent() && !object.creationOnly()) {
       checkEarly(new FollowUp(caller), path, object.condition());
       keep(new FollowUp(caller), path, archive.get());
@@ -75,7 +85,8 @@ final class VersionedWrites extends ObjectLayer {
   private void checkEarly(FollowUp inner, ObjectPath path, Optional<WriteCondition> condition)
       throws InterruptedException {
     if (condition.isPresent()) {
-      condition.get().mustHold(current(inner, path));
+      Reading how = condition.get().comparesEtag() ? HEAD.withoutCustomerKey() : HEAD;
+      condition.get().mustHold(current(inner, path, how));
     }
   }
 
@@ -84,9 +95,12 @@ final class VersionedWrites extends ObjectLayer {
   /// @return its timestamp
   private Timestamp keep(FollowUp inner, ObjectPath path, Archive archive)
       throws InterruptedException {
-    try (ObjectCopy copy = ObjectCopy.ofStored(below, inner, path)) {
+    try (ObjectCopy copy = open(inner, path)) {
       Timestamp at = Timestamp.parse(copy.source().attributes().getOr("X-Timestamp", "0"));
-      store(copy, archive.version(path, at), Optional.empty());
+      // Erasing the container's key must erase its archived versions, too.
+      boolean isPlain = copy.source().encryption().equals(Encryption.NONE);
+      NewObject version = isPlain ? copy.sameObject() : copy.sameObject().inScopeOf(path);
+      store(copy, archive.version(path, at), version);
       return at;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
@@ -98,8 +112,10 @@ final class VersionedWrites extends ObjectLayer {
 
   private void mark(FollowUp inner, ObjectPath path, Archive archive, Timestamp at)
       throws InterruptedException {
+    // It holds nothing to hide, and must not fail for lack of a key after the deletion.
     NewObject marker =
-        new NewObject(Headers.of("Content-Type", Archive.DELETED), Optional.empty(), false);
+        new NewObject(Headers.of("Content-Type", Archive.DELETED), Optional.empty(), false)
+            .encrypted(Encryption.NONE);
     try {
       below.write(inner, archive.version(path, at), marker, Body.empty());
     } catch (Failure failure) {
@@ -117,7 +133,7 @@ final class VersionedWrites extends ObjectLayer {
     while (newest.isPresent()) {
       ObjectPath version = newest.get().path();
       if (newest.get().isDeletion()) {
-        return condition.isPresent() || current(inner, path).isPresent()
+        return condition.isPresent() || current(inner, path, HEAD).isPresent()
             ? below.delete(caller, path, condition)
             : restoreDeleted(inner, path, version, versions);
       }
@@ -144,10 +160,10 @@ final class VersionedWrites extends ObjectLayer {
     return below.delete(inner, marker);
   }
 
-  private Optional<CurrentObject> current(FollowUp inner, ObjectPath path)
+  private Optional<CurrentObject> current(FollowUp inner, ObjectPath path, Reading how)
       throws InterruptedException {
     try {
-      Found found = below.read(inner, path, Reading.head().newest().asStored(Reference.SYMLINK));
+      Found found = below.read(inner, path, how);
       found.discard();
       return CurrentObject.in(found.attributes());
     } catch (Failure failure) {
@@ -162,8 +178,8 @@ final class VersionedWrites extends ObjectLayer {
   private boolean bringBack(
       FollowUp inner, ObjectPath version, ObjectPath path, Optional<WriteCondition> condition)
       throws InterruptedException {
-    try (ObjectCopy copy = ObjectCopy.ofStored(below, inner, version)) {
-      store(copy, path, condition);
+    try (ObjectCopy copy = open(inner, version)) {
+      store(copy, path, copy.sameObject().onlyIf(condition));
       return true;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
@@ -173,10 +189,18 @@ final class VersionedWrites extends ObjectLayer {
     }
   }
 
-  private static void store(ObjectCopy copy, ObjectPath to, Optional<WriteCondition> condition)
+  private ObjectCopy open(FollowUp inner, ObjectPath path) throws InterruptedException {
+    try {
+      return ObjectCopy.ofStored(below, inner, path);
+    } catch (CustomerKeyFailure locked) {
+      throw Archive.noCustomerKeys(Failure.Kind.CONFLICT);
+    }
+  }
+
+  private static void store(ObjectCopy copy, ObjectPath to, NewObject object)
       throws InterruptedException {
     try {
-      copy.store(to, copy.sameObject().onlyIf(condition));
+      copy.store(to, object);
     } catch (Failure failure) {
       throw unkept(failure);
     }
@@ -185,6 +209,9 @@ final class VersionedWrites extends ObjectLayer {
   /// The error if a version cannot be archived; the object then stays unchanged. Its kind tells
   /// whether repeating the request may help: it does not if the archive's container is missing.
   private static Failure unkept(Failure failure) {
+    if (failure instanceof KeyFailure) {
+      return failure;
+    }
     return switch (failure.kind()) {
       case INVALID, DENIED, MISSING, GONE, CONFLICT, CONDITION, TOO_LARGE, OVER_QUOTA, OLD_FORMAT ->
           Archive.unusable();

@@ -32,6 +32,7 @@ import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Uploads, completions, aborts, overwrites and deletions at once, in any order of their requests,
 /// by proxies that die between any two of them, beside the service that removes parts:
@@ -116,7 +117,7 @@ class UploadsSimTest {
     if (begun.isEmpty() || random.nextInt(8) == 0) {
       turns.begin(
           caller -> {
-            OpenUpload upload = uploads.begin(caller, path, new Headers());
+            OpenUpload upload = uploads.begin(caller, path, new Headers(), Encryption.BY_DEFAULT);
             known.put(upload, new TreeMap<>());
             begun.add(upload);
           });

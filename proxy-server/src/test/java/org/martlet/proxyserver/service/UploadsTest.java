@@ -37,6 +37,7 @@ import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 @Timeout(20)
 class UploadsTest {
@@ -53,7 +54,8 @@ class UploadsTest {
   }
 
   private OpenUpload begin(String key) throws InterruptedException {
-    return uploads.begin(caller, photo(key), Headers.of("X-Object-Meta-Of", "Anna"));
+    return uploads.begin(
+        caller, photo(key), Headers.of("X-Object-Meta-Of", "Anna"), Encryption.BY_DEFAULT);
   }
 
   private String put(OpenUpload upload, int number, String text) throws InterruptedException {

@@ -18,6 +18,7 @@ import org.martlet.proxyserver.service.FixedInfo;
 import org.martlet.proxyserver.service.MemoryUploads;
 import org.martlet.proxyserver.service.OpenUpload;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 class CopiesOfUploadsTest {
   private final MemoryUploads memory = new MemoryUploads();
@@ -34,7 +35,8 @@ class CopiesOfUploadsTest {
   @ValueSource(strings = {"", "?multipart-manifest=get"})
   void whatWasUploadedInPartsIsCopiedWithItsContent(String query) throws Exception {
     AnyCaller caller = new AnyCaller();
-    OpenUpload upload = memory.uploads().begin(caller, photo("a"), new Headers());
+    OpenUpload upload =
+        memory.uploads().begin(caller, photo("a"), new Headers(), Encryption.BY_DEFAULT);
     Body body = Body.of("hello".getBytes(StandardCharsets.UTF_8));
     String etag =
         memory.uploads().put(caller, upload, 1, body, Optional.empty(), Headers::new).etag();

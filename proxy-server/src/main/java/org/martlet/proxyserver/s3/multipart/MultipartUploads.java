@@ -24,6 +24,7 @@ import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Begins and aborts multipart uploads, and stores their parts.
 ///
@@ -52,7 +53,8 @@ public final class MultipartUploads {
   public Response create(Caller caller, ObjectPath path, Headers headers, Headers attributes)
       throws InterruptedException {
     UploadChecksum checksum = UploadChecksum.asked(headers);
-    OpenUpload upload = uploads.begin(caller, path, checksum.addTo(attributes.copy()));
+    OpenUpload upload =
+        uploads.begin(caller, path, checksum.addTo(attributes.copy()), Encryption.BY_DEFAULT);
     XmlWriter document = XmlWriter.answer("InitiateMultipartUploadResult");
     Response answer =
         UploadAnswers.xml(

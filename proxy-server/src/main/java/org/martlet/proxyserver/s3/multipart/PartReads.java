@@ -56,7 +56,7 @@ public final class PartReads {
       throw S3Errors.invalidPartNumber(number, Math.max(1, count));
     }
     Headers attributes = none.attributes().remove("Content-Range").set("Content-Length", 0);
-    return new Found(Found.Result.WHOLE, attributes, none.body(), none.path(), none.isJoined());
+    return none.showing(Found.Result.WHOLE, attributes, none.body());
   }
 
   /// Clients compare the checksum with the part that they get. So the whole object's is replaced by
@@ -88,11 +88,6 @@ public final class PartReads {
     if (size > 0) {
       attributes.set("Content-Range", "bytes 0-" + (size - 1) + "/" + size);
     }
-    return new Found(
-        size > 0 ? Found.Result.PART : Found.Result.WHOLE,
-        attributes,
-        body,
-        whole.path(),
-        whole.isJoined());
+    return whole.showing(size > 0 ? Found.Result.PART : Found.Result.WHOLE, attributes, body);
   }
 }

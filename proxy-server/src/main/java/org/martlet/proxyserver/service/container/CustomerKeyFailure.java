@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.service.container;
 
+import org.martlet.common.model.ObjectPath;
+
 /// An object is encrypted with SSE-C, and the request has no key (`INVALID`) or another one
 /// (`DENIED`).
 public final class CustomerKeyFailure extends Failure {
@@ -19,6 +21,12 @@ public final class CustomerKeyFailure extends Failure {
   public static CustomerKeyFailure wrong() {
     return new CustomerKeyFailure(
         Kind.DENIED, "The object is encrypted with another customer-provided key (SSE-C).");
+  }
+
+  /// Keeps the reason, wherever a link has led.
+  @Override
+  public Failure at(ObjectPath path) {
+    return this;
   }
 
   public boolean isMissing() {

@@ -68,7 +68,7 @@ public final class DynamicLargeObjects extends ObjectLayer {
 
   @Override
   public Found read(Caller caller, ObjectPath path, Reading how) throws InterruptedException {
-    if (!how.resolves(Reference.MANIFEST)) {
+    if (!how.resolves(Reference.MANIFEST) || !how.usesKeys()) {
       return below.read(caller, path, how);
     }
     Found found = below.read(caller, path, how.ignoringRangeOf(Attributes.DLO_MANIFEST));
@@ -140,12 +140,12 @@ public final class DynamicLargeObjects extends ObjectLayer {
     }
     Found.Result refusal = refusal(how.conditions(), manifest.result(), whole);
     if (refusal != Found.Result.WHOLE) {
-      return new Found(refusal, attributes, Body.empty(), manifest.path(), true);
+      return manifest.joined(refusal, attributes, Body.empty());
     }
     RangeSelection selected = selected(how, whole);
     if (selected instanceof RangeSelection.Unsatisfiable) {
       attributes.set("Content-Range", "bytes */" + whole.bytes);
-      return new Found(Found.Result.BAD_RANGE, attributes, Body.empty(), manifest.path(), true);
+      return manifest.joined(Found.Result.BAD_RANGE, attributes, Body.empty());
     }
     boolean isPart = selected instanceof RangeSelection.Parts;
     ByteRange range =
@@ -160,7 +160,7 @@ public final class DynamicLargeObjects extends ObjectLayer {
     }
     Found.Result result = isPart ? Found.Result.PART : Found.Result.WHOLE;
     if (!how.withBody()) {
-      return new Found(result, attributes, Body.empty(), manifest.path(), true);
+      return manifest.joined(result, attributes, Body.empty());
     }
     SharedMemory.Part part = memory.part(Payer.of(caller, manifest.path().account()));
     try {
@@ -169,7 +169,7 @@ public final class DynamicLargeObjects extends ObjectLayer {
       PieceReader reader =
           new PieceReader((path, read) -> segments.read(onward, path, read), pages, range);
       Body body = SegmentsBody.open(whole.complete ? range.length() : -1, reader);
-      return new Found(result, attributes, body, manifest.path(), true).during(part);
+      return manifest.joined(result, attributes, body).during(part);
     } catch (RuntimeException | InterruptedException e) {
       part.close();
       throw e;

@@ -1,5 +1,8 @@
 package org.martlet.proxyserver.service.large;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,20 +14,25 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.BlockingBody;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ManifestAppendix;
+import org.martlet.common.protocol.SegmentNames;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Deletes one static large object with all objects that its manifest, and the manifests of its
-/// segments, name.
+/// segments, name. Without the key of an encrypted manifest, it goes by its [ManifestAppendix].
 final class LargeObjectDeletion {
   /// The most names in all manifests together, with repeated ones counted each time.
   private static final int MAX_NAMES = 100_000;
@@ -128,33 +136,42 @@ final class LargeObjectDeletion {
             .asStored(Reference.MANIFEST)
             .newest()
             .withVersion(item.version().map(ObjectVersions::id));
-    Found found = objects.read(by, item.path(), how);
+    try {
+      return names(objects.read(by, item.path(), how.withoutCustomerKey()), true);
+    } catch (KeyFailure noKey) {
+      return names(objects.read(by, item.path(), how.withoutKeys()), false);
+    }
+  }
+
+  /// @param isOpened whether it was read with its key, if it has one
+  private Optional<List<Named>> names(Found found, boolean isOpened) {
     if (!StaticLargeObjects.isManifest(found)) {
       found.discard();
       return Optional.empty();
     }
+    boolean isAppendix =
+        !isOpened
+            && !found.encryption().equals(Encryption.NONE)
+            && !Attributes.isMadeOfParts(found.attributes());
+    long length = found.body().length() - (isAppendix ? ManifestAppendix.FOOTER_BYTES : 0);
     List<Named> names = new ArrayList<>();
-    StoredManifest.Entries entries = StoredManifest.of(objects, onward, found).entries();
-    try {
-      for (var entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-        if (entry.get() instanceof ManifestEntry.Segment segment) {
-          if (!memory.take(NAME_BYTES + segment.container().length() + segment.object().length())) {
-            throw new Failure(
-                Failure.Kind.UNAVAILABLE,
-                "Too many segments are being deleted now: try again later.");
-          }
-          ObjectPath other =
-              ObjectPath.object(found.path().account(), segment.container(), segment.object());
-          names.add(new Named(new Item(other, Optional.empty()), segment.isLarge()));
-        }
-        if (names.size() > MAX_NAMES) {
-          break;
-        }
-      }
-    } catch (HttpFault e) {
+    try (InputStream text = new BlockingBody(found.body()).stream()) {
+      SegmentNames.read(text, length, name -> names.add(named(found.path(), name)));
+      // Reads the end, so that the connection can be reused.
+      text.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
     return Optional.of(names);
+  }
+
+  private Named named(ObjectPath manifest, SegmentNames.Name name) {
+    if (!memory.take(NAME_BYTES + name.container().length() + name.object().length())) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE, "Too many segments are being deleted now: try again later.");
+    }
+    ObjectPath path = ObjectPath.object(manifest.account(), name.container(), name.object());
+    return new Named(new Item(path, Optional.empty()), name.isLarge());
   }
 
   private void remove(Item item) throws InterruptedException {

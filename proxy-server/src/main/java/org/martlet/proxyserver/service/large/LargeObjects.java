@@ -28,6 +28,7 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.Found;
@@ -165,6 +166,10 @@ public final class LargeObjects {
           HttpDate.parse(attributes.getOr("Last-Modified", "")).orElse(0),
           attributes.contains(Attributes.SLO_FLAG));
     } catch (Failure failure) {
+      if (failure instanceof KeyFailure && failure.kind() == Failure.Kind.UNAVAILABLE) {
+        // Nothing is wrong with the manifest: the client should send it again.
+        throw failure;
+      }
       return new Looked.NotRead(failure);
     }
   }

@@ -11,6 +11,7 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
 
 /// Joins several bodies. The next ones are opened shortly before the current one ends, so that the
@@ -92,6 +93,9 @@ final class SegmentsBody implements Body {
           ? Body.empty()
           : new SegmentsBody(length, Opened.of(first.get()), source);
     } catch (HttpFault e) {
+      if (e.getCause() instanceof KeyFailure noKey) {
+        throw noKey;
+      }
       boolean later =
           e.getCause() instanceof Failure failure && failure.kind() == Failure.Kind.UNAVAILABLE;
       throw later ? new Failure(Failure.Kind.UNAVAILABLE) : new SegmentFailure();

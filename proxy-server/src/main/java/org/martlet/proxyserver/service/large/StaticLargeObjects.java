@@ -26,12 +26,15 @@ import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Consistency;
 import org.martlet.proxyserver.service.object.Reading.Reference;
+import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Shows static large objects (SLO): an object whose body is a [Manifest] stands for the joined
 /// content of the objects in it.
 ///
 /// Length and ETag are stored with the manifest, so HEAD and conditions read no segment. Each
-/// segment is read with the caller's rights.
+/// segment is read with the caller's rights. The customer's key of SSE-C opens only the parts of
+/// an upload, never the objects that a client's manifest names.
 public final class StaticLargeObjects extends ObjectLayer {
 
   /// The checksum of a single part, where only this part is read.
@@ -81,6 +84,13 @@ public final class StaticLargeObjects extends ObjectLayer {
     return Attributes.isMadeOfParts(manifest.attributes());
   }
 
+  /// The customer's key with which a manifest of parts was opened.
+  private static Optional<CustomerKey> keyOfParts(Found manifest) {
+    return isOfParts(manifest) && manifest.encryption() instanceof Encryption.Customer customer
+        ? customer.key()
+        : Optional.empty();
+  }
+
   /// Shows the manifest of such an object without segments, so that clients can neither find nor
   /// delete them.
   private static Found withoutParts(Found manifest, Reading how) {
@@ -97,7 +107,7 @@ public final class StaticLargeObjects extends ObjectLayer {
             .set("ETag", Md5.hex(none))
             .set("Content-Length", none.length);
     Body body = how.withBody() ? Body.of(none) : Body.empty();
-    return new Found(Found.Result.WHOLE, attributes, body, manifest.path(), false);
+    return manifest.showing(Found.Result.WHOLE, attributes, body);
   }
 
   private Found read(Caller caller, ObjectPath path, Reading how, int depth)
@@ -111,7 +121,7 @@ public final class StaticLargeObjects extends ObjectLayer {
     Headers attributes = attributes(found);
     if (!found.isContent() || !(how.withBody() || how.part() != 0)) {
       found.discard();
-      return new Found(found.result(), attributes, Body.empty(), found.path(), true);
+      return found.joined(found.result(), attributes, Body.empty());
     }
     if (depth > MAX_DEPTH) {
       found.discard();
@@ -151,7 +161,10 @@ public final class StaticLargeObjects extends ObjectLayer {
     Caller inner = new FollowUp(caller);
 
     Reading how =
-        Reading.content().asStored(Reference.MANIFEST).withVersion(whole.head().version());
+        Reading.content()
+            .asStored(Reference.MANIFEST)
+            .withVersion(whole.head().version())
+            .withCustomerKey(keyOfParts(whole));
     Found manifest = below.read(inner, whole.path(), how);
     var entries = StoredManifest.of(below, inner, manifest, SMALL_PIECE).entries();
     List<Part> parts = new ArrayList<>();
@@ -204,7 +217,8 @@ public final class StaticLargeObjects extends ObjectLayer {
 
     @Override
     public Found read(ObjectPath path, Reading how) throws InterruptedException {
-      return StaticLargeObjects.this.read(caller, path, how, depth + 1);
+      return StaticLargeObjects.this.read(
+          caller, path, how.withCustomerKey(keyOfParts(manifest)), depth + 1);
     }
 
     /// Applies the client's conditions and ranges.
@@ -292,7 +306,7 @@ public final class StaticLargeObjects extends ObjectLayer {
     }
 
     private Found found(Found.Result result, Body body) {
-      return new Found(result, attributes, body, manifest.path(), true);
+      return manifest.joined(result, attributes, body);
     }
 
     private SegmentsBody.Source source(long start, long end) {

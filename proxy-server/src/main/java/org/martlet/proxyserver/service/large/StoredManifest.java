@@ -145,7 +145,11 @@ final class StoredManifest {
       ByteRange part = new ByteRange(offset, Math.min(length, offset + pieceSize));
       // By now, another version may be the current one.
       Reading how =
-          Reading.content().asStored(Reference.MANIFEST).withVersion(version).withRange(part);
+          Reading.content()
+              .asStored(Reference.MANIFEST)
+              .withVersion(version)
+              .withRange(part)
+              .withoutCustomerKey();
       try {
         Found found = below.read(new FollowUp(caller), path, how);
         if (found.result() == Found.Result.PART

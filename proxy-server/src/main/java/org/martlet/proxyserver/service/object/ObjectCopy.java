@@ -116,11 +116,16 @@ public final class ObjectCopy implements AutoCloseable {
     };
   }
 
-  /// The copy as the same object in another place: with every stored attribute, tags and ACL.
+  /// The copy as the same object in another place: with every stored attribute, tags, ACL and
+  /// encryption. A plain object gets the default of that place, unless its content is in parts:
+  /// they stay plain, and the object must not claim more.
   public NewObject sameObject() {
     Headers attributes = attributes(name -> Attributes.kind(name).isStored());
     ObjectRegisters.keep(source.attributes(), attributes);
-    return new NewObject(attributes, etag(), false);
+    boolean keeps =
+        !source.encryption().equals(Encryption.NONE) || Attributes.isMadeOfParts(attributes);
+    return new NewObject(attributes, etag(), false)
+        .encrypted(keeps ? source.encryption() : Encryption.BY_DEFAULT);
   }
 
   /// The source's content type, and those of its attributes whose names match.
