@@ -222,6 +222,12 @@ public final class BackendHeaders {
   /// In the response to a GET or HEAD of an object: the digest of its [ShownState].
   public static final String STATE = "X-Backend-State";
 
+  /// On a PUT of an object: makes it a [DeviceCommand.Rewrite] of the record with this [#STATE].
+  public static final String REWRITE = "X-Backend-Rewrite";
+
+  /// Stored with metadata that was rewritten: the generation of its form. No request can set it.
+  public static final String METADATA_GENERATION = "X-Backend-Metadata-Generation";
+
   /// On a HEAD of an object: `true` asks only for [#STATE] and the clocks.
   public static final String STATE_ONLY = "X-Backend-State-Only";
 

@@ -22,6 +22,7 @@ import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.PutMarker;
+import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.Transfer.Checksums;
 
@@ -52,6 +53,7 @@ public final class CommandCodec {
   public static String method(DeviceCommand command) {
     return switch (command) {
       case Put put -> "PUT";
+      case Rewrite rewrite -> "PUT";
       case MakeCurrent choice -> "PUT";
       case Post post -> "POST";
       case SetRegisters set -> "POST";
@@ -110,6 +112,10 @@ public final class CommandCodec {
         write(put.versioning(), to);
         write(put.version(), to);
         put.ifNoneMatch().ifPresent(etags -> to.add(IF_NONE_MATCH, etags));
+      }
+      case Rewrite rewrite -> {
+        write(rewrite.form(), to);
+        to.add(BackendHeaders.REWRITE, rewrite.state());
       }
       case MakeCurrent choice -> {
         write(choice.version(), to);
@@ -259,6 +265,15 @@ public final class CommandCodec {
   }
 
   private static DeviceCommand put(Headers from) {
+    @Nullable String rewritten = from.get(BackendHeaders.REWRITE);
+    if (rewritten != null) {
+      return new Rewrite(
+          BackendFields.version(from)
+              .orElseThrow(() -> new Refused(400, "No version is named to be rewritten")),
+          rewritten,
+          copyAttributes(from, new Headers()),
+          transfer(from));
+    }
     return new Put(
         versioning(from),
         BackendFields.version(from),

@@ -41,6 +41,22 @@ public sealed interface DeviceCommand {
       Optional<String> ifNoneMatch)
       implements DeviceCommand {}
 
+  /// Replaces the stored form of a version's body and attributes, see ADR 35. Its clocks, content
+  /// type and registers stay.
+  ///
+  /// @param state the digest that a read of this version has shown. A device with any other state
+  ///     refuses
+  /// @param attributes replace all stored fields of [Attributes]
+  /// @param transfer the second half of its MD5 tells this form from others
+  record Rewrite(VersionId version, String state, Headers attributes, Transfer transfer)
+      implements DeviceCommand {
+    /// The new form, as a PUT would bring it.
+    public Put form() {
+      return new Put(
+          Versioning.NEVER, Optional.of(version), attributes, Map.of(), transfer, Optional.empty());
+    }
+  }
+
   /// Makes a version the current one, even on a device that does not have it yet.
   record MakeCurrent(VersionId version) implements DeviceCommand {}
 

@@ -53,10 +53,13 @@ public record RecordClocks(
     if (other.isAheadOf(this)) {
       return false;
     }
+    // Another form of the same body may have tags or locks that this one lacks.
+    boolean replacesBody =
+        data.deleted()
+            ? data.compareTo(other.data) > 0
+            : data.timestamp().isAfter(other.data.timestamp());
     boolean everyRegisterNewer =
-        data.compareTo(other.data) > 0
-            && contentType.isAfter(other.contentType)
-            && metadata.isAfter(other.metadata);
+        replacesBody && contentType.isAfter(other.contentType) && metadata.isAfter(other.metadata);
     return headersTag == other.headersTag || everyRegisterNewer;
   }
 

@@ -1,10 +1,12 @@
 package org.martlet.objectserver.state;
 
+import com.google.common.primitives.Ints;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
 
 /// The headers that a POST replaces as a whole, with the clock that governs them.
 ///
-/// - Order: timestamp, then [HeaderMap#compareTo].
+/// - Order: timestamp, then [#generation], then [HeaderMap#compareTo].
 ///
 /// @param headers `X-Object-Meta-*`, `X-Object-Transient-Sysmeta-*`, and the stored headers such
 ///     as `X-Delete-At` and `Content-Encoding`
@@ -26,9 +28,19 @@ public record Metadata(Timestamp timestamp, HeaderMap headers) implements Compar
     return number ? Long.parseLong(value) : 0;
   }
 
+  /// How often it was rewritten: see [Forms].
+  public int generation() {
+    String value = headers.get(BackendHeaders.METADATA_GENERATION);
+    Integer number = value == null ? null : Ints.tryParse(value);
+    return number == null ? 0 : number;
+  }
+
   @Override
   public int compareTo(Metadata other) {
     int order = timestamp.compareTo(other.timestamp);
+    if (order == 0) {
+      order = Integer.compare(generation(), other.generation());
+    }
     return order != 0 ? order : headers.compareTo(other.headers);
   }
 }

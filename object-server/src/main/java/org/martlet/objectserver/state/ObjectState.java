@@ -73,7 +73,9 @@ public record ObjectState(
     boolean ourType = contentType.compareTo(other.contentType) >= 0;
     boolean ourMetadata = metadata.compareTo(other.metadata) >= 0;
     Registers ofBody =
-        order == 0 ? registers.merge(other.registers) : order > 0 ? registers : other.registers;
+        order == 0
+            ? registers.merge(other.registers)
+            : order > 0 ? registersOver(other) : other.registersOver(this);
     if (ourData && ourType && ourMetadata && ofBody.equals(registers)) {
       return this;
     }
@@ -84,6 +86,14 @@ public record ObjectState(
             ourMetadata ? metadata : other.metadata,
             ofBody);
     return merged.equals(other) ? other : merged;
+  }
+
+  /// The registers after this body has won. A change of registers names its body by the clock, so
+  /// it holds for all [Forms] of it.
+  private Registers registersOver(ObjectState loser) {
+    return isLive() && data.timestamp().equals(loser.data.timestamp())
+        ? registers.merge(loser.registers.changedSince(data.timestamp()))
+        : registers;
   }
 
   /// Whether there is a body for clients. Does not check the expiry.

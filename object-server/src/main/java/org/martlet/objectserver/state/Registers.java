@@ -2,6 +2,7 @@ package org.martlet.objectserver.state;
 
 import static org.martlet.common.protocol.Register.MAX_BYTES;
 
+import com.google.common.collect.Maps;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -157,6 +158,14 @@ public final class Registers {
     other.byKind.forEach(
         (kind, theirs) -> merged.merge(kind, theirs, (a, b) -> compare(kind, a, b) >= 0 ? a : b));
     return merged.equals(byKind) ? this : merged.equals(other.byKind) ? other : of(merged);
+  }
+
+  /// Those that may have been set after the PUT with this clock. An extended retention keeps its
+  /// clock, so a retention always counts.
+  Registers changedSince(Timestamp put) {
+    return of(
+        Maps.filterEntries(
+            byKind, set -> set.getKey() == RETENTION || set.getValue().clock().isAfter(put)));
   }
 
   private static int compare(int kind, Register a, Register b) {

@@ -12,6 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
 
 /// Few values of everything, so that they meet.
 class ObjectStateTest {
@@ -68,7 +69,10 @@ class ObjectStateTest {
             .as(Timestamp::new);
     Arbitrary<HeaderMap> headers =
         Arbitraries.of(
-            HeaderMap.EMPTY, HeaderMap.of(Map.of("a", "1")), HeaderMap.of(Map.of("a", "2")));
+            HeaderMap.EMPTY,
+            HeaderMap.of(Map.of("a", "1")),
+            HeaderMap.of(Map.of("a", "2", "b", "1")),
+            HeaderMap.of(Map.of(BackendHeaders.METADATA_GENERATION, "1")));
     Arbitrary<DataVersion> bodies =
         Combinators.combine(
                 clocks,
@@ -80,6 +84,13 @@ class ObjectStateTest {
     Arbitrary<ContentType> types =
         Combinators.combine(clocks, Arbitraries.of("", "x", "y")).as(ContentType::new);
     Arbitrary<Metadata> metadata = Combinators.combine(clocks, headers).as(Metadata::new);
-    return Combinators.combine(data, types, metadata).as(ObjectState::new);
+    Arbitrary<Registers> registers =
+        Arbitraries.maps(
+                Arbitraries.of(Registers.TAGS, Registers.RETENTION),
+                Combinators.combine(clocks, Arbitraries.of("x", "y")).as(Registers.Register::new))
+            .ofMaxSize(2)
+            .map(Registers::of);
+    return Combinators.combine(data, types, metadata, registers)
+        .as((d, t, m, r) -> new ObjectState(d, t, m, d.deleted() ? Registers.NONE : r));
   }
 }

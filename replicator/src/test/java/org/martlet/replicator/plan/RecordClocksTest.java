@@ -23,7 +23,9 @@ class RecordClocksTest {
   void coverWhatIsContainedWhereverNoClocksTie(
       @ForAll("states") ModelState a, @ForAll("states") ModelState b) {
     boolean tie =
-        a.data().equals(b.data()) || a.typeAt().equals(b.typeAt()) || a.metaAt().equals(b.metaAt());
+        a.clocks().data().timestamp().equals(b.clocks().data().timestamp())
+            || a.typeAt().equals(b.typeAt())
+            || a.metaAt().equals(b.metaAt());
     if (!tie) {
       assertThat(a.clocks().covers(b.clocks())).isEqualTo(a.contains(b));
     }

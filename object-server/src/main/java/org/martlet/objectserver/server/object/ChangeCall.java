@@ -14,6 +14,7 @@ import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.PutMarker;
+import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Device;
@@ -69,6 +70,7 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
     }
     return switch (change.command()) {
       case Put put -> Optional.of(of(put.version()).key());
+      case Rewrite rewrite -> Optional.of(of(rewrite.version()).key());
       case Post post -> Optional.of(of(post.version()).key());
       case MakeCurrent choice -> Optional.of(own.with(Facet.CHOICE, Timestamp.ZERO));
       case Delete delete -> Optional.of(own);

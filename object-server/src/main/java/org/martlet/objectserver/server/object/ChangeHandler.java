@@ -13,6 +13,7 @@ import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.PutMarker;
+import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.Primaries;
@@ -52,6 +53,7 @@ public final class ChangeHandler {
   private CompletableFuture<Response> run(ChangeCall call) {
     return switch (call.change().command()) {
       case Put put -> puts.put(call, put);
+      case Rewrite rewrite -> puts.put(call, rewrite.form());
       case MakeCurrent choice -> puts.makeCurrent(call, choice.version());
       case Post post -> posts.post(call.of(post.version()), post);
       case SetRegisters set -> posts.setRegisters(call.of(set.version()), set);

@@ -103,6 +103,11 @@ final class PutReception {
     if (refusal.isPresent()) {
       throw Answers.of(refusal.get());
     }
+    Optional<RewriteRequest> rewrite = request.rewrite();
+    if (rewrite.isPresent()) {
+      rewrite.get().original();
+      return true;
+    }
     Refused objection;
     DeviceChange change = request.call().change();
     if (request.isConditional()) {
@@ -195,6 +200,10 @@ final class PutReception {
   private CompletableFuture<MutationOutcome> submit(NewBody stored) throws StoreFault {
     Etag computed = md5 == null ? null : Etag.of(md5.digest());
     ObjectRecord record = request.record(stored.size(), stored.crc32c(), computed, body.trailers());
+    Optional<RewriteRequest> rewrite = request.rewrite();
+    if (rewrite.isPresent()) {
+      return rewrite.get().submit(record, stored, due);
+    }
     Mutation put = new Mutation.Put(record, stored, request.precondition(), due);
     return request.call().submit(condition(), put);
   }

@@ -8,6 +8,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
 import org.martlet.objectserver.state.Etag;
@@ -37,6 +38,13 @@ record PutRequest(ChangeCall call, Put put, ObjectHeaders kept, long expectedByt
 
   Timestamp timestamp() {
     return call.timestamp();
+  }
+
+  /// Present if the body is another form of the stored one.
+  Optional<RewriteRequest> rewrite() {
+    return call.change().command() instanceof Rewrite rewrite
+        ? Optional.of(new RewriteRequest(call, rewrite.state()))
+        : Optional.empty();
   }
 
   Transfer transfer() {

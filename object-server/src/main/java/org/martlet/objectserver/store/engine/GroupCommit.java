@@ -17,6 +17,7 @@ import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LeafRefinement;
 import org.martlet.objectserver.index.LogPosition;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -275,7 +276,10 @@ final class GroupCommit {
     IndexEntry before = current.entry();
     NewBody body = plan.newBody();
     ObjectClocks replaced = replaced(plan, current);
-    if (replaced != null && before != null && before.isWatched()) {
+    if (replaced != null
+        && before != null
+        && before.isWatched()
+        && !Forms.isRewriteOf(plan.record().state().data(), replaced.data())) {
       // This comes first, so that no crash leaves the change without it.
       noteReplaced(mutation.key(), before, replaced.data(), current);
     }

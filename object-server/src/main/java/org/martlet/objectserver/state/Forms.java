@@ -1,0 +1,46 @@
+package org.martlet.objectserver.state;
+
+import com.google.common.primitives.UnsignedLongs;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
+
+/// The stored forms of one write. All have its clocks, and a later *generation* wins the tie.
+///
+/// - Shape: the ETag of a rewritten body is 48 bits of 1, u16 generation, and 64 bits that tell
+///   rivals apart. So whatever compares clocks, in an index or between replicas, orders forms too.
+/// - Source: `docs/adr/0035-rewrites.md`.
+public final class Forms {
+  private static final long ORIGINAL = 0xffff_ffff_ffff_0000L;
+
+  private Forms() {}
+
+  /// A state in its next form; empty if no generation is left.
+  ///
+  /// @param form gives size, headers and metadata, and the second half of the ETag
+  public static Optional<ObjectState> next(ObjectState old, ObjectState form) {
+    long high = UnsignedLongs.max(old.data().etag().high(), ORIGINAL) + 1;
+    if (high == 0) {
+      return Optional.empty();
+    }
+    DataVersion body = form.data();
+    Etag etag = new Etag(high, body.etag().low());
+    Map<String, String> metadata = new HashMap<>(form.metadata().headers().entries());
+    metadata.put(
+        BackendHeaders.METADATA_GENERATION, Integer.toString(old.metadata().generation() + 1));
+    return Optional.of(
+        new ObjectState(
+            new DataVersion(old.data().timestamp(), false, etag, body.size(), body.headers()),
+            old.contentType(),
+            new Metadata(old.metadata().timestamp(), HeaderMap.of(metadata)),
+            old.registers()));
+  }
+
+  /// Whether a body is a rewritten form of the write that has this clock.
+  public static boolean isRewriteOf(DataVersion body, Timestamp written) {
+    return body.timestamp().equals(written)
+        && Long.compareUnsigned(body.etag().high(), ORIGINAL) > 0;
+  }
+}
