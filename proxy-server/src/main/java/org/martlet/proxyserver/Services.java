@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.martlet.clusterclient.backend.ClusterListings;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.lease.LeasedListings;
@@ -20,6 +21,7 @@ import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.hashes.OpenedPages;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
@@ -45,7 +47,9 @@ record Services(
       ProxyClusterView cluster,
       ServiceEnvironment process,
       StorageCluster storage) {
-    MajorityPages pages = new MajorityPages(storage);
+    ScopeKeys keys = ScopeKeys.NONE;
+    MajorityPages majority = new MajorityPages(storage);
+    ListingPages pages = new OpenedPages(majority, keys);
     LeasedListings leased =
         new LeasedListings(
             new ClusterListings(storage, pages),
@@ -65,7 +69,7 @@ record Services(
     Containers plain =
         new Containers(listingServers, accounts, cache, cluster.policies(), config.accountLimits());
     ObjectAccess access = new ObjectAccess(cache);
-    ScopeKeys keys = ScopeKeys.NONE;
+
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
     ObjectLayers layers =
@@ -90,7 +94,7 @@ record Services(
             : plain;
     ProxyMeters meters = new ProxyMeters(process.meters());
     meters.register(leased);
-    meters.register(pages);
+    meters.register(majority);
     meters.register(storage.agreedReads());
     meters.register(layers.hedging(), "objects");
     meters.register(storage.listingHedging(), "listings");

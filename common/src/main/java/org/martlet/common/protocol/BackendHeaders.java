@@ -72,6 +72,9 @@ public final class BackendHeaders {
   /// [S3Rows#TYPE]: a container is listed in that form.
   public static final String ROW_FORM = "X-Backend-Row-Form";
 
+  /// `true`: a page of a listing has a [SealedHash]. Proxies pass other pages on as they come.
+  public static final String SEALED_HASHES = "X-Backend-Sealed-Hashes";
+
   /// Whether a listing of versions is in reverse. Servers that cannot reverse it do not send this.
   public static final String REVERSED = "X-Backend-Reversed";
 
@@ -211,6 +214,10 @@ public final class BackendHeaders {
   /// The real clock of a change that servers from before disk format 2 would misunderstand. Their
   /// `X-Timestamp` is older than anything that they have, so they refuse the change.
   public static final String CLOCK = "X-Backend-Clock";
+
+  /// The only clock of a change with encrypted attributes. Servers from before disk format 3 find
+  /// no clock, and refuse the change.
+  public static final String ENCRYPTED_CLOCK = "X-Backend-Encrypted-Clock";
 
   /// On a POST: `true` is the first step of an exclusive write, see ADR 12; `look` gets the same
   /// answer without a promise.

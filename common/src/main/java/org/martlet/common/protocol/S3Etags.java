@@ -1,7 +1,9 @@
 package org.martlet.common.protocol;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.martlet.common.http.Conditions;
 
 /// The ETags that the S3 API shows for objects that only the Swift API can make.
 ///
@@ -18,7 +20,14 @@ public final class S3Etags {
   ///
   /// @param etag without quotes
   public static String marked(String etag) {
-    return MD5.matcher(etag).matches() ? etag + SUFFIX : etag;
+    return MD5.matcher(etag).matches() || SealedHash.isSealed(etag) ? etag + SUFFIX : etag;
+  }
+
+  /// Opens an ETag that was made of a [SealedHash]. Only then does it show whether the mark stays.
+  public static String opened(String etag, UnaryOperator<String> open) {
+    boolean isMarked = etag.endsWith(SUFFIX);
+    String hash = open.apply(isMarked ? etag.substring(0, etag.length() - SUFFIX.length()) : etag);
+    return isMarked ? marked(Conditions.unquoted(hash)) : Conditions.unquoted(hash);
   }
 
   /// A list of ETags with each of them as it was before [#marked].

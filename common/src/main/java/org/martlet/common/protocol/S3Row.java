@@ -24,4 +24,8 @@ public record S3Row(
   public static S3Row prefix(String name) {
     return new S3Row(name, true, 0, "", 0, "", false, false);
   }
+
+  public S3Row withEtag(String other) {
+    return new S3Row(name, isPrefix, bytes, other, modified, version, isLatest, isDeletion);
+  }
 }

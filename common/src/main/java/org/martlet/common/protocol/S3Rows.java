@@ -72,15 +72,26 @@ public final class S3Rows {
   ///
   /// @throws IOException if it is no listing, or breaks off
   public static void read(InputStream listing, Consumer<S3Row> rows) throws IOException {
-    for (int length = length(listing); length > 0; length = length(listing)) {
-      ByteBuffer group = next(listing, length);
-      while (group.hasRemaining()) {
-        rows.accept(row(group));
-      }
+    boolean more;
+    do {
+      more = readGroup(listing, rows);
+    } while (more);
+  }
+
+  /// Reads the next group.
+  ///
+  /// @return false if the listing has ended instead
+  /// @throws IOException if it is no listing, or breaks off
+  public static boolean readGroup(InputStream listing, Consumer<S3Row> rows) throws IOException {
+    int length = length(listing);
+    ByteBuffer group = next(listing, length);
+    while (group.hasRemaining()) {
+      rows.accept(row(group));
     }
-    if (listing.read() >= 0) {
+    if (length == 0 && listing.read() >= 0) {
       throw new IOException("bytes follow the end of a listing");
     }
+    return length > 0;
   }
 
   private static int length(InputStream listing) throws IOException {

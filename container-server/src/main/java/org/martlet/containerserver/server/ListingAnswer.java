@@ -47,6 +47,9 @@ final class ListingAnswer {
     try {
       Headers all = headers.apply(reader.state()).set("Content-Type", writer.contentType());
       Written written = write(pieces, kept);
+      if (pieces.hasSealedHashes()) {
+        all.set(BackendHeaders.SEALED_HASHES, "true");
+      }
       if (call.fields().isTrue(BackendHeaders.TELL_SPAN)) {
         reader.proof().write(all);
       }

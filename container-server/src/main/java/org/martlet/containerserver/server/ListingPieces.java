@@ -2,9 +2,12 @@ package org.martlet.containerserver.server;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.SealedHash;
 import org.martlet.containerserver.listing.Listed;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingReader;
+import org.martlet.containerserver.listing.row.VersionRow;
 
 /// A listing for the network, in pieces of about [#STORED_BYTES] of rows each.
 ///
@@ -19,6 +22,7 @@ final class ListingPieces<R> implements AutoCloseable {
   private final ListingReader<R> reader;
   private final ListingWriter<R> writer;
   private Mark at;
+  private boolean hasSealedHashes;
 
   /// @param reader closed together with this
   ListingPieces(ListingReader<R> reader, ListingWriter<R> writer) {
@@ -51,6 +55,7 @@ final class ListingPieces<R> implements AutoCloseable {
       return new byte[0];
     }
     List<Listed<R>> page = reader.next(STORED_BYTES);
+    hasSealedHashes = hasSealedHashes || page.stream().anyMatch(ListingPieces::isSealed);
     ByteArrayOutputStream out = new ByteArrayOutputStream(2 * STORED_BYTES);
     if (at.stage() == Stage.START) {
       out.writeBytes(writer.start());
@@ -66,6 +71,20 @@ final class ListingPieces<R> implements AutoCloseable {
     }
     at = new Mark(reader.mark(), reader.isAtEnd() ? Stage.END : Stage.ENTRIES);
     return out.toByteArray();
+  }
+
+  /// Whether any piece so far has the row of an encrypted object.
+  boolean hasSealedHashes() {
+    return hasSealedHashes;
+  }
+
+  private static boolean isSealed(Listed<?> entry) {
+    return entry instanceof Listed.Item<?> item
+        && switch (item.row()) {
+          case ListingRow row -> SealedHash.isSealed(row.etag());
+          case VersionRow version -> SealedHash.isSealed(version.row().etag());
+          default -> false;
+        };
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedPlaces;
+import org.martlet.proxyserver.service.hashes.WithheldHash;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectReader;
@@ -130,7 +131,7 @@ final class SegmentListing {
               new Segment(
                   row.path("name").stringValue(),
                   row.path("bytes").asLong(0),
-                  row.path("hash").asString("")));
+                  WithheldHash.mustBeTrue(row.path("hash").asString(""))));
         }
       }
     }
