@@ -149,6 +149,7 @@ final class NodeCluster implements AutoCloseable {
     String cluster = sample("cluster.toml");
     cluster = set(cluster, "hash_suffix", "\"of the test\"");
     cluster = set(cluster, "secret", "\"a secret of the test that is long\"");
+    cluster = set(cluster, "format", "3");
     cluster = set(cluster, "ring_directory", "\"" + root.resolve("rings") + "\"");
     // Nothing is ever sent there: it is for what servers tell of receivers.
     cluster += "\n[[event_receiver]]\nname = \"unused\"\nurl = \"http://127.0.0.1/\"\n";

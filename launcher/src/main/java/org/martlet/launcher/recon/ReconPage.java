@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
@@ -172,6 +173,7 @@ public final class ReconPage {
     node.put("started", context.instance().started().toString());
     node.put("time", now.toString());
     node.put("majorities", true);
+    node.put("known_format", DeviceIdentity.FORMAT_VERSION);
     node.put("disks", all.stream().map(DiskUse::described).toList());
     return node;
   }

@@ -27,6 +27,7 @@ record ClueReading(Survey survey, Cluster cluster) {
         barriers(),
         directories(),
         withoutVote(),
+        formats(),
         layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
         layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND);
   }
@@ -77,6 +78,19 @@ record ClueReading(Survey survey, Cluster cluster) {
             new Clues.Directory(
                 path.matches(HARMLESS_PATH) ? path : Clues.Directory.UNKNOWN.path(),
                 disk.isTrue("empty")));
+      }
+    }
+    return found;
+  }
+
+  private Map<String, Long> formats() {
+    Map<String, Long> found = new HashMap<>();
+    for (Ring ring : survey.objectRings().values()) {
+      for (RingDevice device : ring.devices()) {
+        long format = survey.deviceOf(server(device), device.device()).count("format");
+        if (format > 0) {
+          found.put(name(device), format);
+        }
       }
     }
     return found;

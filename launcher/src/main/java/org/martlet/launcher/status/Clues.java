@@ -9,12 +9,14 @@ import java.util.Set;
 /// @param barriers by the address of a process
 /// @param directories by `address device`, as far as servers tell
 /// @param withoutVote devices, as `address device`, that do not count towards majorities yet
+/// @param formats the disk formats of object devices, by `address device`, as far as servers tell
 /// @param pending the changes that wait for `martlet cluster apply`
 record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
     Map<String, Directory> directories,
     Set<String> withoutVote,
+    Map<String, Long> formats,
     List<String> pending,
     Remedies remedies) {
 

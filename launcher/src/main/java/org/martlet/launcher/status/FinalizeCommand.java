@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
     description = {
       "Raise the disk format of all object devices to the newest.",
       "Until you run this you can go back to the previous release; afterwards that release refuses"
-          + " the devices. Nothing changes unless every device of the object rings answers and its"
-          + " server knows the format. Container servers are not asked: upgrade them first."
+          + " the devices. Nothing changes unless every device of the object rings and every"
+          + " container server answers, and knows the format."
     },
     footer = {
       "",
@@ -53,11 +53,32 @@ public final class FinalizeCommand extends ClusterCommand {
     if (silent == answers.size()) {
       return NO_ANSWER;
     }
-    if (silent + unfit > 0) {
+    if (silent + unfit + unfitContainerServers(nodes, err) > 0) {
       err.println("martlet: nothing was changed");
       return UNWELL;
     }
     return checkOnly ? WELL : raise(nodes, out, err);
+  }
+
+  /// Older ones would not tell proxies which listings have sealed hashes.
+  private static int unfitContainerServers(StorageNodes nodes, PrintWriter err) {
+    List<Endpoint> servers =
+        nodes.cluster().containerRing().current().devices().stream()
+            .map(device -> new Endpoint(device.ip(), device.port()))
+            .distinct()
+            .toList();
+    int unfit = 0;
+    for (Map.Entry<Endpoint, StorageNodes.Reply> answer :
+        nodes.ask(servers, "GET", Survey.NODE).entrySet()) {
+      StorageNodes.Reply reply = answer.getValue();
+      if (Facts.of(reply).count("known_format") < DeviceIdentity.FORMAT_VERSION) {
+        String why =
+            reply.json() == null ? reply.fault() : "this container server is of an older release";
+        err.println("martlet: " + answer.getKey() + ": " + why);
+        unfit++;
+      }
+    }
+    return unfit;
   }
 
   private static int raise(StorageNodes nodes, PrintWriter out, PrintWriter err) {

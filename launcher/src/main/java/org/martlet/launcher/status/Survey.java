@@ -31,7 +31,7 @@ import org.martlet.launcher.terminal.UserMistake;
 /// Reads the state of a cluster. First it asks every server for its identity, and then only those
 /// that answered for everything else. So it waits only once for a server that is down.
 final class Survey {
-  private static final String NODE = "/recon/martlet/node";
+  static final String NODE = "/recon/martlet/node";
   static final String DEVICES = "/recon/martlet/devices";
   static final String OUTBOX = "/recon/martlet/outbox";
   static final String REPLICATION = "/recon/martlet/replication";

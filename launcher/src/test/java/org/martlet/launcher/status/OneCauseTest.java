@@ -37,6 +37,7 @@ class OneCauseTest {
   private final Map<String, String> listings = new TreeMap<>();
   private final Map<String, Clues.Barrier> barriers = new HashMap<>();
   private final Map<String, Clues.Directory> directories = new HashMap<>();
+  private final Map<String, Long> formats = new HashMap<>();
   private final Set<String> withoutVote = new HashSet<>();
   private final List<Pass> passes = new ArrayList<>();
   private final List<Lag> lagging = new ArrayList<>();
@@ -143,8 +144,22 @@ class OneCauseTest {
                 List.of(),
                 null,
                 List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))));
-    Clues clues = new Clues(List.of(), barriers, directories, withoutVote, pending, remedies);
+    Clues clues =
+        new Clues(List.of(), barriers, directories, withoutVote, formats, pending, remedies);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
+  }
+
+  @Test
+  void anOlderDiskFormatIsANoteUntilOtherDevicesHaveTheNewOne() {
+    formats.putAll(Map.of("m1:6200 d1", 2L, "m2:6200 d1", 1L));
+    assertThat(theOne(Level.NOTE, "disk format", "encrypted writes are refused").command())
+        .isEqualTo("martlet finalize");
+
+    formats.put("m1:6200 d1", 3L);
+    theOne(Level.WARNING, "m2:6200 d1", "encrypted objects get no replica");
+
+    formats.put("m2:6200 d1", 3L);
+    assertThat(judged().warnings()).isEmpty();
   }
 
   private Warning theOne(Level level, String about, String problem) {

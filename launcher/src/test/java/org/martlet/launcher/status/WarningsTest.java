@@ -126,7 +126,13 @@ final class WarningsTest {
           new Warnings(
                   Samples.well(),
                   new Clues(
-                      List.of(silence), Map.of(), Map.of(), Set.of(), List.of(), Remedies.BY_HAND),
+                      List.of(silence),
+                      Map.of(),
+                      Map.of(),
+                      Set.of(),
+                      Map.of(),
+                      List.of(),
+                      Remedies.BY_HAND),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

@@ -289,6 +289,7 @@ final class ReconHandler {
     described.put("device", device.name());
     DeviceStatus status = device.store().status();
     described.put("state", DeviceMeters.State.of(status).tag());
+    described.put("format", device.store().format());
     described.put("reason", reason(status));
     described.put("faults", faults(device.store().faults()));
     described.put("quarantined", device.store().faults().quarantinedObjects());
