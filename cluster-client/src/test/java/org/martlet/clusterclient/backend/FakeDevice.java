@@ -24,6 +24,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CommandCodec;
 
 /// A device of an object server in memory that follows the backend protocol, and misbehaves as it
 /// is told.
@@ -315,9 +316,7 @@ public final class FakeDevice {
   }
 
   private static Timestamp clock(Request request) {
-    Headers headers = request.headers();
-    return Timestamp.parse(
-        headers.getOr(BackendHeaders.CLOCK, headers.getOr(BackendHeaders.TIMESTAMP, "")));
+    return CommandCodec.clock(request.headers());
   }
 
   public static String md5(byte[] bytes) {

@@ -91,16 +91,34 @@ public final class CommandCodec {
   }
 
   /// Servers from before disk format 2 would ignore the headers of some changes, and change or
-  /// delete the object itself. This gives them a clock that they refuse.
+  /// delete the object itself. This gives them a clock that they refuse. It also does
+  /// [#hideEncrypted].
   ///
   /// @param change from [#encode]
   public static void hideFromOldServers(Headers change) {
+    if (hideEncrypted(change)) {
+      return;
+    }
     if (change.contains(BackendHeaders.OBJECT_VERSION)
         || change.contains(BackendHeaders.IF_DATA_TIMESTAMP)
         || change.contains(BackendHeaders.CLAIM)) {
       change.set(BackendHeaders.CLOCK, change.getOr(BackendHeaders.TIMESTAMP, ""));
       change.set(BackendHeaders.TIMESTAMP, LONG_AGO);
     }
+  }
+
+  /// Servers from before disk format 3 would store ciphertext, and hand it out as content. This
+  /// moves the clock of such a change to where they do not find it.
+  ///
+  /// @param change from [#encode]
+  /// @return whether it has anything encrypted
+  public static boolean hideEncrypted(Headers change) {
+    if (!change.contains(Attributes.CRYPTO) && !change.contains(Attributes.CRYPTO_META)) {
+      return false;
+    }
+    change.set(BackendHeaders.ENCRYPTED_CLOCK, change.getOr(BackendHeaders.TIMESTAMP, ""));
+    change.remove(BackendHeaders.TIMESTAMP);
+    return true;
   }
 
   private static void write(DeviceCommand command, Headers to) {
@@ -377,7 +395,11 @@ public final class CommandCodec {
     }
   }
 
-  private static Timestamp clock(Headers from) {
+  /// The clock of a change, wherever it was hidden.
+  public static Timestamp clock(Headers from) {
+    if (from.contains(BackendHeaders.ENCRYPTED_CLOCK)) {
+      return required(from, BackendHeaders.ENCRYPTED_CLOCK);
+    }
     return required(
         from,
         from.contains(BackendHeaders.CLOCK) ? BackendHeaders.CLOCK : BackendHeaders.TIMESTAMP);

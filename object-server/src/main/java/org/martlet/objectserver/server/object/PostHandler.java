@@ -2,9 +2,12 @@ package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
@@ -17,6 +20,7 @@ import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.Precondition;
+import org.martlet.objectserver.store.StoredObject;
 
 /// Changes an object without a new body: replaces its metadata, or sets registers.
 final class PostHandler {
@@ -64,13 +68,34 @@ final class PostHandler {
             ? Precondition.NONE
             : current ->
                 current.isEmpty() || !Expiry.hasPassed(current.get().record().state(), timestamp);
+    AtomicBoolean unseals = new AtomicBoolean();
+    Precondition condition =
+        current -> {
+          boolean isShown = shown.holds(current);
+          unseals.set(isShown && current.isPresent() && unseals(call, post, current.get()));
+          return isShown && !unseals.get();
+        };
     DueTargets due = listings.due(call);
     Mutation.Post mutation =
-        new Mutation.Post(call.key(), metadata, contentType(post, timestamp), shown, due);
+        new Mutation.Post(call.key(), metadata, contentType(post, timestamp), condition, due);
     return call.device()
         .lane()
         .callAsync(() -> call.submit(Guard.NONE, mutation))
-        .thenCompose(outcome -> answer(call, due, outcome));
+        .thenCompose(
+            outcome -> {
+              if (unseals.get()) {
+                throw new Refused(501, "The object is encrypted, and takes only sealed metadata");
+              }
+              return answer(call, due, outcome);
+            });
+  }
+
+  /// Whether clear metadata would replace that of an encrypted object, as from a proxy that does
+  /// not know encryption. A move between policies, which updates no listing, copies what is stored.
+  private static boolean unseals(ChangeCall call, Post post, StoredObject object) {
+    return object.record().state().data().headers().get(Attributes.CRYPTO) != null
+        && !post.attributes().contains(Attributes.CRYPTO_META)
+        && call.change().updatesListing();
   }
 
   private static Optional<ContentType> contentType(Post post, Timestamp timestamp) {

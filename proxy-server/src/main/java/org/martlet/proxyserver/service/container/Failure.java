@@ -94,7 +94,7 @@ public sealed class Failure extends RuntimeException
     if (status == 501) {
       return new Failure(
           Kind.OLD_FORMAT,
-          "The cluster's devices have disk format 1, which cannot store this."
+          "The cluster's devices have an older disk format, which cannot store this."
               + " The cluster's operator can change that with 'martlet finalize'.");
     }
     return new Failure(

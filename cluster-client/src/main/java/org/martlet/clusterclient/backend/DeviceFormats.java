@@ -1,0 +1,56 @@
+package org.martlet.clusterclient.backend;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Body;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Asks all devices of the object rings for their disk formats.
+///
+/// - Threads: any; blocks.
+public final class DeviceFormats {
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int MAX_ANSWER = 4096;
+  private static final int UNKNOWN = 0;
+
+  private final ClusterRings rings;
+  private final BackendClient client;
+
+  public DeviceFormats(ClusterRings rings, BackendClient client) {
+    this.rings = rings;
+    this.client = client;
+  }
+
+  /// The oldest format of those that answer in time; empty if none does.
+  public OptionalInt oldest() {
+    Map<String, RingDevice> devices = new HashMap<>();
+    for (RingHolder ring : rings.objects().values()) {
+      ring.current().devices().forEach(device -> devices.put(BackendNode.key(device), device));
+    }
+    List<CompletableFuture<Integer>> formats = devices.values().stream().map(this::ask).toList();
+    return formats.stream()
+        .mapToInt(CompletableFuture::join)
+        .filter(format -> format != UNKNOWN)
+        .min();
+  }
+
+  private CompletableFuture<Integer> ask(RingDevice device) {
+    BackendNode node = new BackendNode(device, new PartitionId(0), false);
+    return client
+        .sendToDevice(node, "GET", "/replication/format", Body.empty(), "-")
+        .response()
+        .thenCompose(response -> Bodies.readAll(response.body(), MAX_ANSWER))
+        .thenApply(json -> JsonMapper.shared().readTree(json).path("format").asInt(UNKNOWN))
+        .exceptionally(silent -> UNKNOWN)
+        .completeOnTimeout(UNKNOWN, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+  }
+}
