@@ -9,6 +9,7 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.service.container.SymlinkFailure;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.access.FormPost;
 import org.martlet.proxyserver.swift.bulk.BulkConfig;
@@ -21,7 +22,7 @@ final class InfoSections {
   private InfoSections() {}
 
   static Map<String, Object> of(
-      ProxyServerConfig config, StoragePolicies policies, String version) {
+      ProxyServerConfig config, StoragePolicies policies, ScopeKeys keys, String version) {
     Map<String, Object> swift = new LinkedHashMap<>();
     swift.put("version", version);
     swift.put("policies", policies(policies));
@@ -51,6 +52,10 @@ final class InfoSections {
     sections.put("etag_quoter", Map.of("enable_by_default", config.clientApi().quotedEtags()));
     if (!config.clientApi().crossDomainPolicy().isBlank()) {
       sections.put("crossdomain", Map.of());
+    }
+    if (keys.isConfigured()) {
+      // As in Swift, "enabled" says that every new object is encrypted.
+      sections.put("encryption", Map.of("enabled", keys.encryptsAll()));
     }
     if (config.s3().enabled()) {
       sections.put("s3api", s3());

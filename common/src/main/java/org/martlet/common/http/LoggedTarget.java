@@ -15,6 +15,8 @@ public final class LoggedTarget {
           "signature",
           "x-amz-signature",
           "x-amz-security-token",
+          "x-amz-server-side-encryption-customer-key",
+          "x-amz-copy-source-server-side-encryption-customer-key",
           "x-auth-token",
           "x-auth-key",
           "x-storage-token",

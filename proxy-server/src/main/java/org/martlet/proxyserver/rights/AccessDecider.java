@@ -100,13 +100,13 @@ public final class AccessDecider implements Authorizer {
       PolicyRequest.Facts facts) {
     Action action = effect.action();
     BucketRules rules = container.rules();
+    PolicyRequest.Facts asked = facts.or(new EffectFacts(effect, container, region));
+    PolicyRequest.Facts all =
+        action == Action.PUT_OBJECT
+            ? asked.or(new DefaultEncryptionFacts(asked, container))
+            : asked;
     PolicyRequest request =
-        new PolicyRequest(
-                action,
-                effect.path(),
-                who,
-                effect.isTentative(),
-                facts.or(new EffectFacts(effect, container, region)))
+        new PolicyRequest(action, effect.path(), who, effect.isTentative(), all)
             .withTags(rules.tags());
     Optional<Ruling> ofBucket =
         action.isInPolicies() && !action.isOfPolicy()

@@ -25,6 +25,7 @@ import org.martlet.proxyserver.service.object.ObjectTags;
 import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.policy.BucketPolicy;
 import org.martlet.proxyserver.service.policy.BucketRules;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Martlet's headers for `HEAD ?details`: what the settings of the S3 API mean for a container or
 /// an object.
@@ -69,7 +70,8 @@ final class DetailHeaders {
     return words;
   }
 
-  /// Adds those of an object. All but its dates are for owners, as far as the policy lets them.
+  /// Adds those of an object. All but its dates and its encryption are for owners, as far as the
+  /// policy lets them.
   ///
   /// @param container of the object that was found
   static void show(RequestContext request, ContainerInfo container, Found found, Headers answer) {
@@ -80,6 +82,7 @@ final class DetailHeaders {
             .map(VersionId::toString)
             .filter(anyVersion -> found.path().equals(request.path()));
     found.head().namedData().ifPresent(at -> answer.set("X-Object-Written", at.normal()));
+    showEncryption(found.encryption(), answer);
     if (version.isEmpty()) {
       showLifecycle(container, found, answer);
     }
@@ -106,6 +109,18 @@ final class DetailHeaders {
     if (ObjectLockConfiguration.holdIn(attributes).orElse(false)
         && caller.may(effect.apply(Action.GET_OBJECT_LEGAL_HOLD), tagged)) {
       answer.set("X-Object-Legal-Hold", "true");
+    }
+  }
+
+  private static void showEncryption(Encryption encryption, Headers answer) {
+    String name = "X-Object-Encryption";
+    if (encryption instanceof Encryption.ServerKey) {
+      answer.set(name, "SSE-S3");
+    } else if (encryption instanceof Encryption.Customer) {
+      answer.set(name, "SSE-C");
+    } else if (encryption instanceof Encryption.Kms kms) {
+      answer.set(name, "SSE-KMS");
+      kms.keyId().ifPresent(id -> answer.set(name + "-Key-Id", PercentCoding.encode(id)));
     }
   }
 

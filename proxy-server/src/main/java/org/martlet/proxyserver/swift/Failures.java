@@ -2,11 +2,15 @@ package org.martlet.proxyserver.swift;
 
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SymlinkFailure;
 
 /// Translates failures of the service into Swift's answers.
 public final class Failures {
+  private static final String KEY_PROBLEM = "X-Encryption-Problem";
+
   private Failures() {}
 
   public static ApiException answer(Failure failure) {
@@ -28,7 +32,26 @@ public final class Failures {
         };
     String text =
         failure instanceof SymlinkFailure link ? SymlinkHeaders.text(link) : failure.text();
-    ApiException answer = new ApiException(status, text, new Headers());
+    Headers headers = new Headers();
+    showKeyProblem(failure, headers);
+    if (failure instanceof KeyFailure key && key.reason() == KeyFailure.Reason.UNAVAILABLE) {
+      headers.set("Retry-After", KeyFailure.RETRY_AFTER_SECONDS);
+    }
+    ApiException answer = new ApiException(status, text, headers);
     return failure.where().map(target -> SymlinkHeaders.locate(answer, target)).orElse(answer);
+  }
+
+  /// Says in a header which key is missing, since a response to HEAD has no text.
+  static void showKeyProblem(Failure failure, Headers answer) {
+    if (failure instanceof CustomerKeyFailure) {
+      answer.set(KEY_PROBLEM, "customer-key");
+    } else if (failure instanceof KeyFailure key) {
+      answer.set(
+          KEY_PROBLEM,
+          switch (key.reason()) {
+            case UNAVAILABLE, NOT_CONFIGURED -> "key-unavailable";
+            case LOST, UNKNOWN_KMS_KEY -> "key-lost";
+          });
+    }
   }
 }

@@ -17,7 +17,9 @@ import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
 import org.martlet.proxyserver.service.Symlink;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.Objects;
@@ -34,6 +36,7 @@ public final class ObjectController implements Controller {
   private final ObjectAccess access;
   private final Constraints constraints;
   private final ObjectCopier copier;
+  private final SwiftEncryption encryption;
 
   /// @param manifests copies the manifests of static large objects
   public ObjectController(
@@ -41,6 +44,7 @@ public final class ObjectController implements Controller {
     this.objects = objects;
     this.access = access;
     this.constraints = constraints;
+    this.encryption = new SwiftEncryption(access);
     this.copier = new ObjectCopier(objects, access, constraints, manifests);
   }
 
@@ -64,7 +68,22 @@ public final class ObjectController implements Controller {
   }
 
   private Response read(RequestContext request) throws InterruptedException {
-    Found found = objects.read(new SwiftCaller(request), request.path(), reading(request));
+    try {
+      return read(request, reading(request));
+    } catch (KeyFailure | CustomerKeyFailure locked) {
+      if (!DetailHeaders.areWanted(request)) {
+        throw locked;
+      }
+      // What is stored in the clear is enough to tag, lock or delete the object.
+      Response clear = read(request, reading(request).withoutKeys());
+      clear.headers().remove("ETag");
+      Failures.showKeyProblem(locked, clear.headers());
+      return clear;
+    }
+  }
+
+  private Response read(RequestContext request, Reading how) throws InterruptedException {
+    Found found = objects.read(new SwiftCaller(request), request.path(), how);
     Response answer = forClient(request, found);
     if (DetailHeaders.areWanted(request) && found.isContent()) {
       DetailHeaders.show(request, access.containerOf(found.path()), found, answer.headers());
@@ -149,7 +168,8 @@ public final class ObjectController implements Controller {
     }
     SwiftCaller caller = new SwiftCaller(request);
     access.writable(caller, request.path());
-    Objects.NewObject wanted = ObjectUpload.wanted(request, constraints, link);
+    Objects.NewObject wanted =
+        encryption.ofUpload(request.path(), ObjectUpload.wanted(request, constraints, link));
     Body body = link.isEmpty() ? request.body() : Body.empty();
     return ObjectUpload.created(objects.write(caller, request.path(), wanted, body), new Headers());
   }

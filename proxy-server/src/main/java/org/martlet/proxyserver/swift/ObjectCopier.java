@@ -17,8 +17,10 @@ import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
+import org.martlet.proxyserver.service.object.ObjectEffects;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Copies objects within the cluster: COPY, and PUT with X-Copy-From.
 ///
@@ -32,6 +34,7 @@ final class ObjectCopier {
   private final ObjectAccess access;
   private final Constraints constraints;
   private final ManifestCopies manifests;
+  private final SwiftEncryption encryption;
 
   /// @param manifests copies the manifests of static large objects
   ObjectCopier(
@@ -40,6 +43,7 @@ final class ObjectCopier {
     this.access = access;
     this.constraints = constraints;
     this.manifests = manifests;
+    this.encryption = new SwiftEncryption(access);
   }
 
   /// COPY: the path is the source, the headers name the destination.
@@ -86,8 +90,9 @@ final class ObjectCopier {
     if (copy.isManifest() && source.result() == Found.Result.PART) {
       throw ApiException.badRequest("A manifest is copied whole or not at all.");
     }
+    Set<Carried> carried = isFresh(request) ? Set.of() : Set.of(Carried.METADATA);
     Objects.NewObject wanted =
-        copy.newObject(isFresh(request) ? Set.of() : Set.of(Carried.METADATA), given(request, to));
+        encryption.ofCopy(source, to, copy.newObject(carried, given(request, to)));
     long expiry = ContainerInfo.number(wanted.attributes(), "X-Delete-At");
     if (expiry > 0 && expiry <= request.start().getEpochSecond()) {
       throw ApiException.badRequest(
@@ -98,10 +103,22 @@ final class ObjectCopier {
     if (RequestFlags.isTrue(request.headers(), NOT_MORE_PUBLIC)) {
       mustNotPublish(request, source, to, wanted.attributes());
     }
+    mustAllowEncryption(request, to, wanted);
     Headers told = answerHeaders(from, source.attributes(), wanted.attributes());
     return copy.isManifest()
         ? manifests.copy(request, to, wanted, source, told)
         : ObjectUpload.created(copy.store(to, wanted), told);
+  }
+
+  /// No header tells a policy about the encryption that a copy keeps.
+  private void mustAllowEncryption(RequestContext request, ObjectPath to, Objects.NewObject copy) {
+    if (!(copy.encryption() instanceof Encryption.ByDefault)) {
+      SwiftCaller caller = new SwiftCaller(request);
+      ContainerInfo container = access.writable(caller, to);
+      ObjectEffects.keeping(
+              ObjectEffects.ofWrite(to, copy.attributes(), container), copy.encryption())
+          .forEach(effect -> caller.must(effect, container));
+    }
   }
 
   private void mustNotPublish(RequestContext request, Found source, ObjectPath to, Headers kept) {

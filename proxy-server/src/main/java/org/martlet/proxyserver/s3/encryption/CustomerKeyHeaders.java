@@ -7,6 +7,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.seal.CustomerKey;
 
 /// The three headers that bring a key of SSE-C.
@@ -57,7 +58,7 @@ public enum CustomerKeyHeaders {
     if (md5.isEmpty()) {
       throw invalid(md5Header, MUST + "provide the client calculated MD5 of the secret key.");
     }
-    if (!algorithm.equals(EncryptionHeaders.AES256)) {
+    if (!algorithm.equals(BucketEncryption.AES256)) {
       throw new S3Exception(ErrorCode.INVALID_ENCRYPTION_ALGORITHM)
           .with("ArgumentName", algorithmHeader);
     }
@@ -86,6 +87,6 @@ public enum CustomerKeyHeaders {
 
   /// Confirms in a response which key was used.
   void show(CustomerKey key, Headers answer) {
-    answer.set(algorithmHeader, EncryptionHeaders.AES256).set(md5Header, key.md5());
+    answer.set(algorithmHeader, BucketEncryption.AES256).set(md5Header, key.md5());
   }
 }

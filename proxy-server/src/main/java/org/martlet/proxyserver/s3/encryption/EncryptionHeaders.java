@@ -1,5 +1,8 @@
 package org.martlet.proxyserver.s3.encryption;
 
+import static org.martlet.proxyserver.service.container.BucketEncryption.AES256;
+import static org.martlet.proxyserver.service.container.BucketEncryption.AWS_KMS;
+
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// - Errors: an [S3Exception].
 public final class EncryptionHeaders {
-  /// The algorithm of SSE-S3.
-  public static final String AES256 = "AES256";
-
-  /// The algorithm of SSE-KMS.
-  public static final String KMS = "aws:kms";
 
   static final String ALGORITHM = "x-amz-server-side-encryption";
   private static final String KEY_ID = ALGORITHM + "-aws-kms-key-id";
@@ -44,7 +42,7 @@ public final class EncryptionHeaders {
     }
     boolean hasBucketKey =
         value(headers, BUCKET_KEY).map(EncryptionHeaders::flag).orElse(bucketKey);
-    if (KMS.equals(algorithm)) {
+    if (AWS_KMS.equals(algorithm)) {
       Optional<String> context = value(headers, CONTEXT);
       context.ifPresent(EncryptionHeaders::checkContext);
       return new Encryption.Kms(value(headers, KEY_ID), context, hasBucketKey);
@@ -52,7 +50,9 @@ public final class EncryptionHeaders {
     for (String name : List.of(KEY_ID, CONTEXT)) {
       if (value(headers, name).isPresent()) {
         throw S3Errors.invalidArgument(
-            name, headers.getOr(name, ""), name + " requires the header " + ALGORITHM + ": " + KMS);
+            name,
+            headers.getOr(name, ""),
+            name + " requires the header " + ALGORITHM + ": " + AWS_KMS);
       }
     }
     if (key.isPresent()) {
@@ -70,15 +70,15 @@ public final class EncryptionHeaders {
               + " method specified. Leave out one of them.");
     }
     refuseDualLayer(algorithm);
-    if (!algorithm.equals(AES256) && !algorithm.equals(KMS)) {
+    if (!algorithm.equals(AES256) && !algorithm.equals(AWS_KMS)) {
       throw S3Errors.invalidArgument(
-          ALGORITHM, algorithm, ALGORITHM + " must be " + AES256 + " or " + KMS + ".");
+          ALGORITHM, algorithm, ALGORITHM + " must be " + AES256 + " or " + AWS_KMS + ".");
     }
   }
 
   /// @throws S3Exception `NotImplemented` for DSSE-KMS
   public static void refuseDualLayer(String algorithm) {
-    if (algorithm.equals(KMS + ":dsse")) {
+    if (algorithm.equals(AWS_KMS + ":dsse")) {
       throw new S3Exception(
           ErrorCode.NOT_IMPLEMENTED, "There is no dual-layer encryption (DSSE-KMS). Use aws:kms.");
     }
@@ -121,7 +121,7 @@ public final class EncryptionHeaders {
     if (encryption instanceof Encryption.ServerKey) {
       answer.set(ALGORITHM, AES256);
     } else if (encryption instanceof Encryption.Kms kms) {
-      answer.set(ALGORITHM, KMS);
+      answer.set(ALGORITHM, AWS_KMS);
       kms.keyId().ifPresent(id -> answer.set(KEY_ID, id));
       if (kms.bucketKey()) {
         answer.set(BUCKET_KEY, "true");

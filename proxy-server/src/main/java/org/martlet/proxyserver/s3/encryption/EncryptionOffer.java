@@ -66,7 +66,7 @@ public final class EncryptionOffer {
         };
     boolean isKms = bucket.mode() == BucketEncryption.Mode.KMS;
     return isEncrypted
-        ? Optional.of(isKms ? EncryptionHeaders.KMS : EncryptionHeaders.AES256)
+        ? Optional.of(isKms ? BucketEncryption.AWS_KMS : BucketEncryption.AES256)
         : Optional.empty();
   }
 

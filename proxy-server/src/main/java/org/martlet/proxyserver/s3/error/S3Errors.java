@@ -25,10 +25,15 @@ public final class S3Errors {
   /// @param value as the client sent it; empty if it is missing
   /// @param text for the client: what is wrong, what to do
   public static S3Exception invalidArgument(String name, String value, String text) {
-    boolean isSecret = SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches();
+
     return new S3Exception(ErrorCode.INVALID_ARGUMENT, text)
         .with("ArgumentName", cut(name))
-        .with("ArgumentValue", isSecret ? "" : cut(value));
+        .with("ArgumentValue", isSecret(name) ? "" : cut(value));
+  }
+
+  /// Whether no error may show the value of this header, parameter or form field.
+  public static boolean isSecret(String name) {
+    return SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   /// `PreconditionFailed`.

@@ -102,8 +102,8 @@ public final class EncryptionSetting {
     String algorithm = byDefault.textOf(ALGORITHM).orElse("");
     EncryptionHeaders.refuseDualLayer(algorithm);
     return switch (algorithm) {
-      case EncryptionHeaders.AES256 -> Mode.SERVER_KEY;
-      case EncryptionHeaders.KMS -> Mode.KMS;
+      case BucketEncryption.AES256 -> Mode.SERVER_KEY;
+      case BucketEncryption.AWS_KMS -> Mode.KMS;
       default -> throw malformed(ALGORITHM + " must be AES256 or aws:kms.");
     };
   }

@@ -42,17 +42,25 @@ final class FormCheck {
       return new SignedForm(Optional.empty(), fields, 0, Long.MAX_VALUE, false);
     }
     String text = needed(fields, POLICY);
-    Credential who =
-        isV4
-            ? ofV4(fields, text)
-            : v2.verifyPolicy(
-                needed(fields, "AWSAccessKeyId"),
-                SessionToken.in(fields),
-                text,
-                needed(fields, "signature").strip());
+    Credential who;
+    try {
+      who = isV4 ? ofV4(fields, text) : ofV2(fields, text);
+    } catch (S3Exception refused) {
+      // The signed text is the policy, which repeats the form's key of SSE-C.
+      boolean hasKey = fields.get("x-amz-server-side-encryption-customer-key").isPresent();
+      throw hasKey ? Mismatch.withoutText(refused) : refused;
+    }
     PostPolicy policy = reader.read(text);
     policy.check(fields, bucket, now);
     return new SignedForm(Optional.of(who), fields, policy.minLength(), policy.maxLength(), isV4);
+  }
+
+  private Credential ofV2(FormFields fields, String policy) {
+    return v2.verifyPolicy(
+        needed(fields, "AWSAccessKeyId"),
+        SessionToken.in(fields),
+        policy,
+        needed(fields, "signature").strip());
   }
 
   private Credential ofV4(FormFields fields, String policy) {

@@ -15,7 +15,16 @@ final class Mismatch {
   private static final Pattern CUSTOMER_KEY =
       Pattern.compile("(?i)(server-side-encryption-customer-key[:=])[^&\n]*");
 
+  static final String HIDDEN = "(hidden)";
+
   private Mismatch() {}
+
+  /// Hides the signed text of an error, if it shows one.
+  static S3Exception withoutText(S3Exception problem) {
+    return problem.code() == ErrorCode.SIGNATURE_DOES_NOT_MATCH
+        ? problem.with("StringToSign", HIDDEN).with("StringToSignBytes", bytes(HIDDEN))
+        : problem;
+  }
 
   /// With the usual message.
   static S3Exception of(String accessKeyId, String stringToSign, String signature) {
@@ -47,6 +56,6 @@ final class Mismatch {
 
   private static String shown(String text) {
     String cut = text.substring(0, Math.min(text.length(), MAX_SHOWN));
-    return CUSTOMER_KEY.matcher(cut).replaceAll("$1(hidden)");
+    return CUSTOMER_KEY.matcher(cut).replaceAll("$1" + HIDDEN);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.martlet.common.http.FieldName;
 import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 
 /// A POST policy: the uploads that the signer of a form allows to browsers.
@@ -55,7 +56,7 @@ record PostPolicy(Instant expiry, List<Condition> conditions, long minLength, lo
                 + "\", \"$"
                 + condition.field
                 + "\", \""
-                + condition.value
+                + (S3Errors.isSecret(condition.field) ? Mismatch.HIDDEN : condition.value)
                 + "\"]");
       }
     }

@@ -17,6 +17,12 @@ import org.martlet.common.protocol.ListingAttributes;
 /// @param blockedTypes Amazon's words, as they were set: `NONE` or `SSE-C`
 public record BucketEncryption(
     Mode mode, Optional<String> kmsKeyId, boolean hasBucketKey, List<String> blockedTypes) {
+  /// Amazon's word for SSE-S3, and for the algorithm of SSE-C.
+  public static final String AES256 = "AES256";
+
+  /// Amazon's word for SSE-KMS.
+  public static final String AWS_KMS = "aws:kms";
+
   public static final String SSE_C = "SSE-C";
 
   /// That of a bucket without the setting.
@@ -30,9 +36,9 @@ public record BucketEncryption(
     /// AES256, set where encrypted disks stood for it. Writes must not fail for lack of a key.
     DISKS(""),
     /// SSE-S3.
-    SERVER_KEY("AES256"),
+    SERVER_KEY(AES256),
     /// SSE-KMS.
-    KMS("aws:kms");
+    KMS(AWS_KMS);
 
     private final String stored;
 

@@ -7,12 +7,14 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Effect;
 import org.martlet.proxyserver.service.container.PublicAcl;
 import org.martlet.proxyserver.service.container.Tags;
 import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.policy.ConditionKey;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// What the operations on objects do, as the effects for which their caller needs a right.
 ///
@@ -69,6 +71,27 @@ public final class ObjectEffects {
       }
     }
     return effects;
+  }
+
+  /// The same effects for an object that brings its encryption along, whatever the default is.
+  public static List<Effect> keeping(List<Effect> effects, Encryption kept) {
+    return effects.stream().map(effect -> encrypting(effect, kept)).toList();
+  }
+
+  private static Effect encrypting(Effect effect, Encryption how) {
+    return switch (how) {
+      case Encryption.ByDefault unnamed -> effect;
+      case Encryption.None unnamed -> effect;
+      case Encryption.ServerKey server ->
+          effect.with(ConditionKey.ENCRYPTION, BucketEncryption.AES256);
+      case Encryption.Customer customer ->
+          effect.with(ConditionKey.CUSTOMER_ALGORITHM, BucketEncryption.AES256);
+      case Encryption.Kms kms ->
+          kms.keyId()
+              .map(id -> effect.with(ConditionKey.KMS_KEY_ID, id))
+              .orElse(effect)
+              .with(ConditionKey.ENCRYPTION, BucketEncryption.AWS_KMS);
+    };
   }
 
   /// An effect that sets a retention, or none.

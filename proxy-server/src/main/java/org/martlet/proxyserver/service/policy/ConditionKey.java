@@ -25,6 +25,9 @@ public record ConditionKey(String name, Type type) {
   /// The region of the proxy, never that of a signature: clients may sign for any.
   public static final String REGION = "aws:requestedregion";
 
+  public static final String ENCRYPTION = "s3:x-amz-server-side-encryption";
+  public static final String KMS_KEY_ID = ENCRYPTION + "-aws-kms-key-id";
+  public static final String CUSTOMER_ALGORITHM = ENCRYPTION + "-customer-algorithm";
   public static final String LOCATION = "s3:locationconstraint";
   public static final String LEGAL_HOLD = "s3:object-lock-legal-hold";
   public static final String LOCK_MODE = "s3:object-lock-mode";
@@ -87,9 +90,8 @@ public record ConditionKey(String name, Type type) {
           "s3:x-amz-grant-write-acp",
           "s3:x-amz-metadata-directive",
           "s3:x-amz-object-ownership",
-          "s3:x-amz-server-side-encryption",
-          "s3:x-amz-server-side-encryption-aws-kms-key-id",
-          "s3:x-amz-server-side-encryption-customer-algorithm",
+          ENCRYPTION,
+          CUSTOMER_ALGORITHM,
           "s3:x-amz-storage-class",
           "s3:x-amz-website-redirect-location");
 
@@ -135,7 +137,7 @@ public record ConditionKey(String name, Type type) {
               Type.BOOLEAN;
           case "aws:currenttime", "aws:epochtime", "aws:tokenissuetime", RETAIN_UNTIL ->
               Type.MOMENT;
-          case "aws:principalarn" -> Type.ARN;
+          case "aws:principalarn", KMS_KEY_ID -> Type.ARN;
           case "s3:max-keys", "s3:signatureage", "s3:tlsversion", RETENTION_DAYS -> Type.NUMBER;
           default -> OF_PROVIDERS.matcher(name).matches() ? Type.CLAIM : Type.TEXT;
         };

@@ -1,0 +1,52 @@
+package org.martlet.proxyserver.swift;
+
+import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.service.container.BucketEncryption;
+import org.martlet.proxyserver.service.object.Found;
+import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.object.Objects.NewObject;
+import org.martlet.proxyserver.service.seal.Encryption;
+
+/// Chooses the encryption of new objects. Clients of Swift's API cannot ask for one, so what they
+/// commonly do must not store a protected file in the clear.
+///
+/// - Threads: any; blocks.
+final class SwiftEncryption {
+  /// `swift`, rclone and the console keep the content of large files in a container of this name.
+  private static final String SEGMENTS = "_segments";
+
+  private final ObjectAccess access;
+
+  SwiftEncryption(ObjectAccess access) {
+    this.access = access;
+  }
+
+  /// An upload gets its container's default. Without one, `NAME_segments` has that of `NAME`.
+  NewObject ofUpload(ObjectPath to, NewObject wanted) {
+    String name = String.valueOf(to.container());
+    if (!name.endsWith(SEGMENTS) || name.equals(SEGMENTS) || hasDefault(to)) {
+      return wanted;
+    }
+    ObjectPath files =
+        ObjectPath.container(to.account(), name.substring(0, name.length() - SEGMENTS.length()));
+    return hasDefault(files) ? wanted.inScopeOf(files) : wanted;
+  }
+
+  /// The copy of an encrypted object is encrypted. Onto itself, it stays as it is. Else the
+  /// destination's default comes first.
+  NewObject ofCopy(Found source, ObjectPath to, NewObject wanted) {
+    NewObject copy = ofUpload(to, wanted);
+    boolean hasDefault = copy.bucket().isPresent() || hasDefault(to);
+    if (source.encryption() instanceof Encryption.None
+        || (hasDefault && !source.path().equals(to))) {
+      return copy;
+    }
+    // The id of a KMS key has a meaning only in its account.
+    boolean staysInAccount = source.path().account().equals(to.account());
+    return copy.encrypted(staysInAccount ? source.encryption() : Encryption.SERVER_KEY);
+  }
+
+  private boolean hasDefault(ObjectPath path) {
+    return BucketEncryption.of(access.containerOf(path)).mode() != BucketEncryption.Mode.NONE;
+  }
+}
