@@ -9,6 +9,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.answer.SlowAnswers;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.multipart.MultipartUploads;
+import org.martlet.proxyserver.s3.multipart.NamedUpload;
 import org.martlet.proxyserver.s3.multipart.PartsQuery;
 import org.martlet.proxyserver.s3.multipart.UploadCompletion;
 import org.martlet.proxyserver.s3.multipart.UploadCondition;
@@ -16,6 +17,7 @@ import org.martlet.proxyserver.s3.multipart.UploadLists;
 import org.martlet.proxyserver.s3.multipart.UploadsQuery;
 import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.service.object.ObjectTags;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Handles the requests of multipart uploads.
 final class MultipartRequests {
@@ -46,20 +48,20 @@ final class MultipartRequests {
 
   Response create(S3Request request) throws InterruptedException {
     ObjectPath path = writes.target(request);
-    writes.encryption(request);
+    Encryption encryption = writes.encryption(request);
     Headers attributes = ObjectFields.stored(request.headers());
     ObjectTags.add(TagRules.ofNewObject(request.headers()), attributes);
     acls.add(request, path, attributes);
     writes.addLock(request, path, attributes);
     ConditionalWrites.in(request.headers())
         .ifPresent(condition -> UploadCondition.addTo(attributes, condition));
-    return uploads.create(request.caller(), path, request.headers(), attributes);
+    return uploads.create(request.caller(), path, request.headers(), attributes, encryption);
   }
 
   Response part(S3Request request) throws InterruptedException {
     ObjectWrites.mustTellLength(request);
     return uploads.uploadPart(
-        request.caller(), request.object(), uploadId(request), partNumber(request), request::body);
+        request.caller(), request.object(), ofPart(request), partNumber(request), request::body);
   }
 
   Response copyPart(S3Request request) throws InterruptedException {
@@ -70,7 +72,7 @@ final class MultipartRequests {
     return uploads.copyPart(
         request.caller(),
         request.object(),
-        uploadId(request),
+        ofPart(request),
         partNumber(request),
         CopyObject.source(request),
         CopyObject.conditions(request),
@@ -84,7 +86,7 @@ final class MultipartRequests {
     return completion.complete(
         request.caller(),
         request.object(),
-        uploadId(request),
+        named(request),
         request.headers(),
         ConditionalWrites.in(request.headers()),
         () -> document(request),
@@ -103,6 +105,14 @@ final class MultipartRequests {
               }
             });
     return request.body(ofDocument).readAll(MAX_PART_LIST);
+  }
+
+  private NamedUpload ofPart(S3Request request) {
+    return new NamedUpload(uploadId(request), writes.encryption(request));
+  }
+
+  private static NamedUpload named(S3Request request) {
+    return NamedUpload.of(uploadId(request), request.customerKey());
   }
 
   private static String uploadId(S3Request request) {
@@ -126,7 +136,7 @@ final class MultipartRequests {
 
   Response parts(S3Request request) throws InterruptedException {
     return lists.parts(
-        request.caller(), request.object(), uploadId(request), request.query(PartsQuery.class));
+        request.caller(), request.object(), named(request), request.query(PartsQuery.class));
   }
 
   Response open(S3Request request) throws InterruptedException {

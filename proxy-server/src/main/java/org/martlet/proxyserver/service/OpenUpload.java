@@ -4,9 +4,7 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.seal.CustomerKey;
 import org.martlet.proxyserver.service.seal.Encryption;
 
 /// An upload that is neither completed nor aborted.
@@ -22,13 +20,9 @@ public record OpenUpload(
     ObjectPath parts,
     Headers attributes,
     Encryption encryption) {
-  /// The same upload with its key, if it has SSE-C.
-  ///
-  /// @throws CustomerKeyFailure if the key is missing, or is another one
-  public OpenUpload unlockedBy(Optional<CustomerKey> key) {
-    return encryption instanceof Encryption.Customer customer
-        ? new OpenUpload(path, token, parts, attributes, customer.unlockedBy(key))
-        : this;
+  /// @param unlocked its own encryption, with the customer's key
+  public OpenUpload with(Encryption unlocked) {
+    return new OpenUpload(path, token, parts, attributes, unlocked);
   }
 
   /// Whether it has SSE-C, and was not given its key.

@@ -11,6 +11,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.version.CopiedObject;
@@ -23,7 +24,6 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Begins and aborts multipart uploads, and stores their parts.
@@ -50,16 +50,17 @@ public final class MultipartUploads {
   ///
   /// @param headers of the request
   /// @param attributes the attributes that PutObject would store for these headers
-  public Response create(Caller caller, ObjectPath path, Headers headers, Headers attributes)
+  public Response create(
+      Caller caller, ObjectPath path, Headers headers, Headers attributes, Encryption encryption)
       throws InterruptedException {
     UploadChecksum checksum = UploadChecksum.asked(headers);
-    OpenUpload upload =
-        uploads.begin(caller, path, checksum.addTo(attributes.copy()), Encryption.BY_DEFAULT);
+    OpenUpload upload = uploads.begin(caller, path, checksum.addTo(attributes.copy()), encryption);
     XmlWriter document = XmlWriter.answer("InitiateMultipartUploadResult");
     Response answer =
         UploadAnswers.xml(
             UploadAnswers.names(document, path).element("UploadId", upload.token().text()));
     checksum.answer(headers, answer.headers());
+    EncryptionHeaders.showChosen(upload.encryption(), answer.headers());
     lifecycle.ofUpload(upload, answer.headers());
     return answer;
   }
@@ -70,11 +71,11 @@ public final class MultipartUploads {
   public Response uploadPart(
       Caller caller,
       ObjectPath path,
-      String uploadId,
+      NamedUpload named,
       int number,
       Function<ChecksumAlgorithm, UploadBody> content)
       throws InterruptedException {
-    OpenUpload upload = UploadQuery.upload(uploads, caller, Action.PUT_OBJECT, path, uploadId);
+    OpenUpload upload = named.forPart(uploads, caller, path);
     UploadChecksum checksum = UploadChecksum.of(upload.attributes());
     UploadBody body = content.apply(checksum.algorithm());
     UploadedPart part;
@@ -96,6 +97,7 @@ public final class MultipartUploads {
     body.checksums().stream()
         .findFirst()
         .ifPresent(first -> answer.set(first.algorithm().header(), first.value()));
+    EncryptionHeaders.show(upload.encryption(), answer);
     return Response.empty(200, answer);
   }
 
@@ -106,14 +108,14 @@ public final class MultipartUploads {
   public Response copyPart(
       Caller caller,
       ObjectPath path,
-      String uploadId,
+      NamedUpload named,
       int number,
       CopiedObject source,
       Headers conditions,
       Optional<String> range)
       throws InterruptedException {
     Optional<RangeRequest> wanted = range.map(text -> new RangeRequest(checked(text)));
-    OpenUpload upload = UploadQuery.upload(uploads, caller, Action.PUT_OBJECT, path, uploadId);
+    OpenUpload upload = named.forPart(uploads, caller, path);
     UploadChecksum checksum = UploadChecksum.of(upload.attributes());
     try (ObjectCopy copy = source.open(objects, caller, conditions, wanted);
         UploadBody body = checksum.over(copy.body())) {
@@ -134,6 +136,7 @@ public final class MultipartUploads {
               .element("ETag", UploadAnswers.quoted(part.etag()));
       Response answer =
           UploadAnswers.xml(UploadAnswers.checksum(document, Checksum.of(part.facts())));
+      EncryptionHeaders.show(upload.encryption(), answer.headers());
       source.show(copy.source().attributes(), answer.headers());
       return answer;
     }

@@ -85,6 +85,11 @@ record PartList(List<Part> parts) {
     return etags.stream().allMatch(MD5.asMatchPredicate()) && Uploads.etag(etags).equals(etag);
   }
 
+  boolean hasChecksums(UploadChecksum wanted) {
+    return parts.stream()
+        .anyMatch(part -> part.element.textOf(wanted.algorithm().element()).isPresent());
+  }
+
   /// Compares the checksums in the list with the stored ones.
   ///
   /// @param stored the listed parts, in their order

@@ -116,6 +116,11 @@ record UploadChecksum(ChecksumAlgorithm algorithm, ChecksumType type, boolean is
     return UploadBody.ofCopy(body, algorithm);
   }
 
+  /// Whether a completion with these headers and parts has checksums compared.
+  boolean isCompared(Headers asked, PartList parts) {
+    return !asked.getOr(algorithm.header(), "").isBlank() || parts.hasChecksums(this);
+  }
+
   /// Compares the checksum of the whole with the one that the client expects.
   void check(Optional<Checksum> whole, Headers asked) {
     if (type(asked).filter(wanted -> wanted != type).isPresent()) {

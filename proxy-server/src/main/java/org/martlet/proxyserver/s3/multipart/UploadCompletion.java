@@ -11,6 +11,7 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.proxyserver.s3.answer.SlowAnswers;
 import org.martlet.proxyserver.s3.body.Checksum;
+import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -24,6 +25,7 @@ import org.martlet.proxyserver.service.Uploads.Completion;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// CompleteMultipartUpload: makes an object of parts. A repeated request gets the same answer, as
 /// long as the object exists.
@@ -53,20 +55,22 @@ public final class UploadCompletion {
   public Response complete(
       Caller caller,
       ObjectPath path,
-      String uploadId,
+      NamedUpload named,
       Headers headers,
       Optional<WriteCondition> condition,
       Supplier<byte[]> document,
       String location)
       throws InterruptedException {
-    Optional<OpenUpload> upload = uploads.find(caller, Action.PUT_OBJECT, path, uploadId);
+    Optional<OpenUpload> upload = named.find(uploads, caller, Action.PUT_OBJECT, path);
     PartList parts = PartList.parse(document.get());
     if (upload.isEmpty()) {
-      return answer(again(caller, path, uploadId, parts), path, location);
+      return answer(again(caller, path, named, parts), path, location);
     }
     return answers.answer(
         caller,
-        () -> answer(complete(caller, upload.get(), parts, headers, condition), path, location));
+        () ->
+            answer(
+                complete(caller, named, upload.get(), parts, headers, condition), path, location));
   }
 
   private static Response answer(Made made, ObjectPath path, String location) {
@@ -86,26 +90,34 @@ public final class UploadCompletion {
   private record Made(String etag, Optional<Checksum> checksum, Headers headers) {}
 
   /// Answers a repeated request: the upload may be complete already, and the first answer lost.
-  private Made again(Caller caller, ObjectPath path, String uploadId, PartList parts)
+  private Made again(Caller caller, ObjectPath path, NamedUpload named, PartList parts)
       throws InterruptedException {
     Uploads.Finished finished =
         uploads
-            .finished(caller, path, uploadId)
+            .finished(caller, path, named.id())
             .filter(found -> parts.makes(found.etag()))
             .orElseThrow(UploadQuery::noUpload);
     Headers shown = new Headers();
     lifecycle.ofRead(path, ObjectHead.of(finished.attributes()), shown);
-    return new Made(finished.etag(), Checksum.of(finished.attributes()), shown);
+    Encryption encryption = named.matched(finished.encryption());
+    EncryptionHeaders.show(encryption, shown);
+    return new Made(finished.etag(), named.shownChecksum(finished.attributes(), encryption), shown);
   }
 
   private Made complete(
       Caller caller,
+      NamedUpload named,
       OpenUpload upload,
       PartList parts,
       Headers headers,
       Optional<WriteCondition> condition)
       throws InterruptedException {
     UploadChecksum wanted = UploadChecksum.of(upload.attributes());
+    if (upload.isLocked() && wanted.isCompared(headers, parts)) {
+      throw new S3Exception(
+          ErrorCode.INVALID_REQUEST,
+          "The upload has SSE-C. To complete it with checksums, send its key, too.");
+    }
     AtomicReference<Optional<Checksum>> checksum = new AtomicReference<>(Optional.empty());
     Completion completion =
         uploads.complete(
@@ -119,7 +131,7 @@ public final class UploadCompletion {
               parts.check(stored, wanted);
               Optional<Checksum> whole = wanted.ofWhole(stored);
               wanted.check(whole, headers);
-              checksum.set(whole);
+              checksum.set(upload.isLocked() ? Optional.empty() : whole);
               // Replaces the attribute with which the upload began: the whole has no checksum.
               return whole
                   .map(known -> known.addTo(new Headers()))
@@ -129,11 +141,12 @@ public final class UploadCompletion {
       case Completion.Done done -> {
         Headers shown = new Headers();
         VersionIds.show(done.stored(), shown);
+        EncryptionHeaders.show(upload.encryption(), shown);
         lifecycle.ofWritten(
             upload.path(), upload.attributes(), done.size(), done.stored().at(), shown);
         yield new Made(done.etag(), checksum.get(), shown);
       }
-      case Completion.Earlier earlier -> again(caller, upload.path(), upload.token().text(), parts);
+      case Completion.Earlier earlier -> again(caller, upload.path(), named, parts);
       case Completion.Missing missing ->
           throw S3Errors.invalidPart(missing.number(), missing.etag());
       case Completion.TooSmall small ->

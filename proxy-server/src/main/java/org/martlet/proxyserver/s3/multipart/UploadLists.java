@@ -5,7 +5,6 @@ import java.util.function.UnaryOperator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.OpenUpload;
@@ -28,11 +27,13 @@ public final class UploadLists {
   }
 
   /// ListParts: `GET /bucket/key?uploadId=...`.
-  public Response parts(Caller caller, ObjectPath path, String uploadId, PartsQuery query)
+  public Response parts(Caller caller, ObjectPath path, NamedUpload named, PartsQuery query)
       throws InterruptedException {
     int limit = query.max();
     OpenUpload upload =
-        UploadQuery.upload(uploads, caller, Action.LIST_MULTIPART_UPLOAD_PARTS, path, uploadId);
+        named
+            .find(uploads, caller, Action.LIST_MULTIPART_UPLOAD_PARTS, path)
+            .orElseThrow(UploadQuery::noUpload);
     List<UploadedPart> found =
         limit == 0 ? List.of() : uploads.parts(caller, upload, query.after(), limit + 1);
     boolean isTruncated = found.size() > limit;
@@ -54,7 +55,8 @@ public final class UploadLists {
           .element("LastModified", UploadAnswers.time(part.modified()))
           .element("ETag", UploadAnswers.quoted(part.etag()))
           .element("Size", part.size());
-      UploadAnswers.checksum(document, Checksum.of(part.facts())).end();
+      UploadAnswers.checksum(document, named.shownChecksum(part.facts(), upload.encryption()))
+          .end();
     }
     Response answer = UploadAnswers.xml(document);
     lifecycle.ofUpload(upload, answer.headers());

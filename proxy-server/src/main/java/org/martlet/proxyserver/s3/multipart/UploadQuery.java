@@ -1,29 +1,15 @@
 package org.martlet.proxyserver.s3.multipart;
 
 import org.martlet.common.http.QueryString;
-import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.policy.Action;
 
 /// Reads the query parameters of requests about uploads.
 public final class UploadQuery {
 
   private UploadQuery() {}
-
-  /// The upload that a request names.
-  ///
-  /// @throws S3Exception `NoSuchUpload`
-  static OpenUpload upload(
-      Uploads uploads, Caller caller, Action action, ObjectPath path, String id)
-      throws InterruptedException {
-    return uploads.find(caller, action, path, id).orElseThrow(UploadQuery::noUpload);
-  }
 
   static S3Exception noUpload() {
     return new S3Exception(ErrorCode.NO_SUCH_UPLOAD);

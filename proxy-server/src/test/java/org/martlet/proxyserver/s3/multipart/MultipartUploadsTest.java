@@ -46,6 +46,7 @@ import org.martlet.proxyserver.service.large.StaticLargeObjects;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 @Timeout(30)
 class MultipartUploadsTest {
@@ -104,7 +105,7 @@ class MultipartUploadsTest {
   }
 
   private String create() throws InterruptedException {
-    Response answer = api.create(caller, KEY, new Headers(), new Headers());
+    Response answer = api.create(caller, KEY, new Headers(), new Headers(), Encryption.BY_DEFAULT);
     assertThat(answer.status()).isEqualTo(200);
     return between(text(answer), "UploadId");
   }
@@ -135,7 +136,7 @@ class MultipartUploadsTest {
         ("<CompleteMultipartUpload>" + parts + "</CompleteMultipartUpload>")
             .getBytes(StandardCharsets.UTF_8);
     return completion.complete(
-        caller, KEY, id, headers, Optional.empty(), () -> document, "http://here/photos/a");
+        caller, KEY, named(id), headers, Optional.empty(), () -> document, "http://here/photos/a");
   }
 
   private String complete(String id, String... parts) throws InterruptedException {
@@ -250,7 +251,7 @@ class MultipartUploadsTest {
     assertThat(api.abort(caller, KEY, id).status()).isEqualTo(204);
     assertThat(error(() -> api.abort(caller, KEY, id))).isEqualTo(ErrorCode.NO_SUCH_UPLOAD);
     assertThat(error(() -> complete(id, part(1, md5("aaa"))))).isEqualTo(ErrorCode.NO_SUCH_UPLOAD);
-    assertThat(error(() -> lists.parts(caller, KEY, id, PartsQuery.parse(query("")))))
+    assertThat(error(() -> lists.parts(caller, KEY, named(id), PartsQuery.parse(query("")))))
         .isEqualTo(ErrorCode.NO_SUCH_UPLOAD);
     assertThat(error(() -> uploadUnread(id))).isEqualTo(ErrorCode.NO_SUCH_UPLOAD);
   }
@@ -260,7 +261,7 @@ class MultipartUploadsTest {
     return api.uploadPart(
         caller,
         KEY,
-        id,
+        named(id),
         number,
         algorithm ->
             UploadBody.of(
@@ -283,7 +284,7 @@ class MultipartUploadsTest {
   void checksumsOfPartsMakeThatOfTheWhole() throws Exception {
     Headers asked =
         Headers.of("x-amz-checksum-algorithm", "CRC32", "x-amz-checksum-type", "FULL_OBJECT");
-    Response created = api.create(caller, KEY, asked, new Headers());
+    Response created = api.create(caller, KEY, asked, new Headers(), Encryption.BY_DEFAULT);
     assertThat(created.headers().get("x-amz-checksum-type")).isEqualTo("FULL_OBJECT");
     String id = between(text(created), "UploadId");
     Headers first = Headers.of("x-amz-checksum-crc32", crc32("first "));
@@ -297,13 +298,13 @@ class MultipartUploadsTest {
         api.copyPart(
             caller,
             KEY,
-            id,
+            named(id),
             2,
             new CopiedObject(photo("source"), Optional.empty(), Optional.empty()),
             new Headers(),
             Optional.of("bytes=4-7"));
     assertThat(text(copied)).contains("<ChecksumCRC32>" + crc32("last") + "</ChecksumCRC32>");
-    assertThat(text(lists.parts(caller, KEY, id, PartsQuery.parse(query("")))))
+    assertThat(text(lists.parts(caller, KEY, named(id), PartsQuery.parse(query("")))))
         .contains("<ChecksumAlgorithm>CRC32</ChecksumAlgorithm>")
         .contains("<ChecksumCRC32>" + crc32("first ") + "</ChecksumCRC32>");
 
@@ -326,7 +327,9 @@ class MultipartUploadsTest {
   @Test
   void partsKeepTheirChecksumsInTheObject() throws Exception {
     Headers asked = Headers.of("x-amz-checksum-algorithm", "SHA256");
-    String id = between(text(api.create(caller, KEY, asked, new Headers())), "UploadId");
+    String id =
+        between(
+            text(api.create(caller, KEY, asked, new Headers(), Encryption.BY_DEFAULT)), "UploadId");
     String first = upload(id, 3, "first ", new Headers()).headers().getOr(SHA256, "");
     String last = upload(id, 7, "last", new Headers()).headers().getOr(SHA256, "");
     complete(id, part(3, md5("first ")), part(7, md5("last")));
@@ -345,11 +348,15 @@ class MultipartUploadsTest {
     assertThat(memory.objects().parts(caller, plain, 0, 9)).isEmpty();
   }
 
+  private static NamedUpload named(String id) {
+    return NamedUpload.of(id, Optional.empty());
+  }
+
   private Response uploadUnread(String id) throws InterruptedException {
     return api.uploadPart(
         caller,
         KEY,
-        id,
+        named(id),
         1,
         algorithm -> {
           throw new AssertionError("the body is not to be read");
@@ -373,7 +380,7 @@ class MultipartUploadsTest {
                     api.copyPart(
                         caller,
                         KEY,
-                        id,
+                        named(id),
                         1,
                         new CopiedObject(photo("source"), Optional.empty(), Optional.empty()),
                         new Headers(),
@@ -388,14 +395,18 @@ class MultipartUploadsTest {
     put(id, 2, "b");
     put(id, 1, "a");
     put(id, 2, "new");
-    String first = text(lists.parts(caller, KEY, id, PartsQuery.parse(query("max-parts=2"))));
+    String first =
+        text(lists.parts(caller, KEY, named(id), PartsQuery.parse(query("max-parts=2"))));
     assertThat(first)
         .contains("<IsTruncated>true</IsTruncated>")
         .contains("<NextPartNumberMarker>2</NextPartNumberMarker>")
         .contains("<PartNumber>1</PartNumber>")
         .contains("<ETag>&quot;" + md5("new") + "&quot;</ETag><Size>3</Size>")
         .doesNotContain("<PartNumber>10</PartNumber>");
-    assertThat(text(lists.parts(caller, KEY, id, PartsQuery.parse(query("part-number-marker=2")))))
+    assertThat(
+            text(
+                lists.parts(
+                    caller, KEY, named(id), PartsQuery.parse(query("part-number-marker=2")))))
         .contains("<IsTruncated>false</IsTruncated>")
         .contains("<PartNumber>10</PartNumber>")
         .doesNotContain("<PartNumber>2</PartNumber>");
@@ -482,6 +493,7 @@ class MultipartUploadsTest {
   void notAllChecksumsAreOfAllTypes(String algorithm, String type, ErrorCode wanted) {
     Headers headers =
         Headers.of("x-amz-checksum-algorithm", algorithm, "x-amz-checksum-type", type);
-    assertThat(error(() -> api.create(caller, KEY, headers, new Headers()))).isEqualTo(wanted);
+    assertThat(error(() -> api.create(caller, KEY, headers, new Headers(), Encryption.BY_DEFAULT)))
+        .isEqualTo(wanted);
   }
 }

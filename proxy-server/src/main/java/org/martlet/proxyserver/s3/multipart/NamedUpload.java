@@ -1,0 +1,88 @@
+package org.martlet.proxyserver.s3.multipart;
+
+import java.util.Optional;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.s3.body.Checksum;
+import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.service.OpenUpload;
+import org.martlet.proxyserver.service.Uploads;
+import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
+import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.proxyserver.service.seal.Encryption;
+
+/// The upload that a request names, and what the request says about its encryption. That was
+/// decided when the upload began, so a later request can only repeat it.
+///
+/// - Errors: `InvalidRequest` if the request has another encryption or another key than the upload.
+///
+/// @param repeated [Encryption#BY_DEFAULT] if the request says nothing
+public record NamedUpload(String id, Encryption repeated) {
+  /// For a request that can have the customer's key, but no other header of encryption.
+  public static NamedUpload of(String id, Optional<CustomerKey> key) {
+    return new NamedUpload(
+        id, key.<Encryption>map(Encryption::customer).orElse(Encryption.BY_DEFAULT));
+  }
+
+  /// The upload, with the request's key if there is one; empty if it is not open.
+  Optional<OpenUpload> find(Uploads uploads, Caller caller, Action action, ObjectPath path)
+      throws InterruptedException {
+    return uploads
+        .find(caller, action, path, id)
+        .map(open -> open.with(matched(open.encryption())));
+  }
+
+  /// The upload for a new part, which must bring the key of SSE-C.
+  ///
+  /// @throws S3Exception `NoSuchUpload`
+  OpenUpload forPart(Uploads uploads, Caller caller, ObjectPath path) throws InterruptedException {
+    OpenUpload upload =
+        find(uploads, caller, Action.PUT_OBJECT, path).orElseThrow(UploadQuery::noUpload);
+    if (upload.isLocked()) {
+      throw refusal(
+          "The multipart upload initiate requested encryption. Subsequent part requests must"
+              + " include the appropriate encryption parameters.");
+    }
+    return upload;
+  }
+
+  /// The encryption of the upload or of its object, with the request's key if there is one.
+  Encryption matched(Encryption own) {
+    if (repeated instanceof Encryption.Customer given && own instanceof Encryption.Customer kept) {
+      try {
+        return kept.unlockedBy(given.key());
+      } catch (CustomerKeyFailure other) {
+        throw mismatch();
+      }
+    }
+    boolean isSameKmsKey =
+        repeated instanceof Encryption.Kms given
+            && own instanceof Encryption.Kms kept
+            && (given.keyId().isEmpty() || given.keyId().equals(kept.keyId()));
+    if (!repeated.equals(Encryption.BY_DEFAULT) && !repeated.equals(own) && !isSameKmsKey) {
+      throw mismatch();
+    }
+    return own;
+  }
+
+  /// The checksum of a part or of the object, if the request may see it. It tells about the
+  /// content, so with SSE-C it needs the key.
+  Optional<Checksum> shownChecksum(Headers attributes, Encryption own) {
+    boolean isLocked =
+        own instanceof Encryption.Customer && !(repeated instanceof Encryption.Customer);
+    return isLocked ? Optional.empty() : Checksum.of(attributes);
+  }
+
+  private static S3Exception mismatch() {
+    return refusal(
+        "The provided encryption parameters did not match the ones used originally."
+            + " Send those of CreateMultipartUpload.");
+  }
+
+  private static S3Exception refusal(String text) {
+    return new S3Exception(ErrorCode.INVALID_REQUEST, text);
+  }
+}
