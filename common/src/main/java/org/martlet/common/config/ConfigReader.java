@@ -132,7 +132,7 @@ public final class ConfigReader {
       Function<ConfigTable, T> reader)
       throws ConfigException {
     Map<String, String> variables = overrides.applyTo(root);
-    ConfigReading reading = new ConfigReading(lines, variables);
+    ConfigReading reading = new ConfigReading(source, lines, variables);
     reading.problems.addAll(overrides.problems());
     overrides.shareWith(root).forEach(reading::problem);
     ConfigTable table = new ConfigTable(reading, "", root);

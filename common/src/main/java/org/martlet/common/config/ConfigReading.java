@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 /// The results of reading one file: problems, the keys that were asked for, and the tables that may
 /// have no other keys.
 final class ConfigReading {
+  /// The path of the file, or the name of a text that has no file.
+  final String source;
+
   private final LineIndex lines;
   final List<ConfigProblem> problems = new ArrayList<>();
   final List<ConfigProblem> warnings = new ArrayList<>();
@@ -18,7 +21,8 @@ final class ConfigReading {
   /// By path, the variables that have replaced values of the file.
   private final Map<String, String> variables;
 
-  ConfigReading(LineIndex lines, Map<String, String> variables) {
+  ConfigReading(String source, LineIndex lines, Map<String, String> variables) {
+    this.source = source;
     this.lines = lines;
     this.variables = variables;
   }

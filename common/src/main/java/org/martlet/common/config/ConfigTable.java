@@ -171,6 +171,11 @@ public final class ConfigTable {
         key, ask(key), Path.of(""), Values::path, path -> Values.quoted(path.toString()));
   }
 
+  /// A required path. A relative one starts at the directory of the configuration file.
+  public Path requiredPathFromFile(String key) {
+    return Path.of(reading.source).resolveSibling(requiredPath(key));
+  }
+
   public Optional<Path> optionalPath(String key) {
     return optional(key, ask(key), Values::path, path -> Values.quoted(path.toString()));
   }
