@@ -22,6 +22,10 @@ public record ProviderLink(Optional<Path> authorities, Duration timeout, boolean
       new ProviderLink(Optional.empty(), Duration.ofSeconds(10), false);
 
   public ProviderLink {
+    checkTimeout(timeout);
+  }
+
+  public static void checkTimeout(Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toSeconds() > 300) {
       throw new IllegalArgumentException("timeout must be from 1 ms to 5 min");
     }

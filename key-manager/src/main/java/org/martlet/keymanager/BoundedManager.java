@@ -34,11 +34,11 @@ final class BoundedManager implements KeyManager {
   private final Duration timeout;
   private final ThreadPoolExecutor threads;
 
-  BoundedManager(String name, KeyManagerConfig config, KeyManager manager, Duration timeout) {
+  BoundedManager(String name, KeyManagerConfig config, KeyManager manager) {
     this.name = name;
     this.config = config;
     this.manager = manager;
-    this.timeout = timeout;
+    this.timeout = config.timeout();
     this.threads =
         new ThreadPoolExecutor(
             RUNNING,

@@ -158,7 +158,7 @@ public final class KeyFile {
     view.setPermissions(access.permissions());
   }
 
-  private static byte[] material() {
+  static byte[] material() {
     byte[] material = new byte[MasterKey.BYTES];
     new SecureRandom().nextBytes(material);
     return material;

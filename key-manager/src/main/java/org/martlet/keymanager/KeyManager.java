@@ -11,7 +11,8 @@ public interface KeyManager extends AutoCloseable {
   /// Encrypts and authenticates a secret with the newest version of a master key.
   ///
   /// @param key the manager's name for the master key
-  /// @return printable ASCII without spaces
+  /// @return printable ASCII without spaces. All before its last colon is the same for one version
+  ///     of the key, and differs between versions.
   String wrap(String key, byte[] secret) throws KeyManagerException, InterruptedException;
 
   /// The secret for which [#wrap] has returned this text, with any version of the master key.

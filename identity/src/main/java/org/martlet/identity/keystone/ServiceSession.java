@@ -32,6 +32,14 @@ public final class ServiceSession {
 
   private record Failed(IOException cause, Instant retry) {}
 
+  /// The failure, or its cause, if Keystone responds and says no.
+  public static final class LogInRefused extends IOException {
+    private LogInRefused() {
+      super(
+          "Keystone refuses Martlet's own log-in: check its names, its secret, and its role in the project");
+    }
+  }
+
   public ServiceSession(ServiceUser user, ProviderHttp http, InstantSource clock) {
     this.user = user;
     this.http = http;
@@ -98,8 +106,7 @@ public final class ServiceSession {
     HttpResponse<byte[]> response =
         http.send(post("auth/tokens?nocatalog", Map.of("auth", user.credential().auth())).build());
     if (response.statusCode() == 401) {
-      throw new IOException(
-          "Keystone refuses Martlet's own log-in: check its names, its secret, and its role in the project");
+      throw new LogInRefused();
     }
     KeystoneToken holder = KeystoneToken.read(ProviderHttp.json(response, 201));
     String token =

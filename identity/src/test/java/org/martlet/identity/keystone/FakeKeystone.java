@@ -229,6 +229,11 @@ public final class FakeKeystone implements TestKeystone {
         : new Reply(401);
   }
 
+  /// For the doubles of other services: whose valid token a request has.
+  public Optional<User> sender(HttpExchange exchange) {
+    return valid(exchange, "X-Auth-Token", false).map(Token::user);
+  }
+
   private Optional<Token> valid(HttpExchange exchange, String header, boolean mayBeExpired) {
     return Optional.ofNullable(exchange.getRequestHeaders().getFirst(header))
         .map(tokens::get)
