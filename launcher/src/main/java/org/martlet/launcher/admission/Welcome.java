@@ -14,6 +14,7 @@ import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.terminal.UserMistake;
 import tools.jackson.core.JacksonException;
@@ -38,11 +39,12 @@ public record Welcome(
     Secret authorityKey,
     List<String> names,
     boolean acceptPlain,
+    HomeEncryption encryption,
     Layout layout) {
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   /// The record, which grows as a JSON string, and some small files.
-  static final int MAX_BYTES = 2 * LayoutFormat.MAX_BYTES + 8 * MAX_FILE_BYTES;
+  static final int MAX_BYTES = 2 * LayoutFormat.MAX_BYTES + 12 * MAX_FILE_BYTES;
 
   private static final int VERSION = 1;
 
@@ -55,6 +57,7 @@ public record Welcome(
         new Secret(Authority.of(home).keyPem()),
         new MachineCertificate(home, InstantSource.system()).names(),
         home.machine().network().https() != Network.Https.REQUIRED,
+        HomeEncryption.of(home),
         record.read().orElseThrow(() -> new NoSuchFileException(record.path().toString())));
   }
 
@@ -68,6 +71,7 @@ public record Welcome(
           "%s has the secrets of another cluster: move it away, or name another home with --home"
               .formatted(home.clusterFile()));
     }
+    encryption.storeIn(home);
     Authority.save(home, authorities, authorityKey.reveal());
     new MachineCertificate(home, InstantSource.system()).addNames(names);
     new LayoutFile(home.rings()).install(layout);
@@ -91,6 +95,8 @@ public record Welcome(
         .put("authorities", authorities)
         .put("authority_key", authorityKey.reveal())
         .put("accept_plain", acceptPlain)
+        .put("encryption", encryption.settings().reveal())
+        .put("master_keys", encryption.keys().reveal())
         .put("layout", new String(LayoutFormat.write(layout), UTF_8));
     names.forEach(root.putArray("names")::add);
     return JsonMapper.shared().writeValueAsBytes(root);
@@ -110,6 +116,9 @@ public record Welcome(
           new Secret(root.required("authority_key").stringValue()),
           root.required("names").valueStream().map(JsonNode::stringValue).toList(),
           root.required("accept_plain").booleanValue(),
+          new HomeEncryption(
+              new Secret(root.path("encryption").asString("")),
+              new Secret(root.path("master_keys").asString(""))),
           LayoutFormat.read(root.required("layout").stringValue().getBytes(UTF_8)));
     } catch (JacksonException e) {
       // Jackson's message may quote the text.

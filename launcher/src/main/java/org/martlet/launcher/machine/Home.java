@@ -38,6 +38,9 @@ import org.martlet.launcher.terminal.UserMistake;
 ///   the owner of the directory, so root can run them.
 /// - Threads: any, with one instance in a process.
 public final class Home {
+  /// The master keys, relative to a home or to the directory of `martlet up`.
+  public static final String KEY_FILE = "keys/master-keys";
+
   private static final int MAX_FILE_BYTES = 1 << 20;
   private static final String HEAD =
       """
@@ -105,6 +108,14 @@ public final class Home {
   /// A link to each disk, with the name of its device.
   public Path devices() {
     return root.resolve("devices");
+  }
+
+  public Path keyFile() {
+    return root.resolve(KEY_FILE);
+  }
+
+  Path keys() {
+    return keyFile().resolveSibling("");
   }
 
   public Path tls() {
@@ -194,7 +205,7 @@ public final class Home {
   }
 
   private List<Path> directories() {
-    return List.of(etc(), rings(), tls(), devices());
+    return List.of(etc(), rings(), tls(), keys(), devices());
   }
 
   /// The files, directories and links of the home, with `machine.json` last, and without unfinished
@@ -251,11 +262,14 @@ public final class Home {
 
   /// Changes the managed lines of a configuration file, which may be missing.
   public synchronized void edit(ConfigRole role, Consumer<ManagedToml> change) throws IOException {
-    Path file = file(role);
-    ManagedToml toml =
-        new ManagedToml(Files.exists(file) ? TextFile.read(file, MAX_FILE_BYTES) : HEAD);
+    ManagedToml toml = settings(role);
     change.accept(toml);
-    write(file, toml.text());
+    write(file(role), toml.text());
+  }
+
+  ManagedToml settings(ConfigRole role) throws IOException {
+    Path file = file(role);
+    return new ManagedToml(Files.exists(file) ? TextFile.read(file, MAX_FILE_BYTES) : HEAD);
   }
 
   /// Replaces a file of the home, durably and only for its owner, unless it has this text.

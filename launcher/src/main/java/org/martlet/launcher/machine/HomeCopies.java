@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /// A copy is a whole home with the file `copy-of`, which names the original. The file `starts`
 /// counts the starts of the server, so that a disk that has been away does not bring an older home
 /// back.
+///
+/// Master keys must not lie beside what they encrypt, so they are copied only from a home that is
+/// on a disk itself, and would be lost with it.
 public final class HomeCopies {
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
   private static final String MARK = "copy-of";
@@ -104,7 +107,8 @@ public final class HomeCopies {
     copy.write(copy.root().resolve(MARK), home.root() + "\n");
     List<Path> files = copyFiles(home, copy, Optional.of(disk));
     for (Path file : files(copy)) {
-      if (!files.contains(file)) {
+      boolean mayBeLastKey = isOnDisk(home) && file.equals(Path.of(Home.KEY_FILE));
+      if (!files.contains(file) && !mayBeLastKey) {
         Files.delete(copy.root().resolve(file));
       }
     }
@@ -172,6 +176,7 @@ public final class HomeCopies {
     return home.contents().stream()
         .filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
         .filter(path -> !path.getFileName().toString().endsWith(".lock"))
+        .filter(path -> isOnDisk(home) || !path.startsWith(home.keys()))
         .map(home.root()::relativize)
         .toList();
   }

@@ -38,7 +38,7 @@ public record Machine(
   }
 
   /// Where its disks are mounted.
-  List<Path> paths() {
+  public List<Path> paths() {
     return disks.stream().map(MachineDisk::path).toList();
   }
 

@@ -48,6 +48,30 @@ public final class ManagedToml {
     return known >= 0 && !isManaged(known);
   }
 
+  /// The lines of a table and of those below it; empty if there is none.
+  String tables(String top) {
+    Pattern name = Pattern.compile("[\\s\\[]*[\"']?" + Pattern.quote(top) + "[\"']?\\s*[].]");
+    List<String> found = new ArrayList<>();
+    boolean isInside = false;
+    for (String line : lines) {
+      if (line.stripLeading().startsWith("[")) {
+        isInside = name.matcher(line).lookingAt();
+      }
+      if (isInside) {
+        found.add(line);
+      }
+    }
+    return String.join("\n", found).strip();
+  }
+
+  /// Adds such lines as the operator's, unless the file has its own.
+  void offerTables(String top, String text) {
+    if (!text.isEmpty() && tables(top).isEmpty()) {
+      lines.add("");
+      lines.addAll(text.lines().toList());
+    }
+  }
+
   String text() {
     return String.join("\n", lines) + "\n";
   }

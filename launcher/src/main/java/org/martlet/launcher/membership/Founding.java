@@ -1,6 +1,7 @@
 package org.martlet.launcher.membership;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.KeyFileAdvice;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.machine.Network.Https;
 import org.martlet.launcher.serve.Setup;
@@ -106,6 +108,10 @@ final class Founding {
     }
     if (member.unit().isPresent()) {
       operator();
+    }
+    if (Files.exists(home.keyFile())) {
+      member.say(
+          "The key file is " + KeyFileAdvice.about(home.keyFile(), home.machine().paths()) + ".\n");
     }
     if (!runs) {
       member.say("Start this machine's server: " + member.serveCommand() + "\n");

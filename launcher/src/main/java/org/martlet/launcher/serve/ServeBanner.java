@@ -13,6 +13,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.KeyFileAdvice;
 import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.MachineDisk;
 import org.martlet.launcher.machine.Network;
@@ -37,7 +38,7 @@ final class ServeBanner {
       console     %s
       disks       %s
       replicas    %s
-      home        %s
+      home        %s%s
 
     """
         .formatted(
@@ -48,7 +49,13 @@ final class ServeBanner {
             console,
             machine.disks().stream().map(disk -> disk(machine, disk)).collect(joining(", ")),
             replicas(home, cluster.containerRing().current()),
-            home.root());
+            home.root(),
+            proxy
+                .config()
+                .encryption()
+                .flatMap(KeyFileAdvice::fileOf)
+                .map(file -> "\n  key file    " + KeyFileAdvice.about(file, machine.paths()))
+                .orElse(""));
   }
 
   static String firstKey(FirstUser user, KeyPair key, String url) {

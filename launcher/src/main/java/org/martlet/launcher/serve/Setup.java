@@ -19,6 +19,7 @@ import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.layout.Ports;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.MachineDisk;
 import org.martlet.launcher.machine.Network;
@@ -57,6 +58,7 @@ public final class Setup {
       Files.deleteIfExists(home.ring(kind));
     }
     new LayoutFile(home.rings()).install(Layout.first(member(home, machine)));
+    HomeEncryption.found(home);
     home.ownAll();
     home.save(machine);
     return machine;

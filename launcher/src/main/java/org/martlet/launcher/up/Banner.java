@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.martlet.launcher.machine.KeyFileAdvice;
 import org.martlet.proxyserver.auth.TempAuthUser;
 
 /// The text that `up` prints when it serves.
@@ -21,7 +22,8 @@ final class Banner {
       List<TempAuthUser> users,
       DataDirectory.Identity identity,
       Path data,
-      Path log) {
+      Path log,
+      Optional<Path> keyFile) {
     String auth = url + "/auth/v1.0";
     String head =
         """
@@ -36,7 +38,7 @@ final class Banner {
       key       testing
       S3        %1$s, with user and key as access key and secret key
       for mc    access key test:tester2, secret key testing2: the same account, and mc wants 8 letters
-      log       %5$s%7$s
+      log       %5$s%14$s%7$s
 
     Lines to paste:
 
@@ -52,7 +54,7 @@ final class Banner {
           S3        %1$s, with account:user and the user's key
           Swift     %6$s
           users     %13$s
-          log       %5$s%7$s
+          log       %5$s%14$s%7$s
         """;
     return (head
             + (users.stream().anyMatch(Banner::isSample) ? samples : own)
@@ -74,7 +76,10 @@ final class Banner {
             console,
             users.isEmpty()
                 ? "none in the configuration"
-                : users.stream().map(Banner::login).collect(Collectors.joining(", ")));
+                : users.stream().map(Banner::login).collect(Collectors.joining(", ")),
+            keyFile
+                .map(file -> "\n  key file  " + KeyFileAdvice.about(file, List.of()))
+                .orElse(""));
   }
 
   private static boolean isSample(TempAuthUser user) {

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The directory of an embedded cluster: its identity, its lock, and the places of its parts.
 ///
 /// - Shape: `martlet.json` (format version, cluster id, number of devices and replicas), `etc/`,
-///   `rings/`, `devices/d1…`, `logs/`.
+///   `keys/`, `rings/`, `devices/d1…`, `logs/`.
 /// - Ownership: one process at a time, by a lock on `martlet.lock` that ends with the process.
 final class DataDirectory implements AutoCloseable {
   static final int FORMAT_VERSION = 1;

@@ -23,6 +23,7 @@ import org.martlet.launcher.cluster.RingFetching;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.machine.KeyFileAdvice;
 import org.martlet.launcher.machine.OwnCertificate;
 import org.martlet.launcher.role.ConsoleService;
 import org.martlet.launcher.role.ProxyService;
@@ -120,7 +121,8 @@ final class EmbeddedCluster {
               config.tempAuth().users(),
               directory.identity(),
               shown(directory.root()),
-              shown(cluster.log().file().orElse(directory.logFile())));
+              shown(cluster.log().file().orElse(directory.logFile())),
+              config.encryption().flatMap(KeyFileAdvice::fileOf).map(EmbeddedCluster::shown));
       if (options.stopWhenReady()) {
         print(banner);
         return;

@@ -7,15 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.martlet.common.ring.AtomicFile;
+import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.cluster.NewSecret;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.up.EmbeddedRings.Kind;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The configuration of an embedded cluster, in the same files as for any cluster.
 ///
 /// `cluster.toml` is written once, because the data depends on its secrets. So is
-/// `proxy-server.toml`, which users may change. The storage servers' files depend on the rings, and
-/// are written at every start.
+/// `proxy-server.toml`, which users may change, with its key file. The storage servers' files
+/// depend on the rings, and are written at every start.
 final class EmbeddedFiles {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -28,7 +31,12 @@ final class EmbeddedFiles {
   /// Writes the missing files.
   void write(EmbeddedRings rings) throws IOException {
     writeOnce("cluster.toml", cluster());
-    writeOnce("proxy-server.toml", PROXY);
+    Path keys = directory.root().resolve(Home.KEY_FILE);
+    if (!Files.exists(proxyFile()) && !Files.exists(keys)) {
+      Files.createDirectories(keys.resolveSibling(""));
+      KeyFile.create(keys);
+    }
+    writeOnce("proxy-server.toml", PROXY + "\n" + HomeEncryption.FIRST_SETTINGS);
     write(directory.etc().resolve("object-server.toml"), objects(rings));
     write(directory.etc().resolve("container-server.toml"), listings(rings));
   }

@@ -39,6 +39,7 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// Both ends of the request with which a machine joins.
@@ -205,5 +206,19 @@ class AdmissionIT {
           .withMessageNotContaining(key)
           .withNoCause();
     }
+  }
+
+  @Test
+  void aNewMachineGetsTheMasterKeysAndLosesNoneOfItsOwn(@TempDir Path fresh) throws IOException {
+    Welcome welcome = Welcome.parse(Welcome.from(ours).toJson());
+    Home home = new Home(fresh);
+    welcome.storeIn(home);
+    welcome.storeIn(home);
+    assertThat(HomeEncryption.of(home)).isEqualTo(HomeEncryption.of(ours));
+    assertThat(home.keyFile()).hasSameTextualContentAs(ours.keyFile());
+
+    home.write(home.keyFile(), HomeEncryption.of(theirs).keys().reveal());
+    assertThatThrownBy(() -> welcome.storeIn(home)).hasMessageContaining("to a safe place");
+    assertThat(home.keyFile()).hasSameTextualContentAs(theirs.keyFile());
   }
 }

@@ -15,6 +15,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingFileException;
+import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.serve.Setup;
 
 class HomesIT {
@@ -120,7 +121,8 @@ class HomesIT {
         .contains(home.clusterFile(), home.machineFile())
         .noneMatch(path -> path.toString().matches(".*(lost|snapshot|aquota|device.json).*"));
     assertThat(HomeCopies.on(first).root().toFile().list())
-        .containsOnly("machine.json", "etc", "rings", "tls", "devices", "starts", "copy-of");
+        .containsOnly(
+            "machine.json", "etc", "rings", "tls", "keys", "devices", "starts", "copy-of");
   }
 
   @Test
@@ -231,5 +233,31 @@ class HomesIT {
         .extracting(RingDevice::address)
         .containsOnly("s1.example:6202");
     assertThat(home.isAlone()).isTrue();
+  }
+
+  @Test
+  void masterKeysStayOffTheDisksAndALostFileIsNotReplaced() throws IOException {
+    install();
+    Home home = found();
+    assertThat(KeyFile.versions(home.keyFile())).hasSize(1);
+    assertThat(HomeCopies.on(first).keyFile()).doesNotExist();
+
+    Files.move(home.root(), system.resolve("lost"));
+    Files.createDirectory(home.root());
+    Home restored = start(homes.of(disks));
+    HomeEncryption.found(restored);
+    assertThat(KeyFileAdvice.about(restored.keyFile(), disks)).contains("MISSING");
+  }
+
+  @Test
+  void masterKeysOfAHomeOnADiskOutliveThatDiskAndTheirFile() throws IOException {
+    Home home = found();
+    String keys = Files.readString(home.keyFile());
+    assertThat(KeyFileAdvice.about(home.keyFile(), disks)).contains("It is on the disks");
+
+    Files.delete(home.keyFile());
+    start(home);
+    Files.move(first, system.resolve("away"));
+    assertThat(start(homes.of(disks)).keyFile()).hasContent(keys);
   }
 }

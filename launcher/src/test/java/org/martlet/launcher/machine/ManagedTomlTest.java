@@ -57,4 +57,12 @@ class ManagedTomlTest {
           .isEqualTo(value.toString());
     }
   }
+
+  @Test
+  void findsATableWithThoseBelowIt() {
+    ManagedToml file =
+        new ManagedToml(
+            "[ a ] # one\r\nx = 1\r\n[ab]\r\ny = 2\r\n[\"a\".'b@c']\r\nz = 3\r\n[[b.a]]");
+    assertThat(file.tables("a")).isEqualTo("[ a ] # one\nx = 1\n[\"a\".'b@c']\nz = 3");
+  }
 }

@@ -20,7 +20,10 @@ class BannerTest {
             List.of(new TempAuthUser("photos", "ann", "her own", List.of(".admin"), "")),
             new DataDirectory.Identity(UUID.randomUUID(), 1, 1, true),
             Path.of("data"),
-            Path.of("log"));
-    assertThat(banner).contains("photos:ann", "1 replica;").doesNotContain("test", "her own");
+            Path.of("log"),
+            Optional.of(Path.of("lost")));
+    assertThat(banner)
+        .contains("photos:ann", "1 replica;", "key file  lost (MISSING")
+        .doesNotContain("test", "her own");
   }
 }
