@@ -24,6 +24,7 @@ import org.martlet.proxyserver.service.container.ListingPart;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.container.SharedPlaces;
+import org.martlet.proxyserver.service.join.SegmentsBody;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectLayer;

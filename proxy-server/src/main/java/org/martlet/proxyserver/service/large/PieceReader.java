@@ -8,6 +8,7 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.join.SegmentsBody;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.Reading;
 

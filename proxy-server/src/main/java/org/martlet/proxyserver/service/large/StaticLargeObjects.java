@@ -20,6 +20,8 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FollowUp;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.proxyserver.service.join.RangesSource;
+import org.martlet.proxyserver.service.join.SegmentsBody;
 import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectLayer;
 import org.martlet.proxyserver.service.object.Objects;

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.service.large;
+package org.martlet.proxyserver.service.join;
 
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.martlet.proxyserver.service.container.SegmentFailure;
 /// - Bounds: [#AHEAD_BYTES] before the end of the open bodies, up to [#AHEAD] more are opened.
 /// - Threads: one consumer; opening a body blocks, so it runs on a virtual thread of its own, one
 ///   at a time.
-final class SegmentsBody implements Body {
+public final class SegmentsBody implements Body {
   /// The next body is opened when this many bytes of the open ones are left: a few milliseconds for
   /// fast clients.
   static final long AHEAD_BYTES = 4 << 20;
@@ -55,14 +55,14 @@ final class SegmentsBody implements Body {
 
   /// Provides one part after the other.
   @FunctionalInterface
-  interface Source {
+  public interface Source {
     /// The next part; empty after the last. May block.
     Optional<Part> next() throws HttpFault, InterruptedException;
   }
 
   /// A part, which can be opened more than once.
   @FunctionalInterface
-  interface Part {
+  public interface Part {
     /// The body from an offset on, with a known length. May block.
     Body open(long from) throws HttpFault, InterruptedException;
   }
@@ -86,7 +86,7 @@ final class SegmentsBody implements Body {
   ///
   /// @param length the length of all parts together; -1 if unknown
   /// @throws Failure if the first part is missing or does not match
-  static Body open(long length, Source source) throws InterruptedException {
+  public static Body open(long length, Source source) throws InterruptedException {
     try {
       Optional<Part> first = source.next();
       return first.isEmpty()

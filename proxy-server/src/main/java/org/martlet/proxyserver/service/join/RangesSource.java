@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.service.large;
+package org.martlet.proxyserver.service.join;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -12,8 +12,8 @@ import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
 
-/// Several ranges of a large object as `multipart/byteranges`.
-final class RangesSource implements SegmentsBody.Source {
+/// Several ranges of an object as `multipart/byteranges`.
+public final class RangesSource implements SegmentsBody.Source {
   private final List<ByteRange> ranges;
   private final Function<ByteRange, SegmentsBody.Source> content;
   private final String boundary;
@@ -26,7 +26,7 @@ final class RangesSource implements SegmentsBody.Source {
   /// @param content reads the content of a range
   /// @param type the content type of the whole, with one char for each byte
   /// @param total the length of the whole
-  RangesSource(
+  public RangesSource(
       List<ByteRange> ranges,
       Function<ByteRange, SegmentsBody.Source> content,
       String boundary,
@@ -40,7 +40,7 @@ final class RangesSource implements SegmentsBody.Source {
   }
 
   /// The length of the whole answer.
-  long length() {
+  public long length() {
     long length = end().length();
     for (int i = 0; i < ranges.size(); i++) {
       length += head(i).length() + ranges.get(i).length();

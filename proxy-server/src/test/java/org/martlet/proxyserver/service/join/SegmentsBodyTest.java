@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.service.large;
+package org.martlet.proxyserver.service.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
