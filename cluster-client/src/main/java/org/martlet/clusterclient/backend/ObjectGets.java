@@ -11,6 +11,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Selection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,8 +74,8 @@ final class ObjectGets {
                 .map(ContentRange::first)
                 .orElse(0L);
     LOG.warn("{} has sent a damaged block at byte {} of {}", node.key(), at, get.rawPath());
-    Headers headers = get.headers().copy().remove(BackendHeaders.VERIFIES);
-    headers.set("Range", "bytes=" + at + "-" + at);
+    Headers headers = Selection.ofStoredBytes(get.headers(), "bytes=" + at + "-" + at);
+    headers.remove(BackendHeaders.VERIFIES);
     sendSigned(node, Request.withoutBody("GET", get.target(), headers))
         .response()
         .thenCompose(answer -> Bodies.readAll(answer.body(), 1));

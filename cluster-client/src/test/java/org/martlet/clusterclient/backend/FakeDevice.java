@@ -16,9 +16,11 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.CRC32C;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
@@ -171,16 +173,18 @@ public final class FakeDevice {
     }
     boolean trailing = request.headers().contains(BackendHeaders.COMMIT);
     Headers sums = trailing ? trailers : request.headers();
+    String etag =
+        request.headers().contains(Attributes.CRYPTO) ? sums.get(BackendHeaders.ETAG) : md5(body);
     if (!crc(body).equals(sums.get(BackendHeaders.CRC32C))
-        || !md5(body).equals(sums.get(BackendHeaders.ETAG))) {
+        || !etag.equals(sums.get(BackendHeaders.ETAG))) {
       return Response.empty(422);
     }
     Headers headers = new Headers();
     keep(request.headers(), headers);
     keep(trailers, headers);
-    headers.set("ETag", md5(body));
+    headers.set("ETag", etag);
     objects.put(objectPath(request), new Kept(clock(request), body, headers));
-    return Response.empty(201, Headers.of("ETag", md5(body)));
+    return Response.empty(201, Headers.of("ETag", etag));
   }
 
   private static void keep(Headers from, Headers to) {
@@ -265,33 +269,35 @@ public final class FakeDevice {
           Headers.of(
               BackendHeaders.STORED_TIMESTAMP, headers.get(BackendHeaders.STORED_TIMESTAMP)));
     }
-    String condition = request.headers().get("If-None-Match");
+    boolean isEncrypted = headers.contains(Attributes.CRYPTO);
+    String condition = isEncrypted ? null : request.headers().get("If-None-Match");
     if (condition != null && condition.contains(etag)) {
       return Response.empty(304, headers);
     }
-    String match = request.headers().get("If-Match");
+    String match = isEncrypted ? null : request.headers().get("If-Match");
     if (match != null && !match.contains(etag)) {
       return Response.empty(412, headers);
     }
     byte[] bytes = kept.body();
     String attributes = request.headers().getOr("X-Backend-Ignore-Range-If-Metadata-Present", "-");
     boolean ignored = Arrays.stream(attributes.split(",")).anyMatch(kept.headers()::contains);
-    String range = ignored ? null : request.headers().get("Range");
+    boolean wantsFrames = isEncrypted && request.headers().contains(BackendHeaders.ENCRYPTED_RANGE);
+    String range =
+        ignored
+            ? null
+            : request.headers().get(wantsFrames ? BackendHeaders.ENCRYPTED_RANGE : "Range");
     int status = 200;
     if (range != null && range.contains(",")) {
       headers.set("Content-Type", "multipart/byteranges;boundary=b");
       status = 206;
     } else if (range != null) {
-      String[] ends = range.substring("bytes=".length()).split("-", -1);
-      int first = Integer.parseInt(ends[0]);
-      int last = ends[1].isEmpty() ? bytes.length - 1 : Integer.parseInt(ends[1]);
-      if (first >= bytes.length) {
+      if (!(RangeSelection.of(range, bytes.length) instanceof RangeSelection.Parts parts)) {
         return new Response(
             416, headers.set("Content-Range", "bytes */" + bytes.length), Body.empty());
       }
-      last = Math.min(last, bytes.length - 1);
-      headers.set("Content-Range", "bytes " + first + "-" + last + "/" + bytes.length);
-      bytes = Arrays.copyOfRange(bytes, first, last + 1);
+      ByteRange part = parts.ranges().getFirst();
+      headers.set("Content-Range", part.contentRange(bytes.length));
+      bytes = Arrays.copyOfRange(bytes, (int) part.start(), (int) part.end());
       status = 206;
     } else {
       headers.set(BackendHeaders.CRC32C, crc(bytes));

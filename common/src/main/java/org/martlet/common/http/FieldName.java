@@ -26,6 +26,21 @@ public final class FieldName {
     return new String(chars);
   }
 
+  /// Upper case after every character that is not a letter, otherwise lower case: Swift's form.
+  ///
+  /// @param lower a name in lower case
+  public static String canonical(String lower) {
+    StringBuilder name = new StringBuilder(lower.length());
+    boolean start = true;
+    for (int i = 0; i < lower.length(); i++) {
+      char c = lower.charAt(i);
+      boolean letter = c >= 'a' && c <= 'z';
+      name.append(letter && start ? (char) (c - 'a' + 'A') : c);
+      start = !letter;
+    }
+    return name.toString();
+  }
+
   /// Whether a name begins with a prefix, in any case.
   public static boolean startsWith(String name, String prefix) {
     return name.length() >= prefix.length() && sameUpTo(prefix.length(), name, prefix);

@@ -148,6 +148,17 @@ public final class Attributes {
     return isOfWhole ? Kind.OF_WHOLE : Kind.DATA;
   }
 
+  /// Whether encryption hides an attribute: clients' metadata, and fingerprints of the content.
+  /// Devices and background services need the others.
+  public static boolean isSecret(String name) {
+    return switch (kind(name)) {
+      case METADATA -> !FieldName.same(name, DELETE_AT);
+      case DATA, OF_WHOLE, OF_SLO ->
+          FieldName.startsWith(name, S3) || FieldName.lower(name).endsWith("-etag");
+      case OF_DLO, NONE -> false;
+    };
+  }
+
   /// Whether an object was uploaded in parts.
   public static boolean isMadeOfParts(Headers attributes) {
     return attributes.contains(UPLOAD_ID);

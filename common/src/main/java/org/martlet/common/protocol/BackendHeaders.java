@@ -1,5 +1,6 @@
 package org.martlet.common.protocol;
 
+
 /// Names of the header fields between servers. Clients never see them: the proxy strips them in
 /// both directions.
 public final class BackendHeaders {
@@ -99,6 +100,12 @@ public final class BackendHeaders {
   /// The expected length of a body that is sent in chunks. Devices use it to choose the place for
   /// the body.
   public static final String LENGTH_HINT = "X-Backend-Obj-Content-Length";
+
+  /// `true`: the reader takes no ciphertext for content. Others get 501 for an encrypted object.
+  public static final String KNOWS_ENCRYPTION = "X-Backend-Knows-Encryption";
+
+  /// Replaces `Range` if the object is encrypted.
+  public static final String ENCRYPTED_RANGE = "X-Backend-Encrypted-Range";
 
   /// Names attributes, separated by commas. Devices ignore the range if the object has one of them.
   public static final String IGNORE_RANGE = "X-Backend-Ignore-Range-If-Metadata-Present";

@@ -85,8 +85,9 @@ record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
           String lower = FieldName.lower(name);
           switch (Attributes.kind(lower)) {
             case DATA, OF_WHOLE, OF_SLO ->
-                data.merge(canonical(lower), value, (a, b) -> a + "," + b);
-            case METADATA, OF_DLO -> metadata.merge(canonical(lower), value, (a, b) -> a + "," + b);
+                data.merge(FieldName.canonical(lower), value, (a, b) -> a + "," + b);
+            case METADATA, OF_DLO ->
+                metadata.merge(FieldName.canonical(lower), value, (a, b) -> a + "," + b);
             case NONE -> override(lower, value, overrides);
           }
         });
@@ -102,21 +103,8 @@ record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
     }
     String what = lower.substring(OVERRIDE.length());
     if (what.equals("etag") || what.equals("size") || what.equals("content-type")) {
-      to.put(Attributes.LISTED + canonical(what), value);
+      to.put(Attributes.LISTED + FieldName.canonical(what), value);
     }
-  }
-
-  /// Upper case after every character that is not a letter, otherwise lower case: Swift's form.
-  static String canonical(String lower) {
-    StringBuilder name = new StringBuilder(lower.length());
-    boolean start = true;
-    for (int i = 0; i < lower.length(); i++) {
-      char c = lower.charAt(i);
-      boolean letter = c >= 'a' && c <= 'z';
-      name.append(letter && start ? (char) (c - 'a' + 'A') : c);
-      start = !letter;
-    }
-    return name.toString();
   }
 
   /// Adds all stored headers to an answer.
@@ -127,7 +115,7 @@ record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
   /// The first of these stored headers that exists, null for none.
   static @Nullable String firstOf(String commaSeparated, HeaderMap data, HeaderMap metadata) {
     for (String name : commaSeparated.split(",")) {
-      String canonical = canonical(FieldName.lower(name.strip()));
+      String canonical = FieldName.canonical(FieldName.lower(name.strip()));
       @Nullable String value = data.get(canonical);
       value = value == null ? metadata.get(canonical) : value;
       if (value != null) {

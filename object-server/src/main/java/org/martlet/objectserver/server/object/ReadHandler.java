@@ -13,9 +13,11 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.RangeSelection;
+import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ShownState;
@@ -101,8 +103,7 @@ public final class ReadHandler {
     ObjectState state = record.state();
     Headers headers = headersIfShown(call, record, now);
     madeCurrent(call).ifPresent(at -> headers.set(BackendHeaders.MADE_CURRENT, at.internal()));
-    int status =
-        Conditions.in(call.headers()).status(conditionalEtag(call, state), modified(state));
+    int status = status(call, state);
     if (status == 200) {
       headers.set("Content-Length", state.data().size());
     }
@@ -132,8 +133,7 @@ public final class ReadHandler {
       ObjectState state = record.state();
       Headers headers = headersIfShown(call, record, now);
       headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(object.crc32c()));
-      int status =
-          Conditions.in(call.headers()).status(conditionalEtag(call, state), modified(state));
+      int status = status(call, state);
       if (status != 200) {
         return Response.empty(status, headers);
       }
@@ -163,7 +163,7 @@ public final class ReadHandler {
     throw Answers.notFound(headers);
   }
 
-  /// @throws Refused 404 if clients see no object
+  /// @throws Refused 404 if clients see no object; 501 if the reader would misunderstand it
   private static Headers headersIfShown(ObjectCall call, ObjectRecord record, Timestamp now)
       throws StoreFault {
     ObjectState state = record.state();
@@ -174,6 +174,11 @@ public final class ReadHandler {
       throw Answers.notFound(
           Answers.clocks(record.key(), clocks).add(BackendHeaders.STATE, digest));
     }
+    if (!call.headers().contains(BackendHeaders.KNOWS_ENCRYPTION)
+        && (isEncrypted(state) || state.metadata().headers().get(Attributes.CRYPTO_META) != null)) {
+      // Earlier releases take a 4xx for "no such manifest", and other 5xx for a faulty device.
+      throw new Refused(501, "The object is encrypted. Upgrade the server that reads it.");
+    }
     return headers(record).add(BackendHeaders.STATE, digest);
   }
 
@@ -183,7 +188,10 @@ public final class ReadHandler {
         ignore != null
             && ObjectHeaders.firstOf(ignore, state.data().headers(), state.metadata().headers())
                 != null;
-    return RangeSelection.of(ignored ? null : call.headers().get("Range"), state.data().size());
+    @Nullable String frames = call.headers().get(BackendHeaders.ENCRYPTED_RANGE);
+    @Nullable String range =
+        frames != null && isEncrypted(state) ? frames : call.headers().get("Range");
+    return RangeSelection.of(ignored ? null : range, state.data().size());
   }
 
   private Response answer(
@@ -221,6 +229,17 @@ public final class ReadHandler {
       int status, Headers headers, ObjectCall call, OpenObject object, BodyLayout layout)
       throws StoreFault {
     return new Response(status, headers, bodies.of(call, object, layout, headers));
+  }
+
+  /// Only the reader of an encrypted object can know its ETag, on which dates depend, too.
+  private static int status(ObjectCall call, ObjectState state) {
+    return isEncrypted(state)
+        ? 200
+        : Conditions.in(call.headers()).status(conditionalEtag(call, state), modified(state));
+  }
+
+  private static boolean isEncrypted(ObjectState state) {
+    return state.data().headers().get(Attributes.CRYPTO) != null;
   }
 
   private static String conditionalEtag(ObjectCall call, ObjectState state) {
