@@ -133,6 +133,11 @@ final class EtagCondition implements WriteCondition {
   }
 
   @Override
+  public boolean needsKeys() {
+    return true;
+  }
+
+  @Override
   public OptionalLong deleteAt() {
     return wanted.deleteAt();
   }

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.service;
 
+import java.security.SecureRandom;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -14,7 +15,8 @@ import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
-import org.martlet.proxyserver.service.object.BodyStore;
+import org.martlet.proxyserver.service.object.DefaultEncryption;
+import org.martlet.proxyserver.service.object.EncryptingStore;
 import org.martlet.proxyserver.service.object.Intake;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectAcls;
@@ -31,6 +33,7 @@ import org.martlet.proxyserver.service.object.ReplicatedStore;
 import org.martlet.proxyserver.service.object.RetentionAndLegalHold;
 import org.martlet.proxyserver.service.object.VersionLocks;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.proxyserver.service.seal.Seals;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
 
 /// Builds the layers that add features to objects. Each layer sees objects as the one below shows
@@ -74,7 +77,13 @@ public record ObjectLayers(
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
     ObjectWriter writer = new ObjectWriter(cluster, reader, exclusive, timestamps, config);
-    BodyStore store = new ReplicatedStore(reader, writer, config, heap);
+    EncryptingStore store =
+        new EncryptingStore(
+            new ReplicatedStore(reader, writer, config, heap),
+            new Seals(keys, new SecureRandom()),
+            new DefaultEncryption(access, keys),
+            timestamps,
+            heap);
     Intake intake = new Intake(maxSize, Md5Workers.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));

@@ -36,7 +36,7 @@ import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectConfig;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.proxyserver.service.scope.MemoryScopeKeys;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectController;
 import org.martlet.proxyserver.swift.large.ManifestUpload;
@@ -47,6 +47,9 @@ final class ObjectFixture {
 
   final FakeCluster fake;
   final Controller controller;
+
+  /// `-Dencrypt.all=true` runs any test with encrypted objects.
+  final MemoryScopeKeys keys = new MemoryScopeKeys().encryptAll(Boolean.getBoolean("encrypt.all"));
 
   /// Attributes of containers.
   final Map<String, SortedMap<String, String>> containers = new ConcurrentHashMap<>();
@@ -106,7 +109,7 @@ final class ObjectFixture {
             constraints.maxFileSize(),
             listingLimit,
             new SharedMemory(1 << 30),
-            ScopeKeys.NONE);
+            keys);
     LargeObjectConfig large = new LargeObjectConfig(5000, ByteSize.ofMiB(1), Duration.ofDays(1));
     ManifestUpload manifests = new ManifestUpload(layers.large(), large, layers.heap());
     controller =

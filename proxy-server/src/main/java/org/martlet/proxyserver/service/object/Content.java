@@ -20,6 +20,11 @@ interface Content {
   /// The next piece of a long body, owned by the caller; [Chunk#END] after the last.
   Chunk read() throws InterruptedException;
 
+  /// Whether the pieces are on the heap, where no budget of connections counts them.
+  default boolean isOnHeap() {
+    return false;
+  }
+
   /// The ETag to store, 32 hexadecimal digits. Nothing can be read afterwards.
   String etag() throws InterruptedException;
 }

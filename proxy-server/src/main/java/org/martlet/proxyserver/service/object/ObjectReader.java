@@ -9,6 +9,7 @@ import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 
 /// Reads objects. If a device fails before or during the body, another one continues.
@@ -64,9 +65,10 @@ public final class ObjectReader {
   }
 
   /// Whether the client may get a part of this version. This is decided here, so that it does not
-  /// depend on the device.
+  /// depend on the device. The [EncryptingStore] decides it for its objects.
   private static boolean allowsPart(Conditions conditions, BackendAnswer answer, Timestamp now) {
-    if (answer.status() != 206 && answer.status() != 416) {
+    if ((answer.status() != 206 && answer.status() != 416)
+        || answer.headers().contains(Attributes.CRYPTO)) {
       return true;
     }
     ObjectHead head = answer.head();

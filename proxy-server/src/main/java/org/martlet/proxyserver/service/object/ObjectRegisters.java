@@ -79,6 +79,7 @@ public final class ObjectRegisters {
             path,
             Reading.head()
                 .newest()
+                .withoutKeys()
                 .withVersion(version.map(ObjectVersions::id))
                 .withPurpose(purpose));
     found.discard();

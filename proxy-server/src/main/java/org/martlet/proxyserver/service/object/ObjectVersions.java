@@ -72,7 +72,8 @@ public final class ObjectVersions {
   /// The name of the current version; [#UNVERSIONED] also if there is none.
   public String current(Caller caller, ObjectPath object) throws InterruptedException {
     try {
-      Found found = objects.read(new FollowUp(caller), object, Reading.head().newest());
+      Found found =
+          objects.read(new FollowUp(caller), object, Reading.head().newest().withoutKeys());
       found.discard();
       return nameIn(found.attributes());
     } catch (Failure failure) {
@@ -119,7 +120,9 @@ public final class ObjectVersions {
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, object);
     VersionId id = id(version);
-    Found found = objects.read(new FollowUp(caller), object, Reading.head().withVersion(id));
+    Found found =
+        objects.read(
+            new FollowUp(caller), object, Reading.head().withVersion(id).withoutCustomerKey());
     found.discard();
     Tags tags = ObjectTags.in(found.attributes());
     ObjectAccess.allowed(

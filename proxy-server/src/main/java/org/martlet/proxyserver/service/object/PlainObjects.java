@@ -120,7 +120,10 @@ public final class PlainObjects implements Objects {
     if (target.versioning() != Versioning.NEVER) {
       // Replicas may have different current versions.
       Found current =
-          read(new FollowUp(caller), path, Reading.head().newest().asStored(Reference.SYMLINK));
+          read(
+              new FollowUp(caller),
+              path,
+              Reading.head().newest().withoutKeys().asStored(Reference.SYMLINK));
       current.discard();
       ObjectAccess.allowed(
           caller, ObjectEffects.ofUpdate(path, attributes, current.attributes()), container);

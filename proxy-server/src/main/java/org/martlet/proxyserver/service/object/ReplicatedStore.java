@@ -88,7 +88,7 @@ public final class ReplicatedStore implements BodyStore {
     if (object.condition().isEmpty()) {
       return put(target, object, content, config.wholeBody());
     }
-    try (SharedMemory.Part memory = spare.part(Payer.writersOf(target.path().account()))) {
+    try (SharedMemory.Part memory = memory(target)) {
       long kept = content.length() < 0 ? REPEATABLE.bytes() : content.length();
       boolean fits = kept <= REPEATABLE.bytes() && memory.take(kept);
       return put(target, object, content, fits ? REPEATABLE : config.wholeBody());
@@ -112,7 +112,8 @@ public final class ReplicatedStore implements BodyStore {
       put = command(target, object.attributes(), Transfer.streamed(content.length()), creationOnly);
       delivery =
           round -> {
-            try (UploadFanout upload = round.upload(limits())) {
+            try (SharedMemory.Part memory = memory(target);
+                UploadFanout upload = round.upload(limits(content, memory))) {
               return round.count(stream(upload, object, content, whole));
             }
           };
@@ -137,8 +138,15 @@ public final class ReplicatedStore implements BodyStore {
     return new Transfer.Checksums(content.etag(), (int) crc.getValue());
   }
 
-  private UploadFanout.UploadLimits limits() {
-    return new UploadFanout.UploadLimits(config.replicaQueue().bytes(), config.stallTimeout());
+  private SharedMemory.Part memory(ObjectTarget target) {
+    return spare.part(Payer.writersOf(target.path().account()));
+  }
+
+  /// Without memory for a queue, one piece waits at a time.
+  private UploadFanout.UploadLimits limits(Content content, SharedMemory.Part memory) {
+    long queue = config.replicaQueue().bytes();
+    boolean fits = !content.isOnHeap() || memory.take(queue);
+    return new UploadFanout.UploadLimits(fits ? queue : 1, config.stallTimeout());
   }
 
   /// Passes the body on, piece by piece, until it ends or the result is decided.

@@ -19,7 +19,9 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Selection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /// - Another device's copy is taken only if data timestamp, ETag and size are the same.
 /// - A whole object's CRC-32C is checked before its last piece is passed on. If it is wrong, the
 ///   body fails, so that the client sees a broken transfer instead of wrong content. That is left
-///   out if all replicas are in this process, whose devices verify the very same buffers.
+///   out if all replicas are in this process, whose devices verify the very same buffers, and if
+///   the body is encrypted, since each frame has a tag.
 /// - Threads: one consumer; continues on event loops; nothing blocks.
 final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
@@ -65,6 +68,7 @@ final class ResumingBody implements Body {
     boolean checked =
         answer.status() == 200
             && first.crc32c().isPresent()
+            && !answer.headers().contains(Attributes.CRYPTO)
             && !placement.members().stream().allMatch(cluster.client()::isLocal);
     this.crc = checked ? new CRC32C() : null;
   }
@@ -171,7 +175,7 @@ final class ResumingBody implements Body {
     }
     BackendNode candidate = next.get();
     ContentRange rest = range.from(given);
-    Headers headers = request.headers().copy().set("Range", rest.request());
+    Headers headers = Selection.ofStoredBytes(request.headers(), rest.request());
     HttpClient.Call call = cluster.client().send(candidate, 0, request.withHeaders(headers));
     return after(
         call.response(),

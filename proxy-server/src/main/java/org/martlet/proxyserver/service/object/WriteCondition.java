@@ -77,6 +77,11 @@ public interface WriteCondition extends ExclusiveWriter.Condition {
     return false;
   }
 
+  /// Whether it looks at what encryption hides. If not, it works without the key manager.
+  default boolean needsKeys() {
+    return comparesEtag();
+  }
+
   /// The expiry that the object must have, 0 for none; empty if any will do. A claim does not keep
   /// a POST from changing it, so devices check it again when they commit.
   default OptionalLong deleteAt() {

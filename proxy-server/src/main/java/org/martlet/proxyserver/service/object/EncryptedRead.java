@@ -1,0 +1,252 @@
+package org.martlet.proxyserver.service.object;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
+import org.martlet.common.http.Conditions;
+import org.martlet.common.http.ContentRange;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.RangeRequest;
+import org.martlet.common.http.RangeSelection;
+import org.martlet.common.model.Md5;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.join.RangesSource;
+import org.martlet.proxyserver.service.join.SegmentsBody;
+import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.proxyserver.service.seal.Frames;
+import org.martlet.proxyserver.service.seal.SealedHead;
+import org.martlet.proxyserver.service.seal.Seals;
+
+/// One read of an encrypted object. It decides the conditions and ranges, as a device does for
+/// other objects.
+///
+/// The request for the head brings the frames that are likely to be needed. Others take a further
+/// request, whose response counts only if it has the same body.
+final class EncryptedRead {
+  private static final RangeRequest FIRST_FRAME = RangeRequest.of(new ByteRange(0, Frames.STORED));
+  private static final RangeRequest ALL_FRAMES = new RangeRequest("bytes=0-");
+
+  private final BodyStore below;
+  private final ObjectTarget target;
+  private final Reading how;
+  private final Timestamp now;
+  private final Found stored;
+
+  /// Whether the body of the first response has found its reader.
+  private boolean isTaken;
+
+  /// Opens a range of the content; empty if the object was replaced meanwhile.
+  @FunctionalInterface
+  private interface Ranges {
+    Optional<Body> open(ByteRange range) throws InterruptedException;
+  }
+
+  /// @param stored the response to the first request; this reads or discards its body
+  EncryptedRead(BodyStore below, ObjectTarget target, Reading how, Timestamp now, Found stored) {
+    this.below = below;
+    this.target = target;
+    this.how = how;
+    this.now = now;
+    this.stored = stored;
+  }
+
+  /// The first request. A client that validates its cache will probably need no body.
+  static Reading forLikelyFrames(Reading how) {
+    Conditions conditions = how.conditions();
+    if (how.range().isPresent()) {
+      return asking(how, Frames.around(how.range().get()));
+    }
+    boolean validates =
+        conditions.ifNoneMatch().isPresent() || conditions.ifModifiedSince().isPresent();
+    return validates ? asking(how, FIRST_FRAME) : how;
+  }
+
+  /// A first request that has whatever is needed, for an object that changes fast.
+  static Reading forAllFrames(Reading how) {
+    return asking(how, ALL_FRAMES);
+  }
+
+  private static Reading asking(Reading how, RangeRequest frames) {
+    return how.with(how.selection().withEncryptedRange(Optional.of(frames)));
+  }
+
+  /// @return empty if the object was replaced between two requests
+  Optional<Found> open(Seals seals) throws InterruptedException {
+    try {
+      return open(seals.head(target.path(), stored.attributes()));
+    } finally {
+      if (!isTaken) {
+        stored.discard();
+      }
+    }
+  }
+
+  private Optional<Found> open(SealedHead head) throws InterruptedException {
+    Encryption mode = head.encryption();
+    if (mode instanceof Encryption.Customer customer && how.keys().use() == ReadingKeys.Use.ALL) {
+      mode = customer.unlockedBy(how.customerKey());
+    }
+    Headers attributes = how.usesKeys() ? head.open() : head.clear();
+    if (mode instanceof Encryption.None) {
+      isTaken = true;
+      return Optional.of(stored.showing(stored.result(), attributes, stored.body()));
+    }
+    attributes.remove("Content-Range").set("Content-Length", head.size());
+    Found found =
+        new Found(Found.Result.WHOLE, attributes, Body.empty(), target.path(), false, mode);
+    int status =
+        how.conditions().equals(Conditions.NONE) ? 200 : how.selection().status(found.head());
+    if (status != 200) {
+      return Optional.of(
+          without(found, status == 304 ? Found.Result.UNCHANGED : Found.Result.CONDITION_FAILED));
+    }
+    return how.withBody() ? content(found, head) : Optional.of(found);
+  }
+
+  private static Found without(Found found, Found.Result result) {
+    return found.showing(result, found.attributes().remove("Content-Length"), Body.empty());
+  }
+
+  private Optional<Found> content(Found found, SealedHead head) throws InterruptedException {
+    long frames = Frames.storedSize(head.size());
+    long total =
+        stored.result() == Found.Result.WHOLE
+            ? stored.body().length()
+            : stored.head().size().orElse(-1);
+    long appendix = total - frames;
+    if (found.attributes().contains(Attributes.SLO_FLAG) ? appendix <= 0 : appendix != 0) {
+      throw Seals.damaged(target.path(), "it has " + total + " bytes, and its frames " + frames);
+    }
+    if (!how.usesKeys()) {
+      return appendix == 0
+          ? Optional.of(found)
+          : select(
+              found,
+              appendix,
+              range -> fetch(new ByteRange(frames + range.start(), frames + range.end())));
+    }
+    return select(found, head.size(), range -> decrypt(head, range));
+  }
+
+  private Optional<Found> select(Found found, long size, Ranges content)
+      throws InterruptedException {
+    Headers attributes = found.attributes();
+    return switch (RangeRequest.select(how.range().filter(range -> allowsPart(found)), size)) {
+      case RangeSelection.Whole all ->
+          size == 0
+              ? Optional.of(found)
+              : content
+                  .open(new ByteRange(0, size))
+                  .map(body -> with(found, Found.Result.WHOLE, body));
+      case RangeSelection.Unsatisfiable none -> {
+        attributes.set("Content-Range", "bytes */" + size);
+        yield Optional.of(without(found, Found.Result.BAD_RANGE));
+      }
+      case RangeSelection.Parts parts -> {
+        ByteRange first = parts.ranges().getFirst();
+        Optional<Body> body = content.open(first);
+        if (parts.ranges().size() == 1) {
+          attributes.set("Content-Range", first.contentRange(size));
+        } else if (body.isPresent()) {
+          body = Optional.of(joined(attributes, parts.ranges(), size, body.get(), content));
+        }
+        yield body.map(bytes -> with(found, Found.Result.PART, bytes));
+      }
+    };
+  }
+
+  private static Found with(Found found, Found.Result result, Body body) {
+    return found.showing(result, found.attributes().set("Content-Length", body.length()), body);
+  }
+
+  private boolean allowsPart(Found found) {
+    ObjectHead head = found.head();
+    return how.selection().rangeIgnoredFor().stream().noneMatch(found.attributes()::contains)
+        && how.conditions()
+            .allowPart(head.etag(), head.lastModified(), now.toInstant().getEpochSecond());
+  }
+
+  /// The boundary depends on the stored ETag, which no client knows.
+  ///
+  /// @param first the content of the first range
+  private Body joined(
+      Headers attributes, List<ByteRange> ranges, long size, Body first, Ranges content)
+      throws InterruptedException {
+    String boundary = Md5.hex((target.transactionId() + stored.head().etag()).getBytes(UTF_8));
+    Iterator<Body> opened = List.of(first).iterator();
+    RangesSource source =
+        new RangesSource(
+            ranges,
+            range -> only(from -> opened.hasNext() ? opened.next() : rest(content, range, from)),
+            boundary,
+            attributes.getOr("Content-Type", "application/octet-stream"),
+            size);
+    attributes.set("Content-Type", "multipart/byteranges;boundary=" + boundary);
+    return SegmentsBody.open(source.length(), source);
+  }
+
+  private static SegmentsBody.Source only(SegmentsBody.Part part) {
+    Iterator<SegmentsBody.Part> parts = List.of(part).iterator();
+    return () -> parts.hasNext() ? Optional.of(parts.next()) : Optional.empty();
+  }
+
+  private static Body rest(Ranges content, ByteRange range, long from)
+      throws HttpFault, InterruptedException {
+    if (from == range.length()) {
+      return Body.empty();
+    }
+    return content
+        .open(new ByteRange(range.start() + from, range.end()))
+        .orElseThrow(() -> new HttpFault(HttpFault.Kind.ABORTED, "the object was replaced"));
+  }
+
+  private Optional<Body> decrypt(SealedHead head, ByteRange range) throws InterruptedException {
+    SealedHead.Decryption decryption = head.decryption(how.customerKey());
+    ByteRange needed = Frames.around(range, head.size());
+    if (!isTaken) {
+      isTaken = true;
+      long start =
+          ContentRange.parse(stored.attributes().get("Content-Range"))
+              .map(ContentRange::first)
+              .orElse(0L);
+      if (stored.isContent()
+          && start <= needed.start()
+          && needed.end() <= start + stored.body().length()) {
+        return Optional.of(decryption.of(stored.body(), start, range));
+      }
+      stored.discard();
+    }
+    return fetch(needed).map(frames -> decryption.of(frames, needed.start(), range));
+  }
+
+  /// Reads stored bytes of the same body; empty if it is gone.
+  private Optional<Body> fetch(ByteRange bytes) throws InterruptedException {
+    ObjectHead first = stored.head();
+    Optional<VersionId> version =
+        target.versioning() == Versioning.NEVER ? how.version() : Optional.of(first.version());
+    Reading exactly =
+        Reading.content().with(how.consistency()).withVersion(version).withRange(bytes);
+    try {
+      Found found = below.read(target, exactly, now, admitted -> {});
+      if (found.result() == Found.Result.PART && first.hasSameBody(found.head())) {
+        return Optional.of(found.body());
+      }
+      found.discard();
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.MISSING) {
+        throw failure;
+      }
+    }
+    return Optional.empty();
+  }
+}
