@@ -1,0 +1,88 @@
+package org.martlet.proxyserver;
+
+import com.google.common.base.Ticker;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.ClusterView;
+import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.keymanager.KeyManager;
+import org.martlet.keymanager.KeyManagers;
+import org.martlet.proxyserver.service.keystore.KeyServices;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
+
+/// Connects scope keys with their managers and with the account that stores them. That account has
+/// clients of its own: they encrypt nothing, and do not follow the cluster's `consistency`.
+///
+/// @param missed learns about changes that devices missed
+record KeyWiring(ProxyClusterView cluster, ServiceEnvironment process, BackendConfig backend, MissedCopies missed) {
+  private static final String ACCOUNT = ".encryption";
+
+  /// A proxy's entry names every version in its key files.
+  private static final int MAX_STATE_BYTES = 1 << 20;
+
+  /// @param name tells this process from the others
+  KeyServices open(EncryptionConfig config, String name) {
+    OwnObjects strict = objects(Consistency.STRONG);
+    Map<String, KeyManager> managers = new HashMap<>();
+    config.managers().forEach((manager, place) -> managers.put(manager, KeyManagers.open(manager, place, process.clock())));
+    return new KeyServices(
+        config,
+        managers,
+        new KeyServices.Places(
+            strict.in(ACCOUNT, "keys"),
+            objects(Consistency.AVAILABLE).in(ACCOUNT, "keys"),
+            strict.in(ACCOUNT, "state", MAX_STATE_BYTES)),
+        new KeyServices.Environment(
+            name,
+            process.clock(),
+            Ticker.systemTicker(),
+            new SecureRandom(),
+            task -> Thread.ofVirtual().name("scope-key").start(task),
+            process.meters()));
+  }
+
+  private OwnObjects objects(Consistency consistency) {
+    ClusterView usual = cluster.servers();
+    ClusterView view =
+        new ClusterView(usual.rings(), policies(consistency), usual.hasher(), usual.signature(), usual.reclaimAge());
+    ErrorLimiter limiter = new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
+    return Services.of(
+            ServiceSettings.DEFAULT,
+            new ProxyClusterView(view, cluster.secret(), cluster.sealing(), Set.of()),
+            // The services for clients have metrics of the same names.
+            new ServiceEnvironment(process.client(), process.clock(), process.timestamps(), new SimpleMeterRegistry()),
+            view.client(process.client(), backend, limiter, missed, process.clock()),
+            ScopeKeys.NONE)
+        .own();
+  }
+
+  /// The default becomes the policy with the most replicas: keys must outlive all objects.
+  private StoragePolicies policies(Consistency consistency) {
+    List<StoragePolicy> all = cluster.policies().all();
+    StoragePolicy safest =
+        all.stream()
+            .filter(policy -> !policy.deprecated())
+            .max(Comparator.comparingDouble(this::replicas).thenComparing(StoragePolicy::isDefault))
+            .orElseThrow();
+    return new StoragePolicies(
+        all.stream()
+            .map(one -> new StoragePolicy(one.index(), one.name(), one.equals(safest), one.deprecated(), consistency))
+            .toList());
+  }
+
+  private double replicas(StoragePolicy policy) {
+    RingHolder ring = cluster.servers().rings().objects().get(policy.index());
+    return ring == null ? 0 : ring.current().replicaCount();
+  }
+}

@@ -1,0 +1,154 @@
+package org.martlet.proxyserver.service.keystore;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.FewAtOnce;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.proxyserver.service.scope.MasterKeyName;
+import org.martlet.proxyserver.service.scope.ScopeKeyId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds problems with keys before clients do. Each round tries all master keys of the settings,
+/// the scope keys that have failed, and the next few of all scope keys.
+///
+/// Storage servers that fail are no problem of this kind: `martlet status` knows them.
+///
+/// Threads: any, but one for [#tick] and [#round], which read files.
+public final class KeyWatch {
+  static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeyWatch.class);
+  private static final int KEYS_IN_ROUND = 16;
+  private static final int MAX_PROBLEMS = 16;
+  private static final int AT_ONCE = 4;
+
+  private final EncryptionConfig config;
+  private final KeyObjects objects;
+  private final MasterKeys masters;
+  private final InstantSource clock;
+  private final Set<ScopeKeyId> suspects = ConcurrentHashMap.newKeySet();
+  private volatile List<String> problems = List.of();
+  private volatile Map<MasterKeyName, String> versions = Map.of();
+  private Instant lastRound = Instant.EPOCH;
+  private String after = "";
+  private boolean isInUse;
+
+  KeyWatch(EncryptionConfig config, KeyObjects objects, MasterKeys masters, InstantSource clock) {
+    this.config = config;
+    this.objects = objects;
+    this.masters = masters;
+    this.clock = clock;
+  }
+
+  /// What the last round has found, for operators.
+  public List<String> problems() {
+    return problems;
+  }
+
+  /// The newest version of each master key that has worked in the last round.
+  public Map<MasterKeyName, String> versions() {
+    return versions;
+  }
+
+  void suspect(ScopeKeyId id) {
+    if (suspects.size() < MAX_PROBLEMS) {
+      suspects.add(id);
+    }
+  }
+
+  /// Makes a round if it is due. In between, other proxies learn of a changed key file.
+  void tick() {
+    try {
+      if (Duration.between(lastRound, clock.instant()).abs().compareTo(INTERVAL) >= 0) {
+        round();
+      } else if (isInUse) {
+        masters.roster().announce();
+      }
+    } catch (Failure e) {
+      LOG.debug("keys are not checked: {}", e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.error("keys are not checked", e);
+    }
+  }
+
+  /// A cluster that has never encrypted anything gets no write from this.
+  void round() throws InterruptedException {
+    lastRound = clock.instant();
+    Round round = new Round();
+    FewAtOnce.each(config.masters(), AT_ONCE, round::probe);
+    try {
+      isInUse = isInUse || masters.areInUse();
+      if (isInUse) {
+        FewAtOnce.each(List.copyOf(suspects), AT_ONCE, round::unwrap);
+        List<ScopeKeyId> next = objects.ids(after, KEYS_IN_ROUND);
+        after = next.size() < KEYS_IN_ROUND ? "" : next.getLast().text();
+        FewAtOnce.each(next, AT_ONCE, round::unwrap);
+        masters.roster().announce();
+      }
+    } finally {
+      round.publish();
+    }
+  }
+
+  private final class Round {
+    private final Set<String> found = ConcurrentHashMap.newKeySet();
+    private final Map<MasterKeyName, String> newest = new ConcurrentHashMap<>();
+
+    /// Managers that have taken long to fail. They are not asked for each of their keys.
+    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+    void probe(MasterKeyName master) throws InterruptedException {
+      ask(master, key -> newest.put(key, masters.probe(key).version()));
+    }
+
+    void unwrap(ScopeKeyId id) throws InterruptedException {
+      try {
+        KeyDocument key = objects.readAny(id);
+        if (key.isErased()
+            || ask(key.wrapped().orElseThrow().master(), master -> masters.managers().secretOf(key))) {
+          suspects.remove(id);
+          return;
+        }
+      } catch (KeyProblem problem) {
+        found.add(problem.text());
+      }
+      suspect(id);
+    }
+
+    private boolean ask(MasterKeyName master, FewAtOnce.Task<MasterKeyName> call) throws InterruptedException {
+      if (silent.contains(master.manager())) {
+        return false;
+      }
+      Instant slow = clock.instant().plusSeconds(1);
+      try {
+        call.run(master);
+        return true;
+      } catch (KeyProblem problem) {
+        found.add(problem.text());
+        if (!problem.isLost() && clock.instant().isAfter(slow)) {
+          silent.add(master.manager());
+        }
+        return false;
+      }
+    }
+
+    void publish() {
+      List<String> now = found.stream().sorted().limit(MAX_PROBLEMS).toList();
+      now.stream().filter(one -> !problems.contains(one)).forEach(one -> LOG.warn("{}", one));
+      if (now.isEmpty() && !problems.isEmpty()) {
+        LOG.info("all keys that were tried work again");
+      }
+      versions = Map.copyOf(newest);
+      problems = now;
+    }
+  }
+}
