@@ -1,5 +1,6 @@
 package org.martlet.proxyserver;
 
+import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.RepairHints;
@@ -32,7 +33,8 @@ public final class InventoryReports implements AutoCloseable {
         new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
     StorageCluster storage =
         cluster.servers().client(process.client(), backend, limiter, hints, process.clock());
-    Services services = Services.of(ServiceSettings.DEFAULT, cluster, process, storage);
+    Services services =
+        Services.of(ServiceSettings.DEFAULT, cluster, process, storage, Optional.empty());
     return new InventoryReports(
         hints,
         new Reports(

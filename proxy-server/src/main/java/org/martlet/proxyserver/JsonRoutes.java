@@ -11,6 +11,7 @@ import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.operator.AuditRequests;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
@@ -19,6 +20,7 @@ import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
+import org.martlet.proxyserver.service.keystore.LockedBuckets;
 import org.martlet.proxyserver.swift.Gatekeeper;
 
 /// Puts the parts of the JSON API together.
@@ -70,6 +72,12 @@ final class JsonRoutes {
                 services.layers().tags(),
                 services.uploads(),
                 services.eventReceivers())),
+        EncryptionRequests.PATH,
+        Filter.chain(
+            withSender,
+            new EncryptionRequests(
+                services.encryption(),
+                new LockedBuckets(services.accounts(), services.containers(), process.clock()))),
         IdentityRequests.PATH,
         Filter.chain(withSender, new IdentityRequests(check, sessions.revocations())),
         KeyRequests.PATH,

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.MissedCopies;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -19,14 +21,18 @@ import org.martlet.keymanager.KeyManager;
 import org.martlet.keymanager.KeyManagers;
 import org.martlet.proxyserver.service.keystore.KeyServices;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
 
 /// Connects scope keys with their managers and with the account that stores them. That account has
 /// clients of its own: they encrypt nothing, and do not follow the cluster's `consistency`.
 ///
 /// @param missed learns about changes that devices missed
-record KeyWiring(ProxyClusterView cluster, ServiceEnvironment process, BackendConfig backend, MissedCopies missed) {
-  private static final String ACCOUNT = ".encryption";
+record KeyWiring(
+    ProxyClusterView cluster,
+    ServiceEnvironment process,
+    BackendConfig backend,
+    MissedCopies missed) {
+  static final String ACCOUNT = ".encryption";
+  static final String KEYS = "keys";
 
   /// A proxy's entry names every version in its key files.
   private static final int MAX_STATE_BYTES = 1 << 20;
@@ -35,13 +41,17 @@ record KeyWiring(ProxyClusterView cluster, ServiceEnvironment process, BackendCo
   KeyServices open(EncryptionConfig config, String name) {
     OwnObjects strict = objects(Consistency.STRONG);
     Map<String, KeyManager> managers = new HashMap<>();
-    config.managers().forEach((manager, place) -> managers.put(manager, KeyManagers.open(manager, place, process.clock())));
+    config
+        .managers()
+        .forEach(
+            (manager, place) ->
+                managers.put(manager, KeyManagers.open(manager, place, process.clock())));
     return new KeyServices(
         config,
         managers,
         new KeyServices.Places(
-            strict.in(ACCOUNT, "keys"),
-            objects(Consistency.AVAILABLE).in(ACCOUNT, "keys"),
+            strict.in(ACCOUNT, KEYS),
+            objects(Consistency.AVAILABLE).in(ACCOUNT, KEYS),
             strict.in(ACCOUNT, "state", MAX_STATE_BYTES)),
         new KeyServices.Environment(
             name,
@@ -55,15 +65,22 @@ record KeyWiring(ProxyClusterView cluster, ServiceEnvironment process, BackendCo
   private OwnObjects objects(Consistency consistency) {
     ClusterView usual = cluster.servers();
     ClusterView view =
-        new ClusterView(usual.rings(), policies(consistency), usual.hasher(), usual.signature(), usual.reclaimAge());
-    ErrorLimiter limiter = new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
+        new ClusterView(
+            usual.rings(),
+            policies(consistency),
+            usual.hasher(),
+            usual.signature(),
+            usual.reclaimAge());
+    ErrorLimiter limiter =
+        new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
     return Services.of(
             ServiceSettings.DEFAULT,
             new ProxyClusterView(view, cluster.secret(), cluster.sealing(), Set.of()),
             // The services for clients have metrics of the same names.
-            new ServiceEnvironment(process.client(), process.clock(), process.timestamps(), new SimpleMeterRegistry()),
+            new ServiceEnvironment(
+                process.client(), process.clock(), process.timestamps(), new SimpleMeterRegistry()),
             view.client(process.client(), backend, limiter, missed, process.clock()),
-            ScopeKeys.NONE)
+            Optional.empty())
         .own();
   }
 
@@ -77,7 +94,10 @@ record KeyWiring(ProxyClusterView cluster, ServiceEnvironment process, BackendCo
             .orElseThrow();
     return new StoragePolicies(
         all.stream()
-            .map(one -> new StoragePolicy(one.index(), one.name(), one.equals(safest), one.deprecated(), consistency))
+            .map(
+                one ->
+                    new StoragePolicy(
+                        one.index(), one.name(), one.equals(safest), one.deprecated(), consistency))
             .toList());
   }
 

@@ -22,6 +22,7 @@ import org.martlet.common.runtime.TimestampSource;
 /// @param meters receives the proxy's metrics
 /// @param audit receives changes, log-ins and refusals
 /// @param auditSearch finds them again, with those of other processes
+/// @param host the name of this machine
 /// @param version of this software, for `/info`
 /// @param front puts handlers for requests outside the API in front of the API's handler
 public record ProxyEnvironment(
@@ -33,6 +34,7 @@ public record ProxyEnvironment(
     MeterRegistry meters,
     AuditLog audit,
     AuditSearch auditSearch,
+    String host,
     String version,
     UnaryOperator<HttpHandler> front) {
   ServiceEnvironment services() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +42,8 @@ import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.service.SmallObjects;
+import org.martlet.proxyserver.service.keystore.KeyServices;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +59,7 @@ public final class ProxyServer implements AutoCloseable {
   private final List<HttpServer> ports;
   private final ExecutorService requests;
   private final List<Runnable> stops;
-  private final OwnObjects own;
+  private final Services services;
   private final HttpHandler api;
   private final AccessControl access;
   private final Consumer<ProxyServerConfig> changes;
@@ -65,14 +68,14 @@ public final class ProxyServer implements AutoCloseable {
       List<HttpServer> ports,
       ExecutorService requests,
       List<Runnable> stops,
-      OwnObjects own,
+      Services services,
       HttpHandler api,
       AccessControl access,
       Consumer<ProxyServerConfig> changes) {
     this.ports = List.copyOf(ports);
     this.requests = requests;
     this.stops = stops;
-    this.own = own;
+    this.services = services;
     this.api = api;
     this.access = access;
     this.changes = changes;
@@ -101,8 +104,7 @@ public final class ProxyServer implements AutoCloseable {
     meters.register(storage.withoutMajority());
     meters.register(storage.rows());
     AccessLog accessLog = accessLog(config.clientApi(), process);
-    Services services =
-        Services.of(ServiceSettings.of(config), cluster, process.services(), storage);
+    Services services = services(config, cluster, process, storage, hints);
     AccessControl access =
         AccessControl.of(config, cluster, services, environment(process, requests));
     meters.register(access.users());
@@ -130,11 +132,12 @@ public final class ProxyServer implements AutoCloseable {
       PreviousRings previousRings =
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
+      services.encryption().ifPresent(KeyServices::startWatching);
       return new ProxyServer(
           ports,
           requests,
           List.of(hints::close, previousRings::close),
-          services.own(),
+          services,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,
           changed -> {
@@ -148,6 +151,25 @@ public final class ProxyServer implements AutoCloseable {
       requests.close();
       throw e;
     }
+  }
+
+  private static Services services(
+      ProxyServerConfig config,
+      ProxyClusterView cluster,
+      ProxyEnvironment process,
+      StorageCluster storage,
+      RepairHints hints) {
+    ListenConfig listen = config.listen();
+    String port =
+        listen.port() == 0 ? UUID.randomUUID().toString() : Integer.toString(listen.port());
+    String name = process.host() + "/" + listen.host() + ":" + port;
+    KeyWiring keys = new KeyWiring(cluster, process.services(), config.backend(), hints);
+    return Services.of(
+        ServiceSettings.of(config),
+        cluster,
+        process.services(),
+        storage,
+        config.encryption().map(table -> keys.open(table, name)));
   }
 
   private static Dispatcher.Apis apis(
@@ -251,11 +273,16 @@ public final class ProxyServer implements AutoCloseable {
     return access.sessions().federation();
   }
 
+  /// How this proxy's keys are; does not block.
+  public KeyWatch.Report keyReport() {
+    return services.encryption().map(keys -> keys.watch().report()).orElse(KeyWatch.Report.OFF);
+  }
+
   /// A container for the cluster's own objects, beside those of its users and keys.
   ///
   /// @param maxBytes of one object
   public SmallObjects ownObjects(String container, int maxBytes) {
-    return own.in(AccessKeys.Place.ACCOUNT, container, maxBytes);
+    return services.own().in(AccessKeys.Place.ACCOUNT, container, maxBytes);
   }
 
   /// Stops listening, and gives running requests the drain timeout. Then cuts them off.
@@ -263,6 +290,7 @@ public final class ProxyServer implements AutoCloseable {
   public void close() {
     ports.forEach(HttpServer::close);
     requests.shutdownNow();
+    services.encryption().ifPresent(KeyServices::close);
     stops.forEach(Runnable::run);
   }
 

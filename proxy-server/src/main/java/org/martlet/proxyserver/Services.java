@@ -2,10 +2,12 @@ package org.martlet.proxyserver;
 
 import com.google.common.base.Ticker;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.martlet.clusterclient.backend.ClusterListings;
+import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -22,7 +24,9 @@ import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.hashes.OpenedPages;
+import org.martlet.proxyserver.service.keystore.KeyServices;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.scope.FinalizedKeys;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
 
@@ -41,15 +45,17 @@ record Services(
     BucketNames names,
     OwnObjects own,
     ScopeKeys keys,
+    Optional<KeyServices> encryption,
     Set<String> eventReceivers) {
   static Services of(
       ServiceSettings config,
       ProxyClusterView cluster,
       ServiceEnvironment process,
-      StorageCluster storage) {
-    ScopeKeys keys = ScopeKeys.NONE;
+      StorageCluster storage,
+      Optional<KeyServices> encryption) {
+    ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
-    ListingPages pages = new OpenedPages(majority, keys);
+    ListingPages pages = new OpenedPages(majority, stored);
     LeasedListings leased =
         new LeasedListings(
             new ClusterListings(storage, pages),
@@ -69,7 +75,7 @@ record Services(
     Containers plain =
         new Containers(listingServers, accounts, cache, cluster.policies(), config.accountLimits());
     ObjectAccess access = new ObjectAccess(cache);
-
+    ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
     ObjectLayers layers =
@@ -117,6 +123,16 @@ record Services(
         names,
         own,
         keys,
+        encryption,
         cluster.eventReceivers());
+  }
+
+  private static ScopeKeys finalized(
+      ScopeKeys keys, ProxyClusterView cluster, StorageCluster storage, CachedInfo cache) {
+    return new FinalizedKeys(
+        keys,
+        new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
+        () -> cache.containerInfo(KeyWiring.ACCOUNT, KeyWiring.KEYS).exists(),
+        Ticker.systemTicker());
   }
 }

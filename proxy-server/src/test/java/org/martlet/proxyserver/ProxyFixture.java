@@ -131,6 +131,7 @@ final class ProxyFixture implements AutoCloseable {
                 new SimpleMeterRegistry(),
                 entry -> audited.add(entry.fields()),
                 query -> Optional.of(Map.of("entries", List.copyOf(audited))),
+                "localhost",
                 "test",
                 new HealthPage(new Readiness(), Optional.empty(), Runnable::run)::before));
   }

@@ -10,7 +10,15 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = "Check, rotate, back up and erase the keys of encryption at rest.",
-    subcommands = {})
+    subcommands = {
+      KeyStatusCommand.class,
+      CheckCommand.class,
+      RewrapCommand.class,
+      RotateCommand.class,
+      EraseCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
+    })
 public final class EncryptionCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -4,7 +4,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -14,12 +16,13 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,
 /// because everybody can reach the port of a proxy. The answer has `instance`, `version`,
 /// `started`, `time`, `clients`, which are [ClientFigures], `majorities`, which older releases
-/// lack, and `continued`: when the proxy last went on without a majority, or null.
+/// lack, `continued`: when the proxy last went on without a majority, or null, and `encryption`.
 ///
 /// - Threads: any.
 public final class ProxyPage {
@@ -28,6 +31,7 @@ public final class ProxyPage {
 
   private final ReconContext.Instance instance;
   private final MeterRegistry registry;
+  private final Supplier<Optional<KeyWatch.Report>> keys;
   private final BackendSignature signature;
   private final InstantSource clock;
   private final JsonMapper json = JsonMapper.builder().build();
@@ -39,16 +43,20 @@ public final class ProxyPage {
       String time,
       ClientFigures clients,
       boolean majorities,
-      @Nullable String continued) {}
+      @Nullable String continued,
+      KeyWatch.@Nullable Report encryption) {}
 
   /// @param registry with the proxy's requests
+  /// @param keys empty while the proxy starts
   public ProxyPage(
       ReconContext.Instance instance,
       MeterRegistry registry,
+      Supplier<Optional<KeyWatch.Report>> keys,
       BackendSignature signature,
       InstantSource clock) {
     this.instance = instance;
     this.registry = registry;
+    this.keys = keys;
     this.signature = signature;
     this.clock = clock;
   }
@@ -89,7 +97,8 @@ public final class ProxyPage {
             clock.instant().toString(),
             ClientFigures.of(registry),
             true,
-            continued());
+            continued(),
+            keys.get().orElse(null));
     return new Response(
         200,
         Headers.of("Content-Type", "application/json"),

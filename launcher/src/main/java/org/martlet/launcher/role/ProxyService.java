@@ -4,8 +4,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.HttpHandler;
@@ -15,6 +18,7 @@ import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.launcher.audit.ProcessAudit;
 import org.martlet.launcher.audit.search.ClusterSearch;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.recon.ProxyPage;
@@ -27,6 +31,7 @@ import org.martlet.proxyserver.ProxyEnvironment;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.proxyserver.ServiceEnvironment;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 
 /// Wires the proxy.
 public final class ProxyService {
@@ -63,6 +68,7 @@ public final class ProxyService {
       SharedRuntime runtime,
       String version)
       throws IOException {
+    AtomicReference<@Nullable ProxyServer> started = new AtomicReference<>();
     ProxyServer proxy =
         ProxyServer.start(
             config,
@@ -76,8 +82,13 @@ public final class ProxyService {
                 runtime.metrics().registry(),
                 runtime.audit(),
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
+                ProcessAudit.hostName(),
                 version,
-                front(cluster, runtime)));
+                front(
+                    cluster,
+                    runtime,
+                    () -> Optional.ofNullable(started.get()).map(ProxyServer::keyReport))));
+    started.set(proxy);
     runtime.layout().storedBy(proxy);
     listenAtKeptPort(config.listen(), proxy.http(), runtime);
     return proxy;
@@ -144,7 +155,8 @@ public final class ProxyService {
   }
 
   /// Proxies accept rings, and tell how they are, only if requests are signed.
-  private static UnaryOperator<HttpHandler> front(Cluster cluster, SharedRuntime runtime) {
+  private static UnaryOperator<HttpHandler> front(
+      Cluster cluster, SharedRuntime runtime, Supplier<Optional<KeyWatch.Report>> keys) {
     if (!cluster.signs()) {
       return runtime::front;
     }
@@ -152,6 +164,7 @@ public final class ProxyService {
         new ProxyPage(
             runtime.instance(),
             runtime.metrics().registry(),
+            keys,
             cluster.signature(runtime.clock()),
             runtime.clock());
     return api ->

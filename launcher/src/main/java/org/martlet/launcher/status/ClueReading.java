@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
@@ -14,6 +15,8 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.recon.ProxyPage;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 
 /// Collects the [Clues] from the answers of a survey.
 record ClueReading(Survey survey, Cluster cluster) {
@@ -28,6 +31,7 @@ record ClueReading(Survey survey, Cluster cluster) {
         directories(),
         withoutVote(),
         formats(),
+        keys(),
         layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
         layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND);
   }
@@ -93,6 +97,23 @@ record ClueReading(Survey survey, Cluster cluster) {
         }
       }
     }
+    return found;
+  }
+
+  private Map<String, KeyWatch.Report> keys() {
+    Map<String, KeyWatch.Report> found = new TreeMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              Facts told = Facts.of(reply).at("encryption");
+              if (question.target().equals(ProxyPage.PATH) && told.isThere()) {
+                found.put(
+                    question.server().toString(),
+                    new KeyWatch.Report(
+                        told.text("settings"), told.text("unusedKey"), told.texts("problems")));
+              }
+            });
     return found;
   }
 

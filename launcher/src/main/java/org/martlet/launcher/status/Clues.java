@@ -3,6 +3,7 @@ package org.martlet.launcher.status;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 
 /// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
 ///
@@ -10,6 +11,7 @@ import java.util.Set;
 /// @param directories by `address device`, as far as servers tell
 /// @param withoutVote devices, as `address device`, that do not count towards majorities yet
 /// @param formats the disk formats of object devices, by `address device`, as far as servers tell
+/// @param keys by the address of a proxy, as far as proxies tell
 /// @param pending the changes that wait for `martlet cluster apply`
 record Clues(
     List<Silence> silences,
@@ -17,6 +19,7 @@ record Clues(
     Map<String, Directory> directories,
     Set<String> withoutVote,
     Map<String, Long> formats,
+    Map<String, KeyWatch.Report> keys,
     List<String> pending,
     Remedies remedies) {
 

@@ -29,6 +29,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     lostObjects(found);
+    new KeyWarnings(clues.keys(), found).find();
     if (!found.isHindered()) {
       services(found);
       outbox(found);

@@ -18,8 +18,12 @@ public final class GivenFile {
 
   /// @param what the file in messages
   public static String text(String file, String what) {
+    return text(file, what, MAX_BYTES);
+  }
+
+  public static String text(String file, String what, int maxBytes) {
     try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-      return TextFile.read(in, MAX_BYTES);
+      return TextFile.read(in, maxBytes);
     } catch (IOException e) {
       throw new UserMistake(what + ": " + Failures.reason(e), e);
     }

@@ -107,7 +107,7 @@ public final class UserApi implements AutoCloseable {
     return sender instanceof Sender.WithSecret;
   }
 
-  static ObjectNode object() {
+  public static ObjectNode object() {
     return JsonMapper.shared().createObjectNode();
   }
 
@@ -286,7 +286,7 @@ public final class UserApi implements AutoCloseable {
     return sender.send(proxy, call);
   }
 
-  String ask(String method, String target, String body) throws Refused {
+  public String ask(String method, String target, String body) throws Refused {
     return body(send(new Call(method, target, new Headers(), body)));
   }
 
@@ -302,7 +302,7 @@ public final class UserApi implements AutoCloseable {
     throw new Refused(status, isText ? answer.body().strip() : "the proxy answers " + status);
   }
 
-  JsonNode json(String body) {
+  public JsonNode json(String body) {
     try {
       return JsonMapper.shared().readTree(body);
     } catch (JacksonException e) {

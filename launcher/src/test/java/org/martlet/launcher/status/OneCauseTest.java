@@ -145,7 +145,8 @@ class OneCauseTest {
                 null,
                 List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))));
     Clues clues =
-        new Clues(List.of(), barriers, directories, withoutVote, formats, pending, remedies);
+        new Clues(
+            List.of(), barriers, directories, withoutVote, formats, Map.of(), pending, remedies);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

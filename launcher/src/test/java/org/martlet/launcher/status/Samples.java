@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class Samples {
   static final String NOW = "2026-11-23T10:00:00Z";
   static final Clues NO_CLUES =
-      new Clues(List.of(), Map.of(), Map.of(), Set.of(), Map.of(), List.of(), Remedies.BY_HAND);
+      new Clues(
+          List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Remedies.BY_HAND);
 
   private Samples() {}
 

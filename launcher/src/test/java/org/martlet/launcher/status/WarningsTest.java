@@ -131,6 +131,7 @@ final class WarningsTest {
                       Map.of(),
                       Set.of(),
                       Map.of(),
+                      Map.of(),
                       List.of(),
                       Remedies.BY_HAND),
                   HealthConfig.DEFAULT,

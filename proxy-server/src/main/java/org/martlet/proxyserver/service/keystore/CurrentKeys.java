@@ -51,7 +51,8 @@ record CurrentKeys(
         : follow(scope, pointers.read(name)).orElse(made);
   }
 
-  private Optional<ScopeKeyId> follow(Scope scope, Optional<byte[]> pointer) throws InterruptedException {
+  private Optional<ScopeKeyId> follow(Scope scope, Optional<byte[]> pointer)
+      throws InterruptedException {
     if (pointer.isEmpty()) {
       return Optional.empty();
     }
@@ -70,7 +71,8 @@ record CurrentKeys(
     ScopeKeyId id = ScopeKeyId.random(random);
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     KeyDocument key =
-        masters.wrap(new KeyDocument(id, scope, now, Optional.empty()), secret, config.masterOf(scope));
+        masters.wrap(
+            new KeyDocument(id, scope, now, Optional.empty()), secret, config.masterOf(scope));
     keys.replace(new KeyObjects.Slot(id, Optional.empty()), key);
     Wrapped wrapped = key.wrapped().orElseThrow();
     masters.confirm(wrapped);
@@ -82,8 +84,10 @@ record CurrentKeys(
   ///
   /// @param account empty for all scopes
   /// @return their names
-  List<String> release(Optional<String> account, String after, int limit) throws InterruptedException {
-    List<String> names = pointers.list(account.map(CurrentKeys::prefixOf).orElse(PREFIX), after, limit);
+  List<String> release(Optional<String> account, String after, int limit)
+      throws InterruptedException {
+    List<String> names =
+        pointers.list(account.map(CurrentKeys::prefixOf).orElse(PREFIX), after, limit);
     FewAtOnce.each(names, 8, pointers::delete);
     return names;
   }

@@ -1,9 +1,10 @@
 package org.martlet.proxyserver.service.keystore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.DateTimeException;
 import java.util.function.Function;
 import org.martlet.common.model.Sha256;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.service.keystore;
 
-import java.util.Objects;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -18,10 +18,10 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.proxyserver.service.container.Failure;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.KeyFailure.Reason;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Keeps values for a term, which counts from the start of their load. A lookup in its second half
 /// renews a value in the background. Each name has one load at a time, and a pause after a failure.
@@ -49,7 +49,8 @@ final class KeyCache<K, V> {
   /// @param since when the load of the value began
   /// @param failure of the last load
   /// @param tried when the last load ended
-  private record Entry<V>(@Nullable V value, long since, @Nullable KeyFailure failure, long tried) {}
+  private record Entry<V>(
+      @Nullable V value, long since, @Nullable KeyFailure failure, long tried) {}
 
   private record Load<V>(long began, CompletableFuture<Entry<V>> result) {}
 
@@ -113,7 +114,8 @@ final class KeyCache<K, V> {
       Entry<V> loaded = load(name, load.began);
       entry = loaded;
       // A load that was forgotten meanwhile stores nothing.
-      loads.computeIfPresent(name, (same, latest) -> latest.equals(load) ? store(name, loaded) : latest);
+      loads.computeIfPresent(
+          name, (same, latest) -> latest.equals(load) ? store(name, loaded) : latest);
       if (entries.size() > rules.maxEntries) {
         evict();
       }
@@ -202,7 +204,9 @@ final class KeyCache<K, V> {
   /// Drops what can serve no more.
   void sweep() {
     long now = rules.ticker.read();
-    entries.values().removeIf(entry -> now - entry.since >= longest && now - entry.tried >= PATIENCE);
+    entries
+        .values()
+        .removeIf(entry -> now - entry.since >= longest && now - entry.tried >= PATIENCE);
   }
 
   int size() {

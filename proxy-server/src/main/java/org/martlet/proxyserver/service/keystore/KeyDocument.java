@@ -1,5 +1,8 @@
 package org.martlet.proxyserver.service.keystore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.primitives.Bytes;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
@@ -8,10 +11,8 @@ import org.martlet.common.model.Sha256;
 import org.martlet.proxyserver.service.scope.Scope;
 import org.martlet.proxyserver.service.scope.ScopeKey;
 import org.martlet.proxyserver.service.scope.ScopeKeyId;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import com.google.common.primitives.Bytes;
 
 /// A scope key as the cluster stores it.
 ///
@@ -32,7 +33,9 @@ public record KeyDocument(ScopeKeyId id, Scope scope, Instant created, Optional<
             Documents.text(fields, "container"),
             Documents.text(fields, "kms_key")),
         Instant.parse(Documents.text(fields, "created")),
-        fields.path("erased").booleanValue(false) ? Optional.empty() : Optional.of(Wrapped.of(fields)));
+        fields.path("erased").booleanValue(false)
+            ? Optional.empty()
+            : Optional.of(Wrapped.of(fields)));
   }
 
   public ObjectNode json() {

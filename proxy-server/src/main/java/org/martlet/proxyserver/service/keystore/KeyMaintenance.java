@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
+import org.martlet.proxyserver.service.keystore.KeyObjects.Slot;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.proxyserver.service.scope.Scope;
 import org.martlet.proxyserver.service.scope.ScopeKeyId;
-import org.martlet.proxyserver.service.keystore.KeyObjects.Slot;
 
 /// What operators do with scope keys, a page at a time. Each step can be repeated, through any
 /// proxy. A key that fails does not stop the others.
@@ -24,7 +24,8 @@ public final class KeyMaintenance {
   /// The outcome for one key.
   ///
   /// @param key as it is stored now; empty if it cannot be read
-  public record Result(ScopeKeyId id, Optional<KeyDocument> key, boolean isChanged, Optional<String> problem) {}
+  public record Result(
+      ScopeKeyId id, Optional<KeyDocument> key, boolean isChanged, Optional<String> problem) {}
 
   /// Returns the document that replaces the stored one, if any does.
   @FunctionalInterface
@@ -38,7 +39,12 @@ public final class KeyMaintenance {
   private final CurrentKeys current;
   private final StoredScopeKeys cache;
 
-  KeyMaintenance(EncryptionConfig config, KeyObjects objects, MasterKeys masters, CurrentKeys current, StoredScopeKeys cache) {
+  KeyMaintenance(
+      EncryptionConfig config,
+      KeyObjects objects,
+      MasterKeys masters,
+      CurrentKeys current,
+      StoredScopeKeys cache) {
     this.config = config;
     this.objects = objects;
     this.masters = masters;
@@ -102,7 +108,8 @@ public final class KeyMaintenance {
     if (key.isErased()) {
       return Optional.empty();
     }
-    KeyDocument next = masters.wrap(key, masters.managers().secretOf(key), config.masterOf(key.scope()));
+    KeyDocument next =
+        masters.wrap(key, masters.managers().secretOf(key), config.masterOf(key.scope()));
     Wrapped wrapped = next.wrapped().orElseThrow();
     if (wrapped.hasVersionOf(key.wrapped().orElseThrow())) {
       return Optional.empty();
@@ -202,7 +209,11 @@ public final class KeyMaintenance {
     } catch (KeyProblem problem) {
       return new Result(id, before, false, Optional.of(problem.text()));
     } catch (Failure failure) {
-      return new Result(id, before, false, Optional.of("too few storage servers confirm it: see 'martlet status'"));
+      return new Result(
+          id,
+          before,
+          false,
+          Optional.of("too few storage servers confirm it: see 'martlet status'"));
     }
   }
 

@@ -33,7 +33,12 @@ public final class KeyServices implements AutoCloseable {
   /// @param name tells this proxy from the others; the same after a restart
   /// @param background must accept every task
   public record Environment(
-      String name, InstantSource clock, Ticker ticker, RandomGenerator random, Executor background, MeterRegistry meters) {}
+      String name,
+      InstantSource clock,
+      Ticker ticker,
+      RandomGenerator random,
+      Executor background,
+      MeterRegistry meters) {}
 
   private final EncryptionConfig config;
   private final Managers managers;
@@ -41,17 +46,23 @@ public final class KeyServices implements AutoCloseable {
   private final StoredScopeKeys keys;
   private final KeyMaintenance maintenance;
   private final ScheduledExecutorService watcher =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("key-watch").factory());
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("key-watch").factory());
 
   /// @param clients by the names of the configured managers; closed with this
-  public KeyServices(EncryptionConfig config, Map<String, KeyManager> clients, Places places, Environment process) {
+  public KeyServices(
+      EncryptionConfig config,
+      Map<String, KeyManager> clients,
+      Places places,
+      Environment process) {
     KeyMeters meters = new KeyMeters(process.meters);
     this.config = config;
     this.managers = new Managers(clients, meters);
     KeyObjects objects = new KeyObjects(places.keys, places.anyKeys);
     ProxyRoster roster = new ProxyRoster(places.state, config, process.name, process.clock);
     MasterKeys masters = new MasterKeys(places.state, managers, roster);
-    CurrentKeys current = new CurrentKeys(config, places.state, objects, masters, process.clock, process.random);
+    CurrentKeys current =
+        new CurrentKeys(config, places.state, objects, masters, process.clock, process.random);
     this.watch = new KeyWatch(config, objects, masters, process.clock);
     this.keys = new StoredScopeKeys(config, current, objects, managers, watch::suspect, process);
     this.maintenance = new KeyMaintenance(config, objects, masters, current, keys);

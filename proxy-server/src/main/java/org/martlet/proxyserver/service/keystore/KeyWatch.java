@@ -29,6 +29,14 @@ public final class KeyWatch {
   private static final int MAX_PROBLEMS = 16;
   private static final int AT_ONCE = 4;
 
+  /// What `martlet status` learns from each proxy.
+  ///
+  /// @param settings see [EncryptionConfig#fingerprint]
+  /// @param unusedKey the version of the master key while no witness shows the right one; or empty
+  public record Report(String settings, String unusedKey, List<String> problems) {
+    public static final Report OFF = new Report("off", "", List.of());
+  }
+
   private final EncryptionConfig config;
   private final KeyObjects objects;
   private final MasterKeys masters;
@@ -38,7 +46,7 @@ public final class KeyWatch {
   private volatile Map<MasterKeyName, String> versions = Map.of();
   private Instant lastRound = Instant.EPOCH;
   private String after = "";
-  private boolean isInUse;
+  private volatile boolean isInUse;
 
   KeyWatch(EncryptionConfig config, KeyObjects objects, MasterKeys masters, InstantSource clock) {
     this.config = config;
@@ -55,6 +63,11 @@ public final class KeyWatch {
   /// The newest version of each master key that has worked in the last round.
   public Map<MasterKeyName, String> versions() {
     return versions;
+  }
+
+  public Report report() {
+    return new Report(
+        config.fingerprint(), isInUse ? "" : versions.getOrDefault(config.key(), ""), problems);
   }
 
   void suspect(ScopeKeyId id) {
@@ -114,7 +127,8 @@ public final class KeyWatch {
       try {
         KeyDocument key = objects.readAny(id);
         if (key.isErased()
-            || ask(key.wrapped().orElseThrow().master(), master -> masters.managers().secretOf(key))) {
+            || ask(
+                key.wrapped().orElseThrow().master(), master -> masters.managers().secretOf(key))) {
           suspects.remove(id);
           return;
         }
@@ -124,7 +138,8 @@ public final class KeyWatch {
       suspect(id);
     }
 
-    private boolean ask(MasterKeyName master, FewAtOnce.Task<MasterKeyName> call) throws InterruptedException {
+    private boolean ask(MasterKeyName master, FewAtOnce.Task<MasterKeyName> call)
+        throws InterruptedException {
       if (silent.contains(master.manager())) {
         return false;
       }

@@ -77,7 +77,9 @@ final class Managers implements AutoCloseable {
     } catch (KeyManagerException e) {
       meters.called(Ascii.toLowerCase(e.kind().name()));
       String text = String.valueOf(e.getMessage());
-      throw e.kind() == KeyManagerException.Kind.NO_KEY ? KeyProblem.lost(text) : KeyProblem.refused(text);
+      throw e.kind() == KeyManagerException.Kind.NO_KEY
+          ? KeyProblem.lost(text)
+          : KeyProblem.refused(text);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.service.keystore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -7,7 +9,6 @@ import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.scope.MasterKeyName;
 import org.martlet.proxyserver.service.scope.Scope;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /// Wraps only with master keys that the whole cluster has.
 ///
@@ -51,7 +52,8 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
   }
 
   /// The key under the newest version of a master key. The caller stores it.
-  KeyDocument wrap(KeyDocument key, byte[] secret, MasterKeyName master) throws InterruptedException {
+  KeyDocument wrap(KeyDocument key, byte[] secret, MasterKeyName master)
+      throws InterruptedException {
     Wrapped witness = advance(key.scope(), master);
     Wrapped wrapped = managers.wrap(key.scope(), master, key.labelled(secret));
     if (!wrapped.hasVersionOf(witness)) {
@@ -97,7 +99,8 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
     if (known.isPresent()) {
       if (known.get().isRetired) {
         throw KeyProblem.refused(
-            "a rewrap has moved the scope keys away from the master key " + master
+            "a rewrap has moved the scope keys away from the master key "
+                + master
                 + ": give this proxy the new [encryption], or run 'martlet encryption rewrap' to return");
       }
       managers.unwrap(payer, known.get().wrapped);
@@ -118,7 +121,8 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
     }
   }
 
-  private void retireUnless(Set<MasterKeyName> wanted, Optional<byte[]> stored) throws InterruptedException {
+  private void retireUnless(Set<MasterKeyName> wanted, Optional<byte[]> stored)
+      throws InterruptedException {
     if (stored.isPresent()) {
       Witness known = Witness.parse(stored.get());
       Witness next = new Witness(known.wrapped, !wanted.contains(known.wrapped.master()));

@@ -39,12 +39,17 @@ final class ProxyRoster {
   private record Entry(String proxy, String settings, JsonNode managers) {
     static Entry of(JsonNode fields) {
       return new Entry(
-          Documents.text(fields, "proxy"), Documents.text(fields, "settings"), fields.path("managers"));
+          Documents.text(fields, "proxy"),
+          Documents.text(fields, "settings"),
+          fields.path("managers"));
     }
 
     byte[] bytes() {
       return Documents.bytes(
-          Documents.begin().put("proxy", proxy).put("settings", settings).set("managers", managers));
+          Documents.begin()
+              .put("proxy", proxy)
+              .put("settings", settings)
+              .set("managers", managers));
     }
 
     boolean canUnwrap(Wrapped wrapped) {
@@ -74,7 +79,9 @@ final class ProxyRoster {
   /// Stores this proxy's entry if it has changed or is due. Reads key files.
   void announce() throws InterruptedException {
     ObjectNode managers = JsonMapper.shared().createObjectNode();
-    config.managers().forEach((manager, place) -> heldBy(place).forEach(managers.putArray(manager)::add));
+    config
+        .managers()
+        .forEach((manager, place) -> heldBy(place).forEach(managers.putArray(manager)::add));
     Entry entry = new Entry(name, config.fingerprint(), managers);
     Instant now = clock.instant();
     if (!entry.equals(announced) || !now.isBefore(due)) {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.proxyserver.service.scope.Scope;
 import org.martlet.proxyserver.service.scope.ScopeKey;
 import org.martlet.proxyserver.service.scope.ScopeKeyId;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
-import org.martlet.proxyserver.service.container.KeyFailure;
 
 /// The stored scope keys, behind caches. What the cluster stores is read again after [#RECHECK],
 /// and what key managers unwrap after `key_cache`. So erasure and rotation take effect soon, even
@@ -39,14 +39,16 @@ public final class StoredScopeKeys implements ScopeKeys {
       KeyServices.Environment process) {
     this.config = config;
     KeyCache.Rules ofManagers =
-        new KeyCache.Rules(config.keyCache(), config.keyStale(), MAX_KEYS, process.ticker(), process.background());
+        new KeyCache.Rules(
+            config.keyCache(), config.keyStale(), MAX_KEYS, process.ticker(), process.background());
     Duration term = Comparators.min(RECHECK, config.keyCache());
     Duration stale = config.keyCache().plus(config.keyStale()).minus(term);
     KeyCache.Rules ofCluster =
         new KeyCache.Rules(term, stale, MAX_KEYS, process.ticker(), process.background());
     this.current = new KeyCache<>(currentKeys::of, (scope, id) -> scope.account(), ofCluster);
     this.documents =
-        new KeyCache<>(reporting(objects::readAny, suspects), (id, key) -> key.scope().account(), ofCluster);
+        new KeyCache<>(
+            reporting(objects::readAny, suspects), (id, key) -> key.scope().account(), ofCluster);
     // Not from the cache: its document may be older than a rewrap.
     this.secrets =
         new KeyCache<>(
