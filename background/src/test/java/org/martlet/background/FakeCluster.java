@@ -248,7 +248,7 @@ public final class FakeCluster implements Transport {
       if (!object.isLive()) {
         return Response.empty(404, deleted(object));
       }
-      return read ? object.answer(method.equals("GET")) : post(object, headers);
+      return read ? object.answer(method.equals("GET"), headers) : post(object, headers);
     }
     Timestamp at = Timestamp.parse(headers.getOr("X-Timestamp", ""));
     String condition = headers.get("X-If-Delete-At");

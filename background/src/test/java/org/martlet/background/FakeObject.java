@@ -1,10 +1,19 @@
 package org.martlet.background;
 
+import com.google.common.primitives.Bytes;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Random;
 import java.util.TreeMap;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ManifestAppendix;
 
 /// One object on one device, by the object server's rules: three registers and a join.
 public final class FakeObject {
@@ -49,7 +58,20 @@ public final class FakeObject {
     }
   }
 
-  Response answer(boolean withBody) {
+  /// Makes it look as a proxy with keys stores it: noise, and for a manifest the appendix.
+  public void encrypt() throws IOException {
+    byte[] noise = new byte[body.length + 16];
+    new Random(1).nextBytes(noise);
+    boolean isManifest = headers.containsKey(Attributes.SLO_FLAG);
+    body = isManifest ? Bytes.concat(noise, ManifestAppendix.of(body)) : noise;
+    headers.put(Attributes.CRYPTO, "opaque");
+  }
+
+  Response answer(boolean withBody, Headers request) {
+    if (headers.containsKey(Attributes.CRYPTO)
+        && !request.contains(BackendHeaders.KNOWS_ENCRYPTION)) {
+      return Response.empty(501);
+    }
     Headers told = new Headers();
     headers.forEach(told::set);
     told.set("Content-Type", type)
@@ -61,6 +83,12 @@ public final class FakeObject {
       told.set("X-Backend-Crc32c", "00000000");
     } else {
       told.set("Content-Length", body.length);
+    }
+    if (RangeSelection.of(request.get("Range"), body.length)
+        instanceof RangeSelection.Parts parts) {
+      ByteRange part = parts.ranges().getFirst();
+      return new Response(
+          206, told, Body.of(Arrays.copyOfRange(body, (int) part.start(), (int) part.end())));
     }
     return new Response(200, told, withBody ? Body.of(body) : Body.empty());
   }

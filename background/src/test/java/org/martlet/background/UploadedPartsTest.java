@@ -154,4 +154,24 @@ class UploadedPartsTest {
     }
     assertThat(there()).hasSize(3);
   }
+
+  @Test
+  void anEncryptedUploadKeepsItsPartsAndItsObjectThoseThatItNames() throws Exception {
+    ObjectPath object = ObjectPath.object(ACCOUNT, "photos", "key");
+    open();
+    for (int device : PRIMARIES) {
+      cluster.on(device, 0, UPLOAD).encrypt();
+      cluster.on(device, 0, part("id/bytes/2")).encrypt();
+    }
+    passes(5);
+    assertThat(there()).hasSize(3);
+
+    finish(object);
+    for (int device : PRIMARIES) {
+      cluster.on(device, 0, object).encrypt();
+    }
+    end();
+    passes(6);
+    assertThat(there()).containsExactly("id/bytes/1");
+  }
 }

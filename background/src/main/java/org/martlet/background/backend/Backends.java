@@ -16,6 +16,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.RangeRequest;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -113,7 +114,12 @@ public final class Backends {
   ///
   /// @throws ReplicaFault also if the device is unavailable, or refuses the request
   public ObjectHead head(RingDevice device, Place object) throws ReplicaFault {
-    return ask(device, object, "HEAD", selection(object)).head();
+    Reply reply = ask(device, object, "HEAD", selection(object));
+    if (!reply.isSuccess() && reply.status() != 404) {
+      throw new ReplicaFault(
+          ReplicaFault.Kind.PROTOCOL, name(device) + ": it answered " + reply.status());
+    }
+    return reply.head();
   }
 
   /// The same with the body, which the caller reads or closes.
@@ -121,8 +127,17 @@ public final class Backends {
     return open(device, object, "GET", "", selection(object), Body.empty());
   }
 
+  /// The same with only the last bytes of the stored body.
+  public Response getLast(RingDevice device, Place object, long bytes) throws ReplicaFault {
+    Headers headers = selection(object).set(RangeRequest.HEADER, "bytes=-" + bytes);
+    return open(device, object, "GET", "", headers, Body.empty());
+  }
+
   private static Headers selection(Place object) {
-    Headers headers = ofPolicy(object.policy()).set(BackendHeaders.OPEN_EXPIRED, "true");
+    Headers headers =
+        ofPolicy(object.policy())
+            .set(BackendHeaders.OPEN_EXPIRED, "true")
+            .set(BackendHeaders.KNOWS_ENCRYPTION, "true");
     object
         .version()
         .ifPresent(version -> headers.set(BackendHeaders.OBJECT_VERSION, version.toString()));

@@ -1,6 +1,7 @@
 package org.martlet.background.segments;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,22 +15,20 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ManifestAppendix;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.SegmentNames;
 import org.martlet.common.ring.RingDevice;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.MappingIterator;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Reads the references of an object: the entries of a static large object, the prefix of a dynamic
 /// one, or the target of a link.
 ///
-/// It reads the object from a device whose copy is at least as new as the listing says.
+/// It reads the object from a device whose copy is at least as new as the listing says. It needs no
+/// key: prefixes and targets are never encrypted, and an encrypted manifest has a
+/// [ManifestAppendix].
 ///
 /// - Threads: any; blocks.
 final class ReferenceReader {
-  private static final ObjectReader ENTRIES = new JsonMapper().readerFor(ObjectNode.class);
 
   private final Backends backends;
 
@@ -107,41 +106,73 @@ final class ReferenceReader {
 
   /// @param encoded `container/name`, percent-encoded
   private static Optional<Reference> reference(String encoded, boolean isPrefix) {
-    return PercentCoding.decodeName(encoded).flatMap(text -> reference(text, 0, isPrefix));
-  }
-
-  private static Optional<Reference> reference(String text, int from, boolean isPrefix) {
-    int slash = text.indexOf('/', from);
-    return slash <= from
+    String text = PercentCoding.decodeName(encoded).orElse("");
+    int slash = text.indexOf('/');
+    return slash <= 0
         ? Optional.empty()
-        : Optional.of(
-            new Reference(text.substring(from, slash), text.substring(slash + 1), isPrefix));
+        : Optional.of(new Reference(text.substring(0, slash), text.substring(slash + 1), isPrefix));
   }
 
   private void readManifest(Place place, Copy copy, Consumer<Reference> to) throws ReplicaFault {
-    Response answer = backends.get(copy.device, place);
-    try (BlockingBody body = new BlockingBody(answer.body())) {
-      if (answer.status() != 200 || !answer.headers().contains(Attributes.SLO_FLAG)) {
-        throw new ReplicaFault(
-            ReplicaFault.Kind.UNAVAILABLE, place.path() + " changes while it is read");
+    Consumer<SegmentNames.Name> names =
+        name -> to.accept(new Reference(name.container(), name.object(), false));
+    try {
+      if (copy.head.attributes().contains(Attributes.CRYPTO)) {
+        readAppendix(place, copy, names);
+        return;
       }
-      try (MappingIterator<ObjectNode> entries = ENTRIES.readValues(body.stream())) {
-        while (entries.hasNextValue()) {
-          ObjectNode entry = entries.nextValue();
-          if (!entry.has("data")) {
-            String name = entry.path("name").asString("");
-            to.accept(
-                reference(name, 1, false)
-                    .filter(found -> name.startsWith("/"))
-                    .orElseThrow(() -> new IOException("an entry names no object")));
-          }
-        }
+      Response answer = backends.get(copy.device, place);
+      try (BlockingBody body = content(place, answer, 200)) {
+        SegmentNames.read(body.stream(), answer.body().length(), names);
+        // Reads the end, so that the connection can be reused.
+        body.read().release();
       }
-    } catch (JacksonException | IOException e) {
+    } catch (IOException e) {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNREACHABLE,
           Backends.name(copy.device) + ": the manifest " + place.path() + " cannot be read",
           e);
     }
+  }
+
+  /// If another manifest replaces this one between the two reads, its footer differs, or its list
+  /// begins at the same distance from the end.
+  private void readAppendix(Place place, Copy copy, Consumer<SegmentNames.Name> to)
+      throws ReplicaFault, IOException {
+    int length;
+    try (BlockingBody footer = ending(place, copy, 0)) {
+      length = listLength(footer.stream());
+    }
+    try (BlockingBody appendix = ending(place, copy, length)) {
+      InputStream bytes = appendix.stream();
+      SegmentNames.read(bytes, length, to);
+      if (listLength(bytes) != length) {
+        throw changed(place);
+      }
+    }
+  }
+
+  /// The footer, and so many bytes before it.
+  private BlockingBody ending(Place place, Copy copy, long before) throws ReplicaFault {
+    return content(
+        place, backends.getLast(copy.device, place, before + ManifestAppendix.FOOTER_BYTES), 206);
+  }
+
+  private static int listLength(InputStream footer) throws IOException {
+    return ManifestAppendix.listLength(footer.readNBytes(ManifestAppendix.FOOTER_BYTES + 1));
+  }
+
+  private static BlockingBody content(Place place, Response answer, int status)
+      throws ReplicaFault {
+    if (answer.status() != status || !answer.headers().contains(Attributes.SLO_FLAG)) {
+      answer.body().close();
+      throw changed(place);
+    }
+    return new BlockingBody(answer.body());
+  }
+
+  private static ReplicaFault changed(Place place) {
+    return new ReplicaFault(
+        ReplicaFault.Kind.UNAVAILABLE, place.path() + " changes while it is read");
   }
 }

@@ -3,9 +3,11 @@ package org.martlet.background.segments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,7 +17,9 @@ import org.martlet.background.FakeClock;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.FakeListings;
 import org.martlet.background.FakeObject;
+import org.martlet.background.backend.Transport;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -76,8 +80,12 @@ class SegmentScanTest {
   }
 
   private SegmentScan scan() throws ReplicaFault {
+    return scan(listings);
+  }
+
+  private SegmentScan scan(Transport transport) throws ReplicaFault {
     return SegmentScan.of(
-            cluster.backends(listings), ObjectPath.container(ACCOUNT, "parts"), 1, clock)
+            cluster.backends(transport), ObjectPath.container(ACCOUNT, "parts"), 1, clock)
         .orElseThrow();
   }
 
@@ -214,5 +222,62 @@ class SegmentScanTest {
     assertThat(scan.keepsVersions()).isTrue();
     assertThatThrownBy(() -> scan.remove(segment -> true))
         .isInstanceOf(IllegalStateException.class);
+  }
+
+  private void encrypt(ObjectPath... paths) throws IOException {
+    for (ObjectPath path : paths) {
+      for (int device : PRIMARIES) {
+        cluster.on(device, 0, path).encrypt();
+      }
+    }
+  }
+
+  @Test
+  void encryptedObjectsKeepTheirSegmentsAndEncryptedOrphansGo() throws Exception {
+    manifest(film("static"), WRITTEN, "a/1", "nested");
+    manifest(parts("nested"), WRITTEN, "a/2");
+    put(film("dynamic"), WRITTEN);
+    attribute(film("dynamic"), "X-Object-Manifest", "parts/%C3%BC/");
+    put(film("link"), WRITTEN);
+    attribute(film("link"), "X-Object-Sysmeta-Symlink-Target", "parts/b/1");
+    encrypt(film("static"), parts("nested"), film("dynamic"), film("link"), parts("a/3"));
+    SegmentScan scan = scan();
+
+    assertThat(found(scan)).containsExactly("a/3", "b/2", "b/3");
+    assertThat(scan.remove(segment -> true).segments()).isEqualTo(3);
+  }
+
+  @Test
+  void aManifestThatIsCutOffAnywhereStopsTheScan() throws Exception {
+    for (boolean isEncrypted : List.of(false, true)) {
+      manifest(film("static"), WRITTEN, "a/1");
+      if (isEncrypted) {
+        encrypt(film("static"));
+      }
+      byte[] whole = cluster.on(0, 0, film("static")).body;
+      for (int length = 0; length < whole.length; length += 7) {
+        byte[] cut = Arrays.copyOf(whole, length);
+        PRIMARIES.forEach(device -> cluster.on(device, 0, film("static")).body = cut);
+
+        assertThatThrownBy(() -> found(scan()), "%d bytes", length)
+            .isInstanceOf(ReplicaFault.class);
+      }
+    }
+  }
+
+  @Test
+  void anObjectThatDevicesRefuseToShowStopsTheScan() throws Exception {
+    manifest(film("static"), WRITTEN, "a/1");
+    for (int status : List.of(400, 403, 409, 412, 501)) {
+      Transport refusing =
+          (device, request) ->
+              request.rawPath().endsWith("/films/static")
+                  ? Response.empty(status)
+                  : listings.send(device, request);
+      SegmentScan scan = scan(refusing);
+
+      assertThatThrownBy(() -> found(scan), "status %d", status).isInstanceOf(ReplicaFault.class);
+      assertThat(scan.remove(segment -> true).segments()).isZero();
+    }
   }
 }
