@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Containers;
@@ -29,6 +31,7 @@ import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Renames objects within an account: stores the same object under the new name, with all its
 /// attributes, tags, ACL and encryption, and then deletes the old name. Links and manifests stay
@@ -111,6 +114,7 @@ public final class ObjectRenames {
     }
     if (!stays) {
       ObjectAcls.in(attributes).ifPresent(there::mayHave);
+      mustNotStayPlain(source, there);
     }
     if (Audience.of(there, to, attributes).exceeds(Audience.of(here, from, attributes))) {
       throw conflict(
@@ -120,12 +124,28 @@ public final class ObjectRenames {
     }
   }
 
+  /// A rename does not touch parts, so the new container's default would not reach them.
+  private static void mustNotStayPlain(Found source, ContainerInfo there) {
+    if (Attributes.isMadeOfParts(source.attributes())
+        && source.encryption().equals(Encryption.NONE)) {
+      BucketEncryption.Mode mode = BucketEncryption.of(there).mode();
+      if (mode == BucketEncryption.Mode.SERVER_KEY || mode == BucketEncryption.Mode.KMS) {
+        throw conflict(
+            name(source.path())
+                + " has parts that are not encrypted, but the other container has a default"
+                + " encryption. Copy it, and delete it.");
+      }
+    }
+  }
+
   /// Judges all effects before the first one happens, and names the right that is missing.
   private void mustBeAllowed(Caller caller, Found source, ObjectPath to) {
     Tags tags = ObjectTags.in(source.attributes());
     List<Effect> effects =
         new ArrayList<>(
-            ObjectEffects.ofWrite(to, source.attributes(), access.writable(caller, to)));
+            ObjectEffects.keeping(
+                ObjectEffects.ofWrite(to, source.attributes(), access.writable(caller, to)),
+                source.encryption()));
     effects.add(Effect.of(Action.DELETE_OBJECT, source.path()));
     for (Effect effect : effects) {
       must(caller, effect, access.containerOf(effect.path()));

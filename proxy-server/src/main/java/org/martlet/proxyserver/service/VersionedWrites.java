@@ -85,7 +85,7 @@ final class VersionedWrites extends ObjectLayer {
   private void checkEarly(FollowUp inner, ObjectPath path, Optional<WriteCondition> condition)
       throws InterruptedException {
     if (condition.isPresent()) {
-      Reading how = condition.get().comparesEtag() ? HEAD.withoutCustomerKey() : HEAD;
+      Reading how = condition.get().needsKeys() ? HEAD.withoutCustomerKey() : HEAD;
       condition.get().mustHold(current(inner, path, how));
     }
   }
