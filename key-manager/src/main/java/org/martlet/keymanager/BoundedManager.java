@@ -23,7 +23,7 @@ import org.martlet.keymanager.KeyManagerException.Kind;
 ///   platform threads. A hung disk or server holds only these.
 final class BoundedManager implements KeyManager {
   static final int RUNNING = 8;
-  static final int WAITING = 256;
+  private static final int WAITING = 256;
   private static final List<Duration> PAUSES =
       List.of(Duration.ofMillis(25), Duration.ofMillis(100), Duration.ofMillis(400));
   private static final Duration LAST_RETRY = Duration.ofSeconds(2);

@@ -17,7 +17,7 @@ import java.util.Optional;
 ///   big-endian (KMIP 1.2, section 9.1).
 /// - Errors: an [IOException] for whatever is malformed or missing.
 final class Ttlv {
-  static final int MAX_BYTES = 64 * 1024;
+  private static final int MAX_BYTES = 64 * 1024;
   private static final int HEAD = 8;
   private static final int STRUCTURE = 1;
   private static final int INTEGER = 2;

@@ -16,12 +16,6 @@ record VaultConfig(URI url, ProviderLink link, Optional<String> namespace, Strin
     implements KeyManagerConfig {
   private static final String NAME = "\\w([\\w.-]{0,126}\\w)?";
 
-  private enum Method {
-    TOKEN,
-    APPROLE,
-    KUBERNETES
-  }
-
   /// How Martlet gets a token.
   sealed interface Auth {}
 
@@ -47,24 +41,25 @@ record VaultConfig(URI url, ProviderLink link, Optional<String> namespace, Strin
     return new VaultConfig(Servers.version1(link, url), link, namespace, mount, auth);
   }
 
+  /// The keys that are set choose the method.
   private static Auth auth(ConfigTable table) {
-    return switch (table.choice("auth", Method.TOKEN)) {
-      case TOKEN -> new Token(VaultCredential.read(table, "token"));
-      case APPROLE ->
-          new LogIn(
-              path(table, "auth_mount", table.text("auth_mount", "approle")),
-              "role_id",
-              table.requiredText("role_id"),
-              "secret_id",
-              VaultCredential.read(table, "secret_id"));
-      case KUBERNETES ->
-          new LogIn(
-              path(table, "auth_mount", table.text("auth_mount", "kubernetes")),
-              "role",
-              table.requiredText("role"),
-              "jwt",
-              new VaultCredential.InFile(table.requiredPath("jwt_file")));
-    };
+    if (table.has("role_id") || table.has("secret_id") || table.has("secret_id_file")) {
+      return new LogIn(
+          path(table, "auth_mount", table.text("auth_mount", "approle")),
+          "role_id",
+          table.requiredText("role_id"),
+          "secret_id",
+          VaultCredential.read(table, "secret_id"));
+    }
+    if (table.has("role") || table.has("jwt_file")) {
+      return new LogIn(
+          path(table, "auth_mount", table.text("auth_mount", "kubernetes")),
+          "role",
+          table.requiredText("role"),
+          "jwt",
+          new VaultCredential.InFile(table.requiredPath("jwt_file")));
+    }
+    return new Token(VaultCredential.read(table, "token"));
   }
 
   /// Vault's own lists show paths with a slash at the end.

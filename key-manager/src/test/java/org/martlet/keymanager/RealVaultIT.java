@@ -67,9 +67,7 @@ class RealVaultIT extends VaultContract<RealVault> {
               "token_policies",
               "martlet"));
       Path file = Files.writeString(files.resolve("jwt"), jwt);
-      assertWorks(
-          open(
-              server.address() + "auth = 'kubernetes'\nrole = 'proxy'\njwt_file = '" + file + "'"));
+      assertWorks(open(server.address() + "role = 'proxy'\njwt_file = '" + file + "'"));
     }
   }
 }

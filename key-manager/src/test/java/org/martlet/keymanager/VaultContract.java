@@ -12,8 +12,7 @@ import org.martlet.keymanager.KeyManagerException.Kind;
 /// What Vault and its double do beyond other managers.
 abstract class VaultContract<V extends TestVault> extends ManagerContract<V> {
   String appRole(String secretId) {
-    return server.address()
-        + "auth = 'approle'\nrole_id = 'martlet-role'\nsecret_id = '%s'".formatted(secretId);
+    return server.address() + "role_id = 'martlet-role'\nsecret_id = '%s'".formatted(secretId);
   }
 
   @Test
