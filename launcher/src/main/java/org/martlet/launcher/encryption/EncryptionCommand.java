@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
       EraseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      KeyFileCommand.class,
     })
 public final class EncryptionCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
