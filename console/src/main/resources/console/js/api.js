@@ -129,6 +129,17 @@ export function inWords(status) {
   }
 }
 
+// The header by which the server says that it lacks the key of a file, and its values in words.
+export const KEY_PROBLEM = 'x-encryption-problem';
+export function keyProblem(value) {
+  switch (value) {
+    case 'customer-key': return 'The file is encrypted with its uploader’s own key (SSE-C). Only an S3 client with that key can read it.';
+    case 'key-unavailable': return 'The encryption key is not available at the moment. If this lasts, ask an operator to check the key manager.';
+    case 'key-lost': return 'The encryption key is lost or was destroyed. An operator can find out more.';
+    default: return '';
+  }
+}
+
 // Sends a request to the API. Throws an error with a message if the request fails with a status that is not expected.
 /** @type {(method: string, path: string, options?: RequestInit & {expect?: number[]}, again?: boolean) => Promise<Response>} */
 export async function ask(method, path, { headers = {}, body, expect = [], signal, redirect } = {}, again = true) {
@@ -152,6 +163,7 @@ export async function ask(method, path, { headers = {}, body, expect = [], signa
 
 // The server's own sentence, for refusals that can have many reasons.
 async function reason(answer) {
+  if (answer.headers.has(KEY_PROBLEM)) return keyProblem(answer.headers.get(KEY_PROBLEM));
   if (![400, 403, 409, 501].includes(answer.status) || !answer.headers.get('content-type')?.startsWith('text/plain')) return '';
   return shown((await answer.text().catch(() => '')).trim());
 }
@@ -176,7 +188,12 @@ export function fromField(value) {
   }
 }
 
-export const save = async (path, version) => saveFrom(await ticket(path) + (version ? '?version-id=' + encodeURIComponent(version) : ''));
+export async function save(path, version) {
+  const query = version ? '?version-id=' + encodeURIComponent(version) : '';
+  // Of a download, the browser would only say that it has failed.
+  await ask('HEAD', path + query);
+  saveFrom(await ticket(path) + query);
+}
 
 // Saves files and folders of one folder as a ZIP.
 export async function saveZip(account, container, folder, names) {

@@ -1,6 +1,6 @@
 // Uploads one file, and compares the stored content with it. Large files are sent in segments, with the same names as
 // those of `swift upload`. So anybody who has the file can continue an interrupted upload, even on another computer.
-import { ask, check, inWords, list, pathOf, Refusal, resume, who } from './api.js';
+import { ask, check, inWords, KEY_PROBLEM, keyProblem, list, pathOf, Refusal, resume, who } from './api.js';
 import { md5 } from './digest.js';
 import { shown } from './words.js';
 
@@ -20,7 +20,7 @@ function put(path, body, headers, progress, signal) {
     request.upload.onprogress = event => progress(event.loaded);
     request.onload = () => {
       if (request.status < 300) return resolve((request.getResponseHeader('ETag') ?? '').replaceAll('"', ''));
-      const refusal = new Refusal(request.status, inWords(request.status));
+      const refusal = new Refusal(request.status, keyProblem(request.getResponseHeader(KEY_PROBLEM)) || inWords(request.status));
       refusal.wait = Number(request.getResponseHeader('Retry-After')) || 0;
       reject(refusal);
     };
@@ -47,8 +47,9 @@ async function compared(path, body, headers, progress, signal) {
   }
 }
 
+// Empty if there is no file that the user can read: it may also have SSE-C, or a key that is lost.
 async function stored(path, signal) {
-  const { headers } = await ask('HEAD', path, { headers: { 'X-Newest': 'true' }, expect: [403, 404], signal });
+  const { headers } = await ask('HEAD', path, { headers: { 'X-Newest': 'true' }, expect: [400, 403, 404, 409], signal });
   return (headers.get('ETag') ?? '').replaceAll('"', '');
 }
 

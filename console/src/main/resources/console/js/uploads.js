@@ -106,7 +106,7 @@ async function besides({ account, container, name }, taken) {
   for (let n = 2; ; n++) {
     const other = `${name.slice(0, dot)} (${n})${name.slice(dot)}`;
     if (taken.has(other)) continue;
-    if ((await ask('HEAD', pathOf(account, container, other), { expect: [404] })).status === 404) return other;
+    if ((await ask('HEAD', pathOf(account, container, other) + '?details', { expect: [404] })).status === 404) return other;
   }
 }
 

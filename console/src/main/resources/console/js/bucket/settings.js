@@ -12,6 +12,7 @@ import { link } from '../place.js';
 import { count, shown, sizeText } from '../words.js';
 import { acl, ownership, publicAccessBlock } from './acl.js';
 import { cors } from './cors.js';
+import { encryption } from './encryption.js';
 import { events } from './events.js';
 import { Access, nullIfForbidden, summaryOf } from './grantees.js';
 import { inventory } from './inventory.js';
@@ -29,7 +30,7 @@ import { website } from './website.js';
 
 const GROUPS = [
   { title: 'Access', settings: [acl, policy, publicAccessBlock, ownership] },
-  { title: 'Keeping and removing', settings: [versioning, objectLock, lifecycle, quota] },
+  { title: 'Keeping and removing', settings: [encryption, versioning, objectLock, lifecycle, quota] },
   { title: 'Browsers and other programs', settings: [website, cors, events, inventory] },
   { title: 'Labels', settings: [tags, metadata] },
 ];

@@ -1,7 +1,7 @@
 // @ts-check
 // Shows one file, and what the user can do with it.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { ask, pathOf, save, who } from '../api.js';
+import { ask, KEY_PROBLEM, pathOf, save, who } from '../api.js';
 import { copyRow, renameRow, Share } from '../commands.js';
 import { deleteRows } from '../deleting.js';
 import { html, Icon } from '../html.js';
@@ -11,6 +11,7 @@ import { link } from '../place.js';
 import { rulesOf } from '../readers.js';
 import { lastPart, moment, shown, sizeText, when } from '../words.js';
 import { Acl } from './acl.js';
+import { Encryption, WithoutKey } from './encryption.js';
 import { Lock } from './lock.js';
 import { Expiry, Metadata } from './metadata.js';
 import { exactly } from './model.js';
@@ -35,11 +36,11 @@ async function look({ account, container, name }) {
   const hasVersions = settings.has('x-versions-enabled') || version !== undefined;
   // Only owners learn the rules.
   const locks = settings.has('x-container-rules') ? rulesOf(settings).includes('object-lock') : hasVersions;
-  return { path, exists: ok, headers, own, version, hasVersions, locks };
+  return { path, exists: ok, isReadable: ok && !headers.has(KEY_PROBLEM), headers, own, version, hasVersions, locks };
 }
 
 /** @param {{file: StoredFile, seen: Seen, changed: () => unknown}} props */
-function Facts({ file, seen: { path, headers, own, version, locks }, changed }) {
+function Facts({ file, seen: { path, headers, own, version, locks, isReadable }, changed }) {
   const bytes = Number(headers.get('content-length')), seconds = Number(headers.get('x-object-written'));
   const written = seconds ? new Date(seconds * 1000) : moment(headers.get('last-modified'));
   const isLarge = headers.has('x-static-large-object') || headers.has('x-object-manifest');
@@ -48,24 +49,27 @@ function Facts({ file, seen: { path, headers, own, version, locks }, changed }) 
     <dd>${sizeText(bytes)}${bytes > 999 && html` <span class="soft">(${bytes.toLocaleString()} bytes)</span>`}</dd>
     <dt>Changed</dt><dd title=${exactly(written)}>${when(written)}</dd>
     <dt>Type</dt><dd>${headers.get('content-type')}</dd>
-    <dt>${isLarge ? 'ETag' : 'MD5'}</dt><dd class="mono">${headers.get('etag')?.replaceAll('"', '')}</dd>
+    ${isReadable && html`<dt>${isLarge ? 'ETag' : 'MD5'}</dt>
+      <dd class="mono">${headers.get('etag')?.replaceAll('"', '')}</dd>`}
+    <${Encryption} headers=${headers} />
     <${Expiry} path=${path} headers=${own} changed=${changed} />
     <${Acl} file=${file} headers=${headers} changed=${changed} />
     <${Tags} file=${file} changed=${changed} />
     ${locks && html`<${Lock} file=${{ ...file, version }} />`}
     ${who()?.operator && html`<dt>Replicas</dt><dd><a href=${where}>Which disks have it?</a></dd>`}</dl>
-    <${Metadata} path=${path} headers=${own} changed=${changed} />`;
+    ${isReadable && html`<${Metadata} path=${path} headers=${own} changed=${changed} />`}`;
 }
 
-/** @param {{context: Context, name: string}} props */
-function Buttons({ context, name }) {
+/** @param {{context: Context, name: string, isReadable: boolean}} props */
+function Buttons({ context, name, isReadable }) {
   const { run, fault } = useAction(), row = { name };
   const download = () => save(pathOf(context.account, context.container, name));
+  const remove = html`<button class="quiet danger" onClick=${() => deleteRows(context, [row])}>Delete</button>`;
+  if (!isReadable) return html`<div class="acts second">${remove}</div>`;
   return html`<div class="acts"><button class="main" onClick=${() => run(download)}><${Icon} name="down" />Download<//>
       <button onClick=${() => open(Share, { context, name })}><${Icon} name="link" />Share link</button></div>
     <div class="acts second"><button class="quiet" onClick=${() => renameRow(context, row)}>Rename or move</button>
-      <button class="quiet" onClick=${() => copyRow(context, row)}>Copy</button>
-      <button class="quiet danger" onClick=${() => deleteRows(context, [row])}>Delete</button></div>
+      <button class="quiet" onClick=${() => copyRow(context, row)}>Copy</button>${remove}</div>
     ${fault && html`<p class="wrong" role="alert">${fault}</p>`}`;
 }
 
@@ -89,8 +93,10 @@ export function Details({ context, name, listed, close, enlarge, refresh }) {
   const show = seen => {
     const content = `${seen.version} ${seen.headers.get('x-object-written')} ${seen.headers.get('etag')}`;
     return html`${seen.exists ? html`
-      <${Preview} key=${'preview ' + content} path=${seen.path} name=${name} headers=${seen.headers} />
-      <${Buttons} context=${context} name=${name} />
+      ${seen.isReadable
+    ? html`<${Preview} key=${'preview ' + content} path=${seen.path} name=${name} headers=${seen.headers} />`
+    : html`<${WithoutKey} headers=${seen.headers} reload=${state.reload} />`}
+      <${Buttons} context=${context} name=${name} isReadable=${seen.isReadable} />
       <${Facts} key=${content} file=${file} seen=${seen} changed=${changed} />`
     : html`<p role="alert">This file is not there any more.</p>`}
     ${seen.hasVersions && html`<${Versions} file=${file} seen=${seen} locks=${seen.locks} changed=${changed} />`}`;
@@ -98,7 +104,8 @@ export function Details({ context, name, listed, close, enlarge, refresh }) {
   return html`<aside class="facts" aria-label="Details"
     onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Escape' && close()}>
     <header><h2>${shown(lastPart(name))}</h2>
-      ${state.value?.exists && html`<button class="quiet" title="Large preview (Space)" onClick=${enlarge}>View<//>`}
+      ${state.value?.isReadable && html`<button class="quiet" title="Large preview (Space)"
+        onClick=${enlarge}>View<//>`}
       <button class="quiet icon" onClick=${close} aria-label="Close details"><${Icon} name="close" /></button></header>
     <${Loaded} state=${state} what="the file">${show}<//></aside>`;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // What a POST changes of a file: its metadata, and the date on which it is deleted.
 import { useState } from 'preact/hooks';
-import { ask } from '../api.js';
+import { ask, KEY_PROBLEM } from '../api.js';
 import { Change } from '../dialogs.js';
 import { change, metadata } from '../fields.js';
 import { html } from '../html.js';
@@ -56,6 +56,7 @@ export function Expiry({ path, headers, changed }) {
   const rule = shown(decodeURIComponent(headers.get('x-object-lifecycle-rule') ?? ''));
   return html`<dt>Expires</dt><dd>${first ? when(new Date(first * 1000)) : 'never'}
     ${isRuled ? `, by the lifecycle rule “${rule}” ` : ' '}
-    <button class="text" onClick=${async () => await open(EditExpiry, { path, headers }) && changed()}>
-      ${isRuled ? 'Set an earlier date' : own ? 'Change' : 'Set a date'}</button></dd>`;
+    ${!headers.has(KEY_PROBLEM) && html`<button class="text"
+      onClick=${async () => await open(EditExpiry, { path, headers }) && changed()}>
+      ${isRuled ? 'Set an earlier date' : own ? 'Change' : 'Set a date'}</button>`}</dd>`;
 }
