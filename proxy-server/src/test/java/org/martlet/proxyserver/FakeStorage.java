@@ -31,7 +31,7 @@ final class FakeStorage implements HttpHandler {
   private static final Pattern TOLD =
       Pattern.compile(
           "content-(type|encoding)|x-backend-register-.*|x-.*-meta-.*|x-(account|container)-.*"
-              + "|x-object-(manifest|sysmeta-.*)|x-static-large-object",
+              + "|x-object-(manifest|(transient-)?sysmeta-.*)|x-static-large-object",
           Pattern.CASE_INSENSITIVE);
 
   /// Of every object in a listing.
@@ -51,6 +51,9 @@ final class FakeStorage implements HttpHandler {
   volatile Function<String, CompletableFuture<?>> delay =
       path -> CompletableFuture.completedFuture(null);
 
+  /// The disk format that its device reports.
+  volatile int format = 3;
+
   record Stored(Headers headers, byte[] body) {}
 
   @Override
@@ -66,6 +69,9 @@ final class FakeStorage implements HttpHandler {
   }
 
   private CompletableFuture<Response> answer(Request request) {
+    if (request.rawPath().endsWith("/replication/format")) {
+      return CompletableFuture.completedFuture(Response.text(200, "{\"format\":" + format + "}"));
+    }
     transactions.add(request.headers().getOr("X-Trans-Id", "-"));
     String path =
         URLDecoder.decode(

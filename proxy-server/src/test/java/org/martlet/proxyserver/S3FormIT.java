@@ -41,7 +41,7 @@ class S3FormIT {
   }
 
   /// @param fields names and values by turns
-  private static String form(String file, String... fields) {
+  static String form(String file, String... fields) {
     StringBuilder form = new StringBuilder();
     for (int i = 0; i < fields.length; i += 2) {
       form.append("--XX\r\nContent-Disposition: form-data; name=\"").append(fields[i]);
@@ -55,7 +55,7 @@ class S3FormIT {
   }
 
   /// With a policy of one more condition for each further field, signed with version 2.
-  private static String signed(String key, String file, String... more) throws Exception {
+  static String signed(String key, String file, String... more) throws Exception {
     StringBuilder conditions = new StringBuilder(CONDITIONS);
     List<String> fields = new ArrayList<>(List.of("key", key));
     for (int i = 0; i < more.length; i += 2) {

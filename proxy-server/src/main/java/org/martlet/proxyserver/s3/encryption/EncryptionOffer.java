@@ -61,7 +61,7 @@ public final class EncryptionOffer {
     boolean isEncrypted =
         switch (bucket.mode()) {
           case SERVER_KEY, KMS -> true;
-          case DISKS -> hasEncryptedDisks || keys.isConfigured();
+          case DISKS -> hasEncryptedDisks || keys.canEncrypt();
           case NONE -> hasEncryptedDisks || keys.encryptsAll();
         };
     boolean isKms = bucket.mode() == BucketEncryption.Mode.KMS;
@@ -86,7 +86,7 @@ public final class EncryptionOffer {
   }
 
   private boolean hasOnlyDisks() {
-    return hasEncryptedDisks && !keys.isConfigured();
+    return hasEncryptedDisks && !keys.canEncrypt();
   }
 
   private void mustHaveKeys(boolean wouldDisksDo) {
