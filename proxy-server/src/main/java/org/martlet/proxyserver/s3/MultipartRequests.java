@@ -61,7 +61,7 @@ final class MultipartRequests {
   Response part(S3Request request) throws InterruptedException {
     ObjectWrites.mustTellLength(request);
     return uploads.uploadPart(
-        request.caller(), request.object(), ofPart(request), partNumber(request), request::body);
+        request.caller(), request.object(), named(request), partNumber(request), request::body);
   }
 
   Response copyPart(S3Request request) throws InterruptedException {
@@ -72,7 +72,7 @@ final class MultipartRequests {
     return uploads.copyPart(
         request.caller(),
         request.object(),
-        ofPart(request),
+        named(request),
         partNumber(request),
         CopyObject.source(request),
         CopyObject.conditions(request),
@@ -107,12 +107,8 @@ final class MultipartRequests {
     return request.body(ofDocument).readAll(MAX_PART_LIST);
   }
 
-  private NamedUpload ofPart(S3Request request) {
-    return new NamedUpload(uploadId(request), writes.encryption(request));
-  }
-
   private static NamedUpload named(S3Request request) {
-    return NamedUpload.of(uploadId(request), request.customerKey());
+    return new NamedUpload(uploadId(request), request.customerKey());
   }
 
   private static String uploadId(S3Request request) {

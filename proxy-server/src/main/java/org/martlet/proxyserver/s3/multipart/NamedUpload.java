@@ -14,18 +14,11 @@ import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.seal.CustomerKey;
 import org.martlet.proxyserver.service.seal.Encryption;
 
-/// The upload that a request names, and what the request says about its encryption. That was
-/// decided when the upload began, so a later request can only repeat it.
+/// The upload that a request names, with the request's key of SSE-C. The encryption was decided
+/// when the upload began, so a later request can only repeat the key.
 ///
-/// - Errors: `InvalidRequest` if the request has another encryption or another key than the upload.
-///
-/// @param repeated [Encryption#BY_DEFAULT] if the request says nothing
-public record NamedUpload(String id, Encryption repeated) {
-  /// For a request that can have the customer's key, but no other header of encryption.
-  public static NamedUpload of(String id, Optional<CustomerKey> key) {
-    return new NamedUpload(
-        id, key.<Encryption>map(Encryption::customer).orElse(Encryption.BY_DEFAULT));
-  }
+/// - Errors: `InvalidRequest` if the upload has another key, or none.
+public record NamedUpload(String id, Optional<CustomerKey> key) {
 
   /// The upload, with the request's key if there is one; empty if it is not open.
   Optional<OpenUpload> find(Uploads uploads, Caller caller, Action action, ObjectPath path)
@@ -51,28 +44,23 @@ public record NamedUpload(String id, Encryption repeated) {
 
   /// The encryption of the upload or of its object, with the request's key if there is one.
   Encryption matched(Encryption own) {
-    if (repeated instanceof Encryption.Customer given && own instanceof Encryption.Customer kept) {
-      try {
-        return kept.unlockedBy(given.key());
-      } catch (CustomerKeyFailure other) {
-        throw mismatch();
-      }
+    if (key.isEmpty()) {
+      return own;
     }
-    boolean isSameKmsKey =
-        repeated instanceof Encryption.Kms given
-            && own instanceof Encryption.Kms kept
-            && (given.keyId().isEmpty() || given.keyId().equals(kept.keyId()));
-    if (!repeated.equals(Encryption.BY_DEFAULT) && !repeated.equals(own) && !isSameKmsKey) {
+    if (!(own instanceof Encryption.Customer customer)) {
       throw mismatch();
     }
-    return own;
+    try {
+      return customer.unlockedBy(key);
+    } catch (CustomerKeyFailure other) {
+      throw mismatch();
+    }
   }
 
   /// The checksum of a part or of the object, if the request may see it. It tells about the
   /// content, so with SSE-C it needs the key.
   Optional<Checksum> shownChecksum(Headers attributes, Encryption own) {
-    boolean isLocked =
-        own instanceof Encryption.Customer && !(repeated instanceof Encryption.Customer);
+    boolean isLocked = own instanceof Encryption.Customer && key.isEmpty();
     return isLocked ? Optional.empty() : Checksum.of(attributes);
   }
 

@@ -349,7 +349,7 @@ class MultipartUploadsTest {
   }
 
   private static NamedUpload named(String id) {
-    return NamedUpload.of(id, Optional.empty());
+    return new NamedUpload(id, Optional.empty());
   }
 
   private Response uploadUnread(String id) throws InterruptedException {
