@@ -26,22 +26,26 @@ class SegmentsIT {
 
   @TempDir private Path directory;
 
+  /// All objects are encrypted, and the command has no key.
   @Test
   void aSegmentIsLeftOverWhenNeitherTheObjectNorACopyNorAVersionRefersToIt() throws Exception {
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("data"))) {
+    Map<String, String> encrypted = Map.of("MARTLET_PROXY_SERVER__ENCRYPTION__OBJECTS", "all");
+    try (LocalCluster cluster = LocalCluster.up(directory.resolve("data"), encrypted)) {
       SwiftClient client = cluster.client();
       for (String container : List.of("parts", "films", "copies")) {
         client.createContainer(container);
       }
       expect(204, client.post("/films", "X-Versions-Enabled", "true"));
-      for (String part : List.of("old/1", "old/ü", "new/1", "joined/1", "left")) {
+      for (String part : List.of("old/1", "old/ü", "new/1", "joined/1", "left", "linked")) {
         expect(201, client.put("/parts/" + encoded(part), part.getBytes(StandardCharsets.UTF_8)));
       }
       expect(201, client.put("/copies/joined", new byte[0], "X-Object-Manifest", "parts/joined/"));
       manifest(client, "/films/film", "old/1", "old/ü");
       String copying = "/copies/film?multipart-manifest=put";
       expect(201, client.put(copying, client.get("/films/film" + RAW).body()));
-      manifest(client, "/films/film", "new/1");
+      manifest(client, "/parts/nested", "new/1");
+      manifest(client, "/films/film", "nested");
+      expect(201, client.put("/copies/link", new byte[0], "X-Symlink-Target", "parts/linked"));
       assertThat(segments(cluster)).as("the copy refers to them").containsExactly("left");
       expect(204, client.delete("/copies/film"));
       assertThat(segments(cluster)).as("an earlier version does").containsExactly("left");
@@ -49,7 +53,7 @@ class SegmentsIT {
       String oldest = JSON.readTree(versions).path(1).path("version_id").asString();
       expect(204, client.delete("/films/film?version-id=" + oldest));
       assertThat(segments(cluster, "--delete")).containsExactly("left", "old/1", "old/ü");
-      awaitParts(client, "joined/1", "new/1");
+      awaitParts(client, "joined/1", "linked", "nested", "new/1");
       assertThat(segments(cluster)).isEmpty();
       assertThat(text(client.get("/films/film"))).isEqualTo("new/1");
       assertThat(text(client.get("/copies/joined"))).isEqualTo("joined/1");
@@ -99,22 +103,26 @@ class SegmentsIT {
     return name.replace("ü", "%C3%BC");
   }
 
-  private static String text(HttpResponse<byte[]> response) {
+  static String text(HttpResponse<byte[]> response) {
     assertThat(response.statusCode()).isEqualTo(200);
     return new String(response.body(), StandardCharsets.UTF_8);
   }
 
-  private static void expect(int status, HttpResponse<byte[]> response) {
+  static void expect(int status, HttpResponse<byte[]> response) {
     assertThat(response.statusCode()).as(response.uri().toString()).isEqualTo(status);
   }
 
-  /// The names that the command tells of.
   private static List<String> segments(LocalCluster cluster, String... options) {
+    return segmentsOf(cluster, "/AUTH_test/parts", options);
+  }
+
+  /// The names that the command tells of.
+  static List<String> segmentsOf(LocalCluster cluster, String container, String... options) {
     List<String> command =
         new ArrayList<>(List.of("segments", "--json", "--older-than", "0 s", "--timeout", "60"));
     command.addAll(List.of("--cluster", cluster.data().resolve("etc/cluster.toml").toString()));
     command.addAll(List.of(options));
-    command.add("/AUTH_test/parts");
+    command.add(container);
     try (MartletProcess process = MartletProcess.start(command.toArray(String[]::new))) {
       int code = process.exitCode();
       String output = process.output();
