@@ -52,6 +52,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -177,7 +178,7 @@ final class ObjectDevices implements AutoCloseable {
     }
     Callable<?> after = afterAnswer.remove(device);
     return after == null
-        ? server.handle(exchange)
+        ? server.handle(exchange).thenApply(ObjectDevices::withoutRow)
         : server
             .handle(exchange)
             .thenApplyAsync(
@@ -186,6 +187,12 @@ final class ObjectDevices implements AutoCloseable {
                   return response;
                 },
                 Thread::startVirtualThread);
+  }
+
+  /// There are no listings that a proxy could bring the row to.
+  private static Response withoutRow(Response response) {
+    response.headers().remove(BackendHeaders.ROW);
+    return response;
   }
 
   /// All devices answer, and `d0` to `d2` are the primaries.

@@ -151,7 +151,7 @@ public final class EncryptingStore implements BodyStore {
   }
 
   private static void mustBePlaintext(Headers attributes) {
-    if (Seals.areIn(attributes) || attributes.contains(Attributes.CRYPTO_DATA)) {
+    if (Seals.areIn(attributes)) {
       throw new Failure(Failure.Kind.INVALID, "The attributes of encryption cannot be set.");
     }
   }

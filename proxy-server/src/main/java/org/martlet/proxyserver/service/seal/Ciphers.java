@@ -26,7 +26,7 @@ final class Ciphers {
   static final int ATTRIBUTES = 1;
 
   /// After so many bytes, the process is taken to encrypt a lot.
-  private static final long WARM_UP_AFTER = 16 << 20;
+  private static final long WARM_UP_AFTER = 8 << 20;
 
   private static final int WARM_UP_CALLS = 20_000;
 

@@ -39,6 +39,8 @@ public final class SealedHead {
       String[] words = SealedFields.words(Attributes.CRYPTO_DATA, 2, stored);
       this.size = Long.parseLong(words[0]);
       this.data = words[1];
+    } else if (stored.contains(Attributes.CRYPTO_DATA)) {
+      throw new IllegalArgumentException(Attributes.CRYPTO + " is missing");
     } else {
       this.size = 0;
       this.data = "";

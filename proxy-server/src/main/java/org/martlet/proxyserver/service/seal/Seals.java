@@ -44,7 +44,9 @@ public final class Seals {
 
   /// Whether the body or the metadata of a stored object is encrypted.
   public static boolean areIn(Headers stored) {
-    return stored.contains(Attributes.CRYPTO) || stored.contains(Attributes.CRYPTO_META);
+    return stored.contains(Attributes.CRYPTO)
+        || stored.contains(Attributes.CRYPTO_DATA)
+        || stored.contains(Attributes.CRYPTO_META);
   }
 
   /// Prepares a new object.

@@ -17,6 +17,7 @@ public final class MemoryScopeKeys implements ScopeKeys {
   private final Map<List<String>, ScopeKeyId> current = new HashMap<>();
   private final Map<ScopeKeyId, ScopeKey> keys = new HashMap<>();
   private final Set<String> kmsKeyIds = new HashSet<>();
+  private ScopeKey fixed;
   private boolean all;
   private Reason failure;
 
@@ -28,6 +29,13 @@ public final class MemoryScopeKeys implements ScopeKeys {
   /// Lets every account name these KMS keys.
   public synchronized MemoryScopeKeys allow(String... ids) {
     kmsKeyIds.addAll(List.of(ids));
+    return this;
+  }
+
+  /// Gives every scope this key.
+  public synchronized MemoryScopeKeys always(ScopeKey key) {
+    fixed = key;
+    keys.put(key.id(), key);
     return this;
   }
 
@@ -73,6 +81,9 @@ public final class MemoryScopeKeys implements ScopeKeys {
   }
 
   private ScopeKeyId make() {
+    if (fixed != null) {
+      return fixed.id();
+    }
     byte[] secret = new byte[ScopeKey.BYTES];
     random.nextBytes(secret);
     ScopeKeyId id = ScopeKeyId.random(random);
