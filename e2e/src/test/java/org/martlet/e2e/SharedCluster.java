@@ -10,9 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.martlet.keymanager.KeyFile;
 
 /// Gives each parameter of type [Tenant] a new account of one `./martlet up`, which starts for the
-/// first class that asks and serves until the last one has ended.
+/// first class that asks and serves until the last one has ended. [Encrypted] classes share
+/// a second one.
 ///
 /// It is for classes that only send requests. Those that stop the cluster, configure it or read its
 /// files start a [LocalCluster]. Its bucket names are not unique, but the S3 API finds open
@@ -26,6 +28,16 @@ public final class SharedCluster implements ParameterResolver {
       """
       [client_api]
       trusted_proxies = ["127.0.0.1"]
+      """;
+
+  private static final String ENCRYPTION =
+      """
+      [encryption]
+      key = "file/default"
+      objects = "all"
+      [encryption.managers.file]
+      type = "file"
+      path = "master-keys"
       """;
 
   private static final String OPERATOR =
@@ -58,10 +70,13 @@ public final class SharedCluster implements ParameterResolver {
 
   @Override
   public Tenant resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    boolean encrypts =
+        Boolean.getBoolean("shared.encrypted")
+            || context.getRequiredTestClass().isAnnotationPresent(Encrypted.class);
     return context
         .getRoot()
         .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
-        .getOrComputeIfAbsent("cluster", key -> Running.start(), Running.class)
+        .getOrComputeIfAbsent(encrypts, Running::start, Running.class)
         .nextTenant();
   }
 
@@ -70,8 +85,9 @@ public final class SharedCluster implements ParameterResolver {
   }
 
   /// JUnit closes it after the last test.
-  private record Running(LocalCluster cluster, AtomicInteger given) implements AutoCloseable {
-    static Running start() {
+  private record Running(LocalCluster cluster, boolean encrypts, AtomicInteger given)
+      implements AutoCloseable {
+    static Running start(boolean encrypts) {
       StringBuilder users = new StringBuilder(PROXIES + OPERATOR);
       for (int number = 1; number <= ACCOUNTS; number++) {
         users.append(USERS.formatted(account(number), Tenant.KEY));
@@ -79,8 +95,12 @@ public final class SharedCluster implements ParameterResolver {
       try {
         Path data = Files.createTempDirectory("martlet-shared");
         Path etc = Files.createDirectory(data.resolve("etc"));
+        if (encrypts) {
+          KeyFile.create(etc.resolve("master-keys"));
+          users.append(ENCRYPTION);
+        }
         Files.writeString(etc.resolve("proxy-server.toml"), users);
-        return new Running(LocalCluster.up(data), new AtomicInteger());
+        return new Running(LocalCluster.up(data), encrypts, new AtomicInteger());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -91,7 +111,7 @@ public final class SharedCluster implements ParameterResolver {
       if (number > ACCOUNTS) {
         throw new IllegalStateException("all accounts are taken; raise SharedCluster.ACCOUNTS");
       }
-      return new Tenant(cluster.url(), account(number));
+      return new Tenant(cluster.url(), account(number), encrypts);
     }
 
     @Override

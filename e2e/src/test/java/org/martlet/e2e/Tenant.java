@@ -11,9 +11,14 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 ///
 /// @param url of the proxy
 /// @param account without `AUTH_`
-public record Tenant(String url, String account) {
+/// @param encrypts whether the cluster encrypts all objects
+public record Tenant(String url, String account, boolean encrypts) {
   /// Of both users.
   public static final String KEY = "testing";
+
+  public Tenant(String url, String account) {
+    this(url, account, false);
+  }
 
   public String owner() {
     return account + ":tester";

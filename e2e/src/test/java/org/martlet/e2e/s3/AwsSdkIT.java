@@ -106,12 +106,12 @@ class AwsSdkIT {
 
   @Test
   void terraformCreatesReadsUpdatesAndDeletesABucket() {
-    new TerraformCalls(s3, "terraformed").createReadUpdateAndDeleteABucket();
+    new TerraformCalls(s3, "terraformed", tenant.encrypts()).createReadUpdateAndDeleteABucket();
   }
 
   @Test
   void terraformCreatesAndDestroysALockedBucket() {
-    new TerraformCalls(s3, "terraformed-vault").createAndDestroyALockedBucket();
+    new TerraformCalls(s3, "terraformed-vault", tenant.encrypts()).createAndDestroyALockedBucket();
   }
 
   @Test

@@ -335,6 +335,7 @@ class S3ProgramsIT {
             key                         = "prod/state"
             region                      = "us-east-1"
             endpoints                   = { s3 = "%s" }
+            encrypt                     = %b
             use_path_style              = true
             use_lockfile                = true
             skip_credentials_validation = true
@@ -347,7 +348,7 @@ class S3ProgramsIT {
           input = "hello"
         }
         """
-            .formatted(tenant.url()));
+            .formatted(tenant.url(), tenant.encrypts()));
     String there = "-chdir=" + directory;
     String tofu = client("tofu", "tofu");
     run(tofu, there, "init", "-input=false", "-no-color");

@@ -37,17 +37,23 @@ import software.amazon.awssdk.services.s3.model.TransitionDefaultMinimumObjectSi
 final class TerraformCalls {
   private final S3Client s3;
   private final String bucket;
+  private final boolean encrypts;
 
   /// What the provider must find in the bucket. What is not set is not there.
   private final Map<String, Object> wanted = new HashMap<>();
 
   /// @param bucket does not exist yet
-  TerraformCalls(S3Client s3, String bucket) {
+  /// @param encrypts whether the cluster encrypts all objects
+  TerraformCalls(S3Client s3, String bucket, boolean encrypts) {
+    this.encrypts = encrypts;
     this.s3 = s3;
     this.bucket = bucket;
     wanted.put("grants", List.of("FULL_CONTROL"));
     wanted.put("payer", "BucketOwner");
     wanted.put("region", "us-east-1");
+    if (encrypts) {
+      wanted.put("encryption", ServerSideEncryption.AES256);
+    }
   }
 
   private static Tag tag(String key, String value) {
@@ -124,7 +130,13 @@ final class TerraformCalls {
         found,
         "encryption",
         "ServerSideEncryptionConfigurationNotFoundError",
-        () -> s3.getBucketEncryption(to -> to.bucket(bucket)).serverSideEncryptionConfiguration());
+        () ->
+            s3.getBucketEncryption(to -> to.bucket(bucket))
+                .serverSideEncryptionConfiguration()
+                .rules()
+                .getFirst()
+                .applyServerSideEncryptionByDefault()
+                .sseAlgorithm());
     add(
         found,
         "lock",
@@ -286,6 +298,18 @@ final class TerraformCalls {
     pay(Payer.BUCKET_OWNER);
   }
 
+  static void encryptByDefault(S3Client s3, String bucket) {
+    s3.putBucketEncryption(
+        to ->
+            to.bucket(bucket)
+                .serverSideEncryptionConfiguration(
+                    with ->
+                        with.rules(
+                            rule ->
+                                rule.applyServerSideEncryptionByDefault(
+                                    by -> by.sseAlgorithm(ServerSideEncryption.AES256)))));
+  }
+
   private void pay(Payer payer) {
     s3.putBucketRequestPayment(
         to -> to.bucket(bucket).requestPaymentConfiguration(with -> with.payer(payer)));
@@ -294,19 +318,11 @@ final class TerraformCalls {
   /// The provider shows the message, and changes nothing.
   private void askForWhatIsNotThere() {
     refused("NotImplemented", "PutBucketRequestPayment", () -> pay(Payer.REQUESTER));
-    refused(
-        "NotImplemented",
-        "encrypted_disks",
-        () ->
-            s3.putBucketEncryption(
-                to ->
-                    to.bucket(bucket)
-                        .serverSideEncryptionConfiguration(
-                            with ->
-                                with.rules(
-                                    rule ->
-                                        rule.applyServerSideEncryptionByDefault(
-                                            by -> by.sseAlgorithm(ServerSideEncryption.AES256))))));
+    if (encrypts) {
+      encryptByDefault(s3, bucket);
+    } else {
+      refused("NotImplemented", "encrypted_disks", () -> encryptByDefault(s3, bucket));
+    }
     refused(
         "NotImplemented",
         "replication",

@@ -1,0 +1,7 @@
+package org.martlet.e2e;
+
+import org.junit.jupiter.api.Tag;
+
+@Encrypted
+@Tag("long")
+class EncryptedRealClientsIT extends RealClientsIT {}
