@@ -70,6 +70,11 @@ public abstract class ForwardingStore implements KeyValueStore {
   }
 
   @Override
+  public void compactFully() throws KeyValueFault {
+    delegate().compactFully();
+  }
+
+  @Override
   public void close() {
     delegate().close();
   }

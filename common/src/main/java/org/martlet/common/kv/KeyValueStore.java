@@ -36,6 +36,10 @@ public interface KeyValueStore extends KeyValueReader, AutoCloseable {
   /// Rewrites a range, so that the space of deleted entries becomes free. Takes long.
   void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault;
 
+  /// Rewrites all files, so that none has a value that was replaced or deleted before, unless an
+  /// open snapshot or cursor still shows it. Takes long; [#close] ends it with a fault.
+  void compactFully() throws KeyValueFault;
+
   /// Closes the database, and every open cursor and snapshot, when all running calls have returned.
   /// This does not flush: writes with [WriteMode#NO_LOG] since the last [#flush] are lost. A second
   /// close does nothing.

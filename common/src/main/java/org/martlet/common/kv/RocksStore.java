@@ -1,15 +1,19 @@
 package org.martlet.common.kv;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
@@ -42,6 +46,17 @@ final class RocksStore implements KeyValueStore {
   private final WriteOptions synced = new WriteOptions().setSync(true);
   private final FlushOptions flush =
       new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
+  private final CompactRangeOptions everyFile =
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
+
+  /// Guarded by [#everyFile].
+  private boolean isClosing;
+
+  /// Shared by writes, which may begin a new log; exclusive while old logs are emptied.
+  private final ReadWriteLock logs = new ReentrantReadWriteLock();
+
   private final KeyValueBatch.FamilyIds ids = this::idOf;
   private final List<AbstractNativeReference> owned;
 
@@ -109,7 +124,7 @@ final class RocksStore implements KeyValueStore {
   public void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
     batch.requireMadeFor(ids);
     mode.requireAllowedBy(log);
-    inside(
+    logging(
         "write",
         () -> {
           try (WriteBatch encoded = new WriteBatch(batch.encoded())) {
@@ -133,7 +148,7 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public void flush() throws KeyValueFault {
-    inside("flush", () -> db.flush(flush, List.copyOf(handles.values())));
+    logging("flush", () -> db.flush(flush, List.copyOf(handles.values())));
   }
 
   @Override
@@ -190,7 +205,47 @@ final class RocksStore implements KeyValueStore {
   @Override
   public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
     ColumnFamilyHandle handle = reader.handle(family);
-    inside("compaction", () -> db.compactRange(handle, range.lower(), range.upper()));
+    logging("compaction", () -> db.compactRange(handle, range.lower(), range.upper()));
+  }
+
+  @Override
+  public synchronized void compactFully() throws KeyValueFault {
+    flush();
+    if (log == LogUse.ALWAYS) {
+      // The first round may go on in a recycled log that it has not emptied yet.
+      emptyOldLogs();
+      emptyOldLogs();
+    }
+    for (ColumnFamilyHandle handle : handles.values()) {
+      inside("compaction", () -> db.compactRange(handle, null, null, everyFile));
+    }
+  }
+
+  /// Begins a new log, and empties the others: they wait to be recycled, with their old content.
+  /// Writes wait meanwhile, so the tables have everything, and no log is in use but the newest.
+  private void emptyOldLogs() throws KeyValueFault {
+    gate.enter();
+    logs.writeLock().lock();
+    try {
+      // A flush without any change would keep its log.
+      db.delete(handles.values().iterator().next(), logged, PAST_THE_LAST_KEY);
+      db.flush(flush, List.copyOf(handles.values()));
+      RocksLogs.emptyAllButNewest(Path.of(db.getName()));
+    } catch (RocksDBException e) {
+      throw RocksFaults.of("beginning a log", e);
+    } finally {
+      logs.writeLock().unlock();
+      gate.exit();
+    }
+  }
+
+  private void logging(String what, NativeCall call) throws KeyValueFault {
+    logs.readLock().lock();
+    try {
+      inside(what, call);
+    } finally {
+      logs.readLock().unlock();
+    }
   }
 
   private interface NativeCall {
@@ -210,11 +265,17 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public void close() {
+    synchronized (everyFile) {
+      if (!isClosing) {
+        isClosing = true;
+        everyFile.setCanceled(true);
+      }
+    }
     if (gate.close()) {
       snapshots.forEach(RocksSnapshot::free);
       reader.free();
       db.close();
-      List.of(noLog, logged, synced, flush).forEach(RocksObject::close);
+      List.of(noLog, logged, synced, flush, everyFile).forEach(RocksObject::close);
       RocksOpening.closeAll(owned);
       onClose.accept(this);
     }

@@ -66,6 +66,11 @@ public final class UploadNames {
         : Optional.empty();
   }
 
+  /// Whether an account holds a tenant's data, and not the cluster's own.
+  public static boolean isOfTenant(String account) {
+    return !account.startsWith(".") || ownerOf(account).isPresent();
+  }
+
   /// The container with the open uploads to another container.
   public static ObjectPath uploads(ObjectPath container) {
     return ObjectPath.container(account(container.account()), container.container() + UPLOADS);

@@ -237,6 +237,11 @@ final class InMemoryStore implements KeyValueStore {
   }
 
   @Override
+  public void compactFully() {
+    flush();
+  }
+
+  @Override
   public synchronized void compact(KeyValueFamily family, KeyRange range) {
     idOf(family);
     require();

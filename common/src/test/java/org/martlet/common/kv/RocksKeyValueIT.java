@@ -1,5 +1,6 @@
 package org.martlet.common.kv;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -216,5 +218,49 @@ class RocksKeyValueIT extends KeyValueContract {
 
       assertThat(engine.cacheBytes()).isGreaterThan(before + (1 << 20));
     }
+  }
+
+  @Test
+  void aFullCompactionLeavesNoReplacedValueInAnyFileAndLosesNoWrite() throws Exception {
+    String marker = "qzjxkvwpfmbdgh";
+    try (KeyValueStore store = engine.open(directory(), List.of(POINTS, ROWS), LogUse.ALWAYS)) {
+      for (int round = 0; round < 4; round++) {
+        put(store, "old", marker.repeat(5000));
+        store.flush();
+      }
+      put(store, "old", "replaced");
+      FutureTask<Object> writes =
+          new FutureTask<>(
+              () -> {
+                for (int i = 0; i < 50; i++) {
+                  put(store, "k" + i, "meanwhile");
+                }
+                return null;
+              });
+      Thread.ofPlatform().start(writes);
+
+      store.compactFully();
+
+      writes.get();
+      put(store, "last", "only in the log");
+    }
+    try (Stream<Path> files = Files.list(directory())) {
+      assertThat(files)
+          .allSatisfy(
+              file -> assertThat(Files.readString(file, ISO_8859_1).contains(marker)).isFalse());
+    }
+    try (KeyValueStore store = engine.open(directory(), List.of(POINTS, ROWS), LogUse.ALWAYS)) {
+      assertThat(store.get(POINTS, bytes("old"))).isEqualTo(bytes("replaced"));
+      assertThat(store.get(POINTS, bytes("last"))).isEqualTo(bytes("only in the log"));
+      for (int i = 0; i < 50; i++) {
+        assertThat(store.get(POINTS, bytes("k" + i))).isEqualTo(bytes("meanwhile"));
+      }
+    }
+  }
+
+  private static void put(KeyValueStore store, String key, String value) throws KeyValueFault {
+    KeyValueBatch batch = store.newBatch();
+    batch.put(POINTS, bytes(key), bytes(value));
+    store.write(batch, WriteMode.SYNCED);
   }
 }

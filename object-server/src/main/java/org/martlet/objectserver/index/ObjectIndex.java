@@ -428,6 +428,11 @@ public final class ObjectIndex implements AutoCloseable {
     store.flush();
   }
 
+  /// See [KeyValueStore#compactFully].
+  public void compactFully() throws KeyValueFault {
+    store.compactFully();
+  }
+
   /// Present entries of a range of hashes, both ends inclusive, in order.
   public List<KeyedEntry> list(int policy, ObjectHash from, ObjectHash to, int limit)
       throws KeyValueFault {

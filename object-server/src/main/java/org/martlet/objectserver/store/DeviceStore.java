@@ -14,6 +14,7 @@ import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -40,6 +41,12 @@ public interface DeviceStore extends AutoCloseable {
   /// Raises the format to the newest, durably. Call this only when all servers know that format: an
   /// older server can no longer open the device.
   void raiseFormat() throws StoreFault;
+
+  /// Begins a full compaction, unless one is running; never blocks.
+  void compactFully();
+
+  /// The last full compaction since the device was opened; never blocks.
+  FullCompaction fullCompaction();
 
   /// The device's condition now; one call a second measures the space, which may block.
   DeviceStatus status();

@@ -79,6 +79,12 @@ public final class VolumeWriter implements AutoCloseable {
     staging.clear();
   }
 
+  /// Begins a group in a new volume.
+  public void beginVolume() throws IOException {
+    roll();
+    begin();
+  }
+
   private void roll() throws IOException {
     trim();
     if (!staging.isDirect()) {

@@ -37,6 +37,7 @@ public final class ListingDevice {
   private final Disk disk;
   private final SpaceGauge space;
   private final Semaphore batches;
+  private final ListingCompaction compaction = new ListingCompaction();
   private final Map<ListingKind, LastPass> passes = new EnumMap<>(ListingKind.class);
   private volatile DeviceState state = new DeviceState.Opening();
   private volatile int movedAside;
@@ -97,6 +98,10 @@ public final class ListingDevice {
       throw new IllegalStateException("there is no kind " + kind);
     }
     return pass;
+  }
+
+  public ListingCompaction compaction() {
+    return compaction;
   }
 
   public DeviceState state() {

@@ -46,6 +46,10 @@ final class ServiceWork {
       case "GET misplaced-rows" -> device.background().call(() -> misplacedRows(device, query));
       case "POST misplaced" -> device.background().callAsync(() -> settle(device, query));
       case "GET containers" -> device.background().call(() -> containers(device, query));
+      case "GET compaction" ->
+          CompletableFuture.completedFuture(device.compaction().report().response());
+      case "POST compaction" ->
+          CompletableFuture.completedFuture(device.compaction().start(device).response());
       case "GET aged" -> device.background().call(() -> AgedAnswers.page(work(device), query));
       case "POST aged" ->
           device.background().callAsync(() -> AgedAnswers.index(work(device), query));
@@ -63,7 +67,7 @@ final class ServiceWork {
           case "roots", "rows" -> "GET, POST";
           case "leaves", "listings", "listing" -> "GET";
           case "merge", "drop", "reclaim", "in-touch" -> "POST";
-          case "misplaced", "aged" -> containers ? "GET, POST" : null;
+          case "misplaced", "aged", "compaction" -> containers ? "GET, POST" : null;
           case "misplaced-rows", "containers" -> containers ? "GET" : null;
           case "deleted", "accounts" -> containers ? null : "GET";
           default -> null;

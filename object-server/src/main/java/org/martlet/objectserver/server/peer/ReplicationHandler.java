@@ -97,12 +97,21 @@ public final class ReplicationHandler {
       case "POST queued" -> queue.compare(device, request.body());
       case "GET format" -> CompletableFuture.completedFuture(format.show(device));
       case "POST format" -> format.raise(device);
+      case "GET compaction" -> compaction(device);
+      case "POST compaction" -> {
+        device.store().compactFully();
+        yield compaction(device);
+      }
       default -> {
         String index = query.text("policy");
         int policy = policies.check(index == null ? "0" : index);
         yield ofPolicy(asked, request.body(), device, policy, query, what);
       }
     };
+  }
+
+  private static CompletableFuture<Response> compaction(Device device) {
+    return CompletableFuture.completedFuture(device.store().fullCompaction().response());
   }
 
   private static OptionalInt policy(ReplicationQuery query, String name, PolicyCheck policies) {
@@ -138,7 +147,7 @@ public final class ReplicationHandler {
   private static Refused notAllowed(String what) {
     @Nullable String methods =
         switch (what) {
-          case "roots", "repairs", "queue", "format" -> "GET, POST";
+          case "roots", "repairs", "queue", "format", "compaction" -> "GET, POST";
           case "leaves", "records", "expiring" -> "GET";
           case "record" -> "GET, PUT";
           case "fetch", "merge", "forget", "in-touch", "queued" -> "POST";

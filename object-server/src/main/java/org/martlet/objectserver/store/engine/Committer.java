@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import com.google.common.base.Ticker;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskOutOfHandles;
@@ -28,6 +29,7 @@ final class Committer implements Runnable {
   private final BlobRemover remover;
   private final DeviceTimes times;
   private final Ticker ticker;
+  private final LongAdder unencrypted = new LongAdder();
   private volatile WrittenReport written = WrittenReport.NOTHING;
 
   Committer(
@@ -85,6 +87,11 @@ final class Committer implements Runnable {
     return written;
   }
 
+  /// The sum of [GroupLog#unencrypted] since the device was opened; from any thread.
+  long unencrypted() {
+    return unencrypted.sum();
+  }
+
   private void refuse(List<Request> group) {
     GroupCommit.refuseAll(group, new MutationOutcome.Unavailable(parts.health().status()));
   }
@@ -107,6 +114,7 @@ final class Committer implements Runnable {
     }
     times.committed(group.size(), ticker.read() - began);
     written = written.plus(commit.written());
+    unencrypted.add(commit.unencrypted());
     commit.answer();
     flusher.committed(parts.index().position());
     DeviceHealth.Watch watch = parts.health().watch();

@@ -91,6 +91,23 @@ final class Compactor {
     }
   }
 
+  /// Rewrites one volume, however little garbage it has.
+  ///
+  /// @return whether it is gone
+  synchronized boolean force(int volume) throws KeyValueFault {
+    if (parts.volumes().sealed().containsKey(volume)
+        && !loop.isStopped()
+        && !parts.health().isOver()
+        && neededBytes(volume) <= parts.health().roomAtAll()) {
+      try {
+        compact(volume);
+      } finally {
+        progress(0, 0);
+      }
+    }
+    return !parts.volumes().sealed().containsKey(volume);
+  }
+
   private OptionalInt choose(Set<Integer> excluded, int last) {
     return policy.choose(
         parts.volumes().sealed(),

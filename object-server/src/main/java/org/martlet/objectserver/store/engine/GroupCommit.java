@@ -81,13 +81,21 @@ final class GroupCommit {
     } finally {
       watch.end();
     }
-    if (!change.isEmpty()) {
+    if (movesIndex()) {
       moveIndex();
     }
   }
 
+  /// The index follows the log into an empty volume too, so that the earlier ones can go.
+  private boolean movesIndex() {
+    return !change.isEmpty() || log.isBegun();
+  }
+
   /// Decides all requests and makes the changes durable in the log.
   private void log(List<Request> group) throws IOException {
+    if (group.stream().anyMatch(Request.BeginVolume.class::isInstance)) {
+      log.beginVolume();
+    }
     for (Request request : group) {
       switch (request) {
         case Request.Change mutation -> mutate(mutation);
@@ -98,6 +106,8 @@ final class GroupCommit {
           relocate(relocate);
           relocatedBytes += log.bytes() - before;
         }
+        case Request.BeginVolume begin ->
+            answers.add(() -> begin.answer().complete(OptionalInt.of(parts.writer().number())));
         case Request.Sweep sweep -> sweep(sweep);
         case Request.Expired expired -> expire(expired);
         case Request.BeginRefinement begin -> answers.add(() -> beginRefinement(begin));
@@ -108,7 +118,7 @@ final class GroupCommit {
     if (log.isBegun()) {
       parts.writer().sync();
     }
-    if (!change.isEmpty()) {
+    if (movesIndex()) {
       change.prepare(position());
     }
   }
@@ -157,6 +167,11 @@ final class GroupCommit {
   /// The bytes that were written for the group.
   WrittenReport written() {
     return new WrittenReport(log.bytes() - relocatedBytes + blobBytes, relocatedBytes);
+  }
+
+  /// See [GroupLog#unencrypted].
+  int unencrypted() {
+    return log.unencrypted();
   }
 
   /// Removes the appended records after the disk turned out to be full.

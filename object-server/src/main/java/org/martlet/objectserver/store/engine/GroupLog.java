@@ -6,9 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.Facet;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.InlineBody;
 import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.volume.BodyChecksums;
@@ -26,6 +32,7 @@ final class GroupLog {
   private final Map<ObjectKey, Envelope> written = new HashMap<>();
   private boolean begun;
   private long bytes;
+  private int unencrypted;
 
   GroupLog(DeviceParts parts, IndexChange change) {
     this.parts = parts;
@@ -58,6 +65,34 @@ final class GroupLog {
     return bytes;
   }
 
+  /// How many appended records have a tenant's content or metadata in the clear.
+  int unencrypted() {
+    return unencrypted;
+  }
+
+  private static boolean isUnencrypted(ObjectRecord record) {
+    ObjectState state = record.state();
+    boolean hasBody =
+        state.isLive() && (record.key().isOwn() || record.key().facet() == Facet.VERSION);
+    HeaderMap data = state.data().headers();
+    boolean isClear =
+        hasBody
+            && data.get(Attributes.CRYPTO) == null
+            && (state.data().size() > 0 || hasSecrets(data));
+    return (isClear || hasSecrets(state.metadata().headers()))
+        && UploadNames.isOfTenant(record.path().account());
+  }
+
+  private static boolean hasSecrets(HeaderMap headers) {
+    return !headers.isEmpty() && headers.entries().keySet().stream().anyMatch(Attributes::isSecret);
+  }
+
+  /// Puts the group into a new volume. Call this before anything is appended.
+  void beginVolume() throws IOException {
+    parts.writer().beginVolume();
+    begun = true;
+  }
+
   /// Writes an object or a tombstone.
   ///
   /// @param before the previous entry of the key
@@ -82,6 +117,7 @@ final class GroupLog {
     int since = oldest == 0 ? at.volume() : oldest;
     change.set(key, before, IndexEntry.of(envelope, sequence, at, envelope.due(), since));
     written.put(key, envelope);
+    unencrypted += isUnencrypted(envelope.record()) ? 1 : 0;
     return sequence;
   }
 

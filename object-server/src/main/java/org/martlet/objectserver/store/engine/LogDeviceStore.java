@@ -29,6 +29,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
@@ -93,6 +94,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final BlobRemover remover;
   private final ObjectReads reads;
   private final Compactor compactor;
+  private final FullCompactor fullCompactor;
   private final Auditor auditor;
   private final LeafRefiner refiner;
   private final Quarantine quarantine;
@@ -152,6 +154,9 @@ public final class LogDeviceStore implements DeviceStore {
             recovery,
             this);
     this.committer = new Committer(parts, queue, flusher, remover, times, environment.ticker());
+    this.fullCompactor =
+        new FullCompactor(
+            parts, queue, committer, compactor, remover, quarantine, environment.threads());
     this.committerThread = environment.threads().newThread(committer);
     this.committerThread.setName("commit-" + name);
   }
@@ -595,6 +600,16 @@ public final class LogDeviceStore implements DeviceStore {
     compactor.pass();
   }
 
+  @Override
+  public void compactFully() {
+    fullCompactor.start();
+  }
+
+  @Override
+  public FullCompaction fullCompaction() {
+    return fullCompactor.report();
+  }
+
   /// Makes the index durable now, on the caller's thread.
   void checkpoint() {
     flusher.flushNow();
@@ -736,6 +751,7 @@ public final class LogDeviceStore implements DeviceStore {
   private boolean hasEnded() {
     try {
       boolean ended = committerThread.join(STOP_LIMIT);
+      ended &= fullCompactor.hasLeftVolumes(STOP_LIMIT);
       for (BackgroundLoop loop : loops()) {
         ended &= loop.join(STOP_LIMIT);
       }

@@ -74,7 +74,7 @@ final class Quarantine {
   private record Item(String name, Instant since, long bytes, boolean limited) {}
 
   /// Looks at all files, and removes old ones.
-  void clean() {
+  synchronized void clean() {
     try {
       List<Item> items = items();
       tell(items);

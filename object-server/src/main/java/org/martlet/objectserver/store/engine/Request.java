@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.objectserver.index.IndexEntry;
@@ -124,6 +125,19 @@ sealed interface Request {
     @Override
     public void refuse(MutationOutcome.Refusal refusal) {
       answer.complete(false);
+    }
+  }
+
+  /// Begin a new volume. The answer is its number, or empty if none was begun.
+  record BeginVolume(CompletableFuture<OptionalInt> answer) implements Request {
+    @Override
+    public long bytes() {
+      return 0;
+    }
+
+    @Override
+    public void refuse(MutationOutcome.Refusal refusal) {
+      answer.complete(OptionalInt.empty());
     }
   }
 

@@ -13,6 +13,7 @@ import org.martlet.common.model.Digest;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.PartitionId;
 import org.martlet.objectserver.index.StateDigest;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueMark;
@@ -82,7 +83,8 @@ final class Checks {
         }
         byte[] body = Samples.bodyOf(open, 50_000);
         assertThat(open.size()).isEqualTo(object.clocks().size());
-        if (object.clocks().isLive()) {
+        if (object.clocks().isLive()
+            && !Forms.isRewriteOf(open.object().record().state().data(), object.clocks().data())) {
           assertThat(Samples.etag(body)).isEqualTo(object.clocks().etag());
         }
       }
