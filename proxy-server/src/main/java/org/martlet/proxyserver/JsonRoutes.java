@@ -16,6 +16,7 @@ import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
 import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.backfill.BackfillRequests;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
@@ -64,6 +65,10 @@ final class JsonRoutes {
         Filter.chain(withSender, stored.lent()::lend),
         AuditRequests.PATH,
         Filter.chain(withSender, new AuditRequests(process.auditSearch())),
+        BackfillRequests.PATH,
+        Filter.chain(
+            withSender,
+            new BackfillRequests(services.backfill(), services.keys(), services.cache())),
         BucketRequests.PATH,
         Filter.chain(
             withSender,

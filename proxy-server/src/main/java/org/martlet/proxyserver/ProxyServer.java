@@ -133,10 +133,11 @@ public final class ProxyServer implements AutoCloseable {
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
       services.encryption().ifPresent(KeyServices::startWatching);
+      services.encryption().ifPresent(keys -> services.backfill().resume());
       return new ProxyServer(
           ports,
           requests,
-          List.of(hints::close, previousRings::close),
+          List.of(services.backfill()::close, hints::close, previousRings::close),
           services,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,

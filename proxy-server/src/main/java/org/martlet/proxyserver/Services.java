@@ -13,6 +13,7 @@ import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
+import org.martlet.proxyserver.backfill.Backfill;
 import org.martlet.proxyserver.service.AbandonedUploads;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.OpenObjectSearch;
@@ -44,6 +45,7 @@ record Services(
     OpenPartsCache openParts,
     BucketNames names,
     OwnObjects own,
+    Backfill backfill,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
     Set<String> eventReceivers) {
@@ -122,9 +124,20 @@ record Services(
         openParts,
         names,
         own,
+        backfill(storage, cache, layers, own),
         keys,
         encryption,
         cluster.eventReceivers());
+  }
+
+  private static Backfill backfill(
+      StorageCluster storage, CachedInfo cache, ObjectLayers layers, OwnObjects own) {
+    return Backfill.over(
+        storage,
+        cache,
+        layers.encrypter(),
+        most -> own.in(KeyWiring.ACCOUNT, "jobs", most),
+        own.clock());
   }
 
   private static ScopeKeys finalized(

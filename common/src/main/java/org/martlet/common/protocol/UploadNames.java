@@ -101,4 +101,11 @@ public final class UploadNames {
         .filter(owner -> end > 0)
         .map(owner -> ObjectPath.container(owner, name.substring(0, end)));
   }
+
+  /// The client's container for which a container, or an object in it, holds data.
+  public static ObjectPath bucketOf(ObjectPath path) {
+    return containerOfUploads(path)
+        .or(() -> containerOfParts(path))
+        .orElseGet(() -> new ObjectPath(path.account(), path.container(), null));
+  }
 }

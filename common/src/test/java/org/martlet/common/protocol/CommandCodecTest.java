@@ -400,7 +400,10 @@ class CommandCodecTest {
               registers,
               transfer(random),
               maybe(random, "\"a\", W/\"b\""));
-      case 1 -> new MakeCurrent(version);
+      case 1 ->
+          random.nextBoolean()
+              ? new MakeCurrent(version)
+              : new DeviceCommand.Rewrite(version, "0a1b", attributes(random), transfer(random));
       case 2 -> new Post(named, attributes(random), maybe(random, clock(random)));
       case 3 -> {
         registers.putIfAbsent(Register.TAGS, "");

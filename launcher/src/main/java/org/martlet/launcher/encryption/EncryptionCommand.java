@@ -1,5 +1,6 @@
 package org.martlet.launcher.encryption;
 
+import org.martlet.launcher.status.CompactCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -9,7 +10,7 @@ import picocli.CommandLine.Spec;
     name = "encryption",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Check, rotate, back up and erase the keys of encryption at rest.",
+    description = "Manage the keys of encryption at rest, and encrypt stored objects.",
     subcommands = {
       KeyStatusCommand.class,
       CheckCommand.class,
@@ -18,6 +19,8 @@ import picocli.CommandLine.Spec;
       EraseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      EncryptCommand.class,
+      CompactCommand.class,
       KeyFileCommand.class,
     })
 public final class EncryptionCommand implements Runnable {

@@ -27,13 +27,15 @@ final class KeyStatusCommand extends ScopeKeyCommand {
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
     JsonNode overview = api.overview();
     List<ListedKey> keys = api.keys("GET", "/keys");
+    EncryptJob job = EncryptJob.ifKnown(api.proxy());
     if (asJson) {
       ObjectNode all = UserApi.object();
       overview.forEachEntry(all::set);
       keys.stream().map(ListedKey::fields).forEach(all.putArray("keys")::add);
+      all.set("stored_objects", job.fields());
       out.println(all.toPrettyString());
     } else {
-      out.print(sheet(overview, keys));
+      out.print(job.addTo(sheet(overview, keys)));
     }
     out.flush();
     requireNoProblem(

@@ -33,7 +33,9 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -56,6 +58,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -172,6 +175,10 @@ final class ObjectDevices implements AutoCloseable {
     int device = Integer.parseInt(path[1].substring(1));
     if (away.contains(device)) {
       return CompletableFuture.completedFuture(Response.empty(507));
+    }
+    if (exchange.request().method().equals("UPDATE")) {
+      Body stored = Body.of(UpdateBatch.encodeResults(List.of(201)));
+      return CompletableFuture.completedFuture(new Response(200, new Headers(), stored));
     }
     if (path[2].equals("replication")) {
       replication.add(exchange.request().method() + " " + path[3]);

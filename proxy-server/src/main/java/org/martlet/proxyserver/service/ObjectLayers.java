@@ -16,7 +16,9 @@ import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
 import org.martlet.proxyserver.service.object.DefaultEncryption;
+import org.martlet.proxyserver.service.object.Encrypter;
 import org.martlet.proxyserver.service.object.EncryptingStore;
+import org.martlet.proxyserver.service.object.InPlaceEncrypter;
 import org.martlet.proxyserver.service.object.Intake;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectAcls;
@@ -47,6 +49,7 @@ import org.martlet.proxyserver.service.usage.OpenPartsCache;
 /// @param tags the tags of objects
 /// @param acls the ACLs of single objects
 /// @param locks the locks of versions
+/// @param encrypter encrypts what is stored
 /// @param hedging decides when reads ask one more device
 /// @param heap the memory for all requests of the proxy
 public record ObjectLayers(
@@ -58,6 +61,7 @@ public record ObjectLayers(
     ObjectTags tags,
     ObjectAcls acls,
     RetentionAndLegalHold locks,
+    Encrypter encrypter,
     Hedging hedging,
     SharedMemory heap) {
   /// @param timestamps the only source of timestamps in this process
@@ -77,13 +81,11 @@ public record ObjectLayers(
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
     ObjectWriter writer = new ObjectWriter(cluster, reader, exclusive, timestamps, config);
+    ReplicatedStore replicated = new ReplicatedStore(reader, writer, config, heap);
+    DefaultEncryption defaults = new DefaultEncryption(access, keys);
     EncryptingStore store =
         new EncryptingStore(
-            new ReplicatedStore(reader, writer, config, heap),
-            new Seals(keys, new SecureRandom()),
-            new DefaultEncryption(access, keys),
-            timestamps,
-            heap);
+            replicated, new Seals(keys, new SecureRandom()), defaults, timestamps, heap);
     Intake intake = new Intake(maxSize, Md5Workers.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
@@ -108,6 +110,7 @@ public record ObjectLayers(
         new ObjectTags(registers),
         new ObjectAcls(registers, access),
         new RetentionAndLegalHold(registers, plain, locks),
+        new InPlaceEncrypter(cluster, replicated, store, defaults, intake.hashing(), timestamps),
         hedging,
         heap);
   }
@@ -125,6 +128,7 @@ public record ObjectLayers(
         tags,
         acls,
         locks,
+        encrypter,
         hedging,
         heap);
   }

@@ -84,7 +84,9 @@ final class GroupLog {
   }
 
   private static boolean hasSecrets(HeaderMap headers) {
-    return !headers.isEmpty() && headers.entries().keySet().stream().anyMatch(Attributes::isSecret);
+    return !headers.isEmpty()
+        && headers.get(Attributes.CRYPTO_META) == null
+        && headers.entries().keySet().stream().anyMatch(Attributes::isSecret);
   }
 
   /// Puts the group into a new volume. Call this before anything is appended.

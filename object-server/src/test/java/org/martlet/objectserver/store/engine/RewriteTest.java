@@ -14,7 +14,6 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -46,7 +45,7 @@ class RewriteTest {
         HeaderMap.of(Map.of(Attributes.CRYPTO, "key", Attributes.QUEUE_IF_REPLACED, "parts"));
     ObjectState form =
         ObjectState.put(
-            Timestamp.ZERO, new Etag(0, n), SEALED.length, headers, "", HeaderMap.EMPTY);
+            Timestamp.ZERO, Samples.etag(SEALED), SEALED.length, headers, "", HeaderMap.EMPTY);
     return old.withState(Forms.next(old.state(), form).orElseThrow());
   }
 
@@ -116,7 +115,7 @@ class RewriteTest {
             assertThat(Samples.bodyOf(object, 1000)).isEqualTo(SEALED);
           }
         }
-        assertThat(store.recovery().mayHaveLostRecords()).isFalse();
+        assertThat(store.recovery().damagedBytes()).isZero();
         Checks.isConsistent(store);
       }
     }

@@ -36,16 +36,39 @@ public final class ReplicatedStore implements BodyStore {
   private final ObjectReader reader;
   private final ObjectWriter writer;
   private final ObjectConfig config;
+  private final Rounds rounds;
 
   /// For what writes can do without.
   private final SharedMemory spare;
 
+  /// Runs the rounds of a write, and returns its clock.
+  interface Rounds {
+    Timestamp run(
+        ObjectTarget target, Put put, Optional<WriteCondition> condition, Round.Delivery delivery)
+        throws InterruptedException;
+  }
+
   public ReplicatedStore(
       ObjectReader reader, ObjectWriter writer, ObjectConfig config, SharedMemory heap) {
+    this(reader, writer, config, heap.pool(64 << 20), writer::put);
+  }
+
+  private ReplicatedStore(
+      ObjectReader reader,
+      ObjectWriter writer,
+      ObjectConfig config,
+      SharedMemory spare,
+      Rounds rounds) {
     this.reader = reader;
     this.writer = writer;
     this.config = config;
-    this.spare = heap.pool(64 << 20);
+    this.spare = spare;
+    this.rounds = rounds;
+  }
+
+  /// The same store, whose bodies are committed in another way.
+  ReplicatedStore with(Rounds others) {
+    return new ReplicatedStore(reader, writer, config, spare, others);
   }
 
   @Override
@@ -118,7 +141,7 @@ public final class ReplicatedStore implements BodyStore {
             }
           };
     }
-    Timestamp at = writer.put(target, put, object.condition(), delivery);
+    Timestamp at = rounds.run(target, put, object.condition(), delivery);
     return new Stored(content.etag(), at, put.addsVersion());
   }
 

@@ -1,0 +1,151 @@
+package org.martlet.launcher.encryption;
+
+import com.google.common.primitives.Booleans;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.ByteSize;
+import org.martlet.launcher.terminal.Pause;
+import org.martlet.launcher.terminal.Sheet;
+import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.user.ApiCommand;
+import org.martlet.launcher.user.NamedLogin;
+import org.martlet.launcher.user.UserApi;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `martlet encryption encrypt`.
+@Command(
+    name = "encrypt",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Encrypt the objects that are already stored, in the background; or show the progress.",
+      "ETags, dates, versions, tags and locks stay. It cannot be undone: back up the master key first."
+    },
+    footer = {
+      "",
+      "Exit code: 0 done; 1 refused, or objects have failed; 2 the command line is wrong, or no answer."
+    })
+final class EncryptCommand extends ApiCommand {
+  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final int LOOKS_PER_LINE = 20;
+  private static final String RATE = "32MiB";
+  private static final long OBJECTS = 200;
+
+  @Mixin private NamedLogin login = new NamedLogin();
+
+  @Option(names = "--all", description = "Start or continue the job for all accounts.")
+  private boolean all;
+
+  @Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      description = "The same for one account, such as AUTH_photos.")
+  private @Nullable String account;
+
+  @Option(
+      names = "--bucket",
+      paramLabel = "BUCKET",
+      description = "Only this bucket of the account.")
+  private @Nullable String bucket;
+
+  @Option(
+      names = "--bytes-per-second",
+      paramLabel = "SIZE",
+      description = "The job's budget; default: " + RATE + ".")
+  private @Nullable String rate;
+
+  @Option(
+      names = "--objects-per-second",
+      paramLabel = "N",
+      description = "The same in objects; default: " + OBJECTS + ".")
+  private @Nullable Long objects;
+
+  @Option(names = "--stop", description = "Stop the job. It can be continued.")
+  private boolean stops;
+
+  @Option(names = "--wait", description = "Show the progress until the job ends.")
+  private boolean waits;
+
+  @Override
+  protected void run(PrintWriter out) throws UserApi.Refused {
+    Optional<String> order = order();
+    try (UserApi proxy = login.open()) {
+      EncryptJob job =
+          order.isPresent()
+              ? EncryptJob.ask(proxy, "PUT", order.get())
+              : EncryptJob.ask(proxy, stops ? "DELETE" : "GET", "");
+      if (order.isPresent() && !job.fields().path("encrypts_new_objects").asBoolean(true)) {
+        err()
+            .println(
+                "warning: new objects need a bucket's default, or objects = \"all\" in [encryption]");
+        err().flush();
+      }
+      for (int look = 1; waits && job.is("running"); look++) {
+        if (look % LOOKS_PER_LINE == 0) {
+          out.println(job.summary());
+          out.flush();
+        }
+        Pause.of(LOOK);
+        job = again(proxy, job);
+      }
+      out.print(job.addTo(new Sheet()));
+      out.flush();
+      conclude(job, out);
+    }
+  }
+
+  /// The job waits for storage servers, and so does this command.
+  private static EncryptJob again(UserApi proxy, EncryptJob last) throws UserApi.Refused {
+    try {
+      return EncryptJob.ask(proxy, "GET", "");
+    } catch (UserApi.Refused e) {
+      if (e.status() != 503) {
+        throw e;
+      }
+      return last;
+    }
+  }
+
+  private void conclude(EncryptJob job, PrintWriter out) throws UserApi.Refused {
+    if (job.is("done") && job.failed() > 0) {
+      throw new UserApi.Refused(
+          409,
+          "objects have failed; the proxies' logs name all. Remove the cause, and start the job again");
+    }
+    if (job.is("done")) {
+      out.println("'martlet encryption compact' removes the old plaintext from the devices.");
+    } else if (waits && !stops) {
+      throw new UserApi.Refused(409, "no job has come to its end");
+    }
+  }
+
+  /// The request that starts a job; empty if none is to start.
+  private Optional<String> order() {
+    if (Booleans.countTrue(all, account != null, stops) > 1) {
+      throw new UserMistake("give only one of --all, --account and --stop");
+    }
+    if (bucket != null && account == null) {
+      throw new UserMistake("--bucket needs --account");
+    }
+    if (!all && account == null) {
+      if (rate != null || objects != null) {
+        throw new UserMistake("a budget needs --all or --account, also for a job that is running");
+      }
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          UserApi.object()
+              .put("account", account)
+              .put("bucket", bucket)
+              .put("bytes_per_second", ByteSize.parse(rate == null ? RATE : rate).bytes())
+              .put("objects_per_second", objects == null ? OBJECTS : objects)
+              .toString());
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
+    }
+  }
+}
