@@ -465,4 +465,18 @@ class CommandCodecTest {
   private static <T> T any(Random random, List<T> values) {
     return values.get(random.nextInt(values.size()));
   }
+
+  @Test
+  void olderServersFindNoClockInAnEncryptedChange() {
+    for (String attribute : List.of(Attributes.CRYPTO, Attributes.CRYPTO_META)) {
+      Timestamp at = Timestamp.ofTicks(77);
+      Headers sent =
+          CommandCodec.encode(
+              new DeviceCommand.Post(Optional.of(VersionId.NULL), Headers.of(attribute, "x"))
+                  .at(at));
+      CommandCodec.hideFromOldServers(sent);
+      assertThat(sent.contains("X-Timestamp") || sent.contains("X-Backend-Clock")).isFalse();
+      assertThat(CommandCodec.decode("POST", sent).at()).isEqualTo(at);
+    }
+  }
 }

@@ -67,6 +67,7 @@ record Placement(
         "/" + device.device() + "/" + partition.value() + PercentCoding.encodePath(path.toString());
     Headers headers = new Headers();
     headers.set(BackendHeaders.POLICY_INDEX, policy.index());
+    headers.set(BackendHeaders.KNOWS_ENCRYPTION, "true");
     signature.sign("HEAD", target, 0, headers);
     StringBuilder curl = new StringBuilder("curl -g -I --path-as-is");
     headers.forEach((name, value) -> curl.append(" -H '").append(name + ": " + value).append('\''));

@@ -26,6 +26,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Register;
@@ -76,6 +77,16 @@ class AgreedReadsIT {
     put(List.of(0), 2, large);
     assertThat(text(getWithout(2))).isEqualTo(large);
     assertThat(text(getWithout(0))).isEqualTo(large);
+  }
+
+  @Test
+  void anEncryptedRecordIsWrittenBack() throws Exception {
+    put(ALL, 1, "old");
+    put(List.of(0), 2, "ciphertext", Attributes.CRYPTO, "key");
+    assertThat(text(getWithout(2, BackendHeaders.KNOWS_ENCRYPTION, "true")))
+        .isEqualTo("ciphertext");
+    assertThat(header(getWithout(0, BackendHeaders.KNOWS_ENCRYPTION, "true"), Attributes.CRYPTO))
+        .isEqualTo("key");
   }
 
   @Test

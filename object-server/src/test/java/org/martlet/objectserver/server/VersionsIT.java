@@ -22,6 +22,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.protocol.Standing;
@@ -92,6 +93,18 @@ class VersionsIT {
       assertThat(answer.text()).contains("martlet finalize");
       assertThat(old.send("GET", "/a/c/o").status()).isEqualTo(404);
     }
+  }
+
+  @Test
+  void anEncryptedObjectTakesOnlySealedMetadata() throws Exception {
+    put(1, "ciphertext", Attributes.CRYPTO, "key", Attributes.CRYPTO_META, "first");
+    assertThat(
+            node.send("POST", "/a/c/o", "X-Timestamp", at(3), "X-Object-Meta-A", "clear").status())
+        .isEqualTo(501);
+    assertThat(
+            node.send("POST", "/a/c/o", "X-Timestamp", at(2), Attributes.CRYPTO_META, "next")
+                .status())
+        .isEqualTo(202);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -195,6 +196,11 @@ final class ObjectInspection {
                 "whole body",
                 body.crc32c() == envelope.bodyCrc(),
                 "its CRC-32C is " + HexFormat.of().toHexDigits(body.crc32c())));
+      }
+      if (envelope != null
+          && envelope.record().state().data().headers().get(Attributes.CRYPTO) != null) {
+        remarks.add("The body is encrypted: size and ETag are not those that clients see.");
+        return;
       }
       checks.add(
           Probe.Check.of(
