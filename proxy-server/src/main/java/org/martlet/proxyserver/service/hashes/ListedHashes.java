@@ -2,15 +2,15 @@ package org.martlet.proxyserver.service.hashes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Bytes;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -34,7 +34,7 @@ public final class ListedHashes {
   private static final String HMAC = "HmacSHA256";
   private static final Set<String> HASH_PARAMETERS =
       Set.of("s3_etag=", "slo_etag=", "symlink_target_etag=");
-  private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
+  private static final CharMatcher HEX = CharMatcher.anyOf("0123456789abcdef").precomputed();
   private static final int MD5_BYTES = 16;
 
   /// The form of the hash, and the salt.
@@ -42,7 +42,6 @@ public final class ListedHashes {
 
   private static final byte TEXT = 0;
   private static final byte MD5_AND_TEXT = 1;
-  private static final SecureRandom SALTS = new SecureRandom();
 
   private final ScopeKeyId id;
   private final SecretKey key;
@@ -95,10 +94,13 @@ public final class ListedHashes {
   }
 
   private SealedHash sealOne(String hash) {
-    int digits = MD5.matcher(hash).lookingAt() ? 2 * MD5_BYTES : 0;
+    boolean hasMd5 =
+        hash.length() >= 2 * MD5_BYTES && HEX.matchesAllOf(hash.substring(0, 2 * MD5_BYTES));
+    int digits = hasMd5 ? 2 * MD5_BYTES : 0;
     byte[] head = new byte[HEAD_BYTES];
-    SALTS.nextBytes(head);
-    head[0] = digits == 0 ? TEXT : MD5_AND_TEXT;
+    // The salt is encrypted too, so it only has to differ.
+    ThreadLocalRandom.current().nextBytes(head);
+    head[0] = hasMd5 ? MD5_AND_TEXT : TEXT;
     byte[] plain =
         Bytes.concat(
             head, HexFormat.of().parseHex(hash, 0, digits), hash.substring(digits).getBytes(UTF_8));
