@@ -1,5 +1,6 @@
 package org.martlet.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,9 +19,12 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.model.Md5;
+import org.martlet.common.runtime.Waiting;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -147,8 +152,46 @@ class EventsIT {
       // After a crash an event may come again that was taken just before it.
       found.remove(FIRST);
       assertThat(found).containsExactlyElementsOf(missed);
+      encryptedObjectsHaveTrueEtagsThatNoDeviceSees(cluster);
     } finally {
       receiver.stop(0);
+    }
+  }
+
+  private void encryptedObjectsHaveTrueEtagsThatNoDeviceSees(LocalCluster cluster)
+      throws Exception {
+    String md5 = Md5.hex("secret".getBytes(UTF_8));
+    cluster.client().post("/photos", "X-Versions-Enabled", "true");
+    try (S3Client s3 = client(cluster)) {
+      s3.putObject(
+          request -> request.bucket("photos").key("in/e").serverSideEncryption("AES256"),
+          RequestBody.fromString("secret"));
+    }
+    String version =
+        cluster
+            .client()
+            .head("/photos/in/e")
+            .headers()
+            .firstValue("X-Object-Version-Id")
+            .orElseThrow();
+    assertThat(cluster.client().put("/photos/in/e?version-id=" + version, new byte[0]).statusCode())
+        .isEqualTo(201);
+    for (String kind : List.of("ObjectCreated:Put", "ObjectCreated:Copy")) {
+      Waiting.await(
+          kind,
+          () ->
+              received.stream()
+                  .map(JsonNode::toString)
+                  .anyMatch(
+                      text ->
+                          text.contains(kind) && text.contains("\"size\":6,\"eTag\":\"" + md5)));
+    }
+    cluster.kill();
+    try (Stream<Path> files = Files.walk(cluster.data())) {
+      assertThat(files.filter(file -> file.toString().endsWith(".vol")))
+          .isNotEmpty()
+          .allSatisfy(
+              file -> assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(md5));
     }
   }
 

@@ -5,7 +5,12 @@ import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.s3.inventory.report.CoverageNote;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
+import org.martlet.proxyserver.service.hashes.HashOpener;
+import org.martlet.proxyserver.service.keystore.KeyServices;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
 
 /// The proxy's services without a port, for a storage process that writes the reports of
 /// inventories. So quotas, locks, versions, policies and events apply to reports as they do to
@@ -16,15 +21,18 @@ public final class InventoryReports implements AutoCloseable {
   private static final int FILE_BYTES = 8 << 20;
 
   private final RepairHints hints;
+  private final Services services;
   private final Reports reports;
 
-  private InventoryReports(RepairHints hints, Reports reports) {
+  private InventoryReports(RepairHints hints, Services services, Reports reports) {
+    this.services = services;
     this.hints = hints;
     this.reports = reports;
   }
 
   /// Uses the default settings of proxies: those of clients' requests do not matter here.
-  public static InventoryReports start(ProxyClusterView cluster, ServiceEnvironment process) {
+  public static InventoryReports start(
+      Optional<EncryptionConfig> encryption, ProxyClusterView cluster, ServiceEnvironment process) {
     BackendConfig backend = BackendConfig.defaults();
     RepairHints hints =
         RepairHints.start(
@@ -33,10 +41,17 @@ public final class InventoryReports implements AutoCloseable {
         new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
     StorageCluster storage =
         cluster.servers().client(process.client(), backend, limiter, hints, process.clock());
+    KeyWiring keys = new KeyWiring(cluster, process, backend, hints);
     Services services =
-        Services.of(ServiceSettings.DEFAULT, cluster, process, storage, Optional.empty());
+        Services.of(
+            ServiceSettings.DEFAULT,
+            cluster,
+            process,
+            storage,
+            encryption.map(table -> keys.open(table, "a storage node")));
     return new InventoryReports(
         hints,
+        services,
         new Reports(
             new Reports.Services(
                 services.containers(),
@@ -46,12 +61,29 @@ public final class InventoryReports implements AutoCloseable {
                 FILE_BYTES)));
   }
 
+  /// Has a proxy tell the processes that write reports which objects it encrypts.
+  ///
+  /// @return stops the attempts
+  static Runnable publishCoverage(Services proxy) {
+    if (!proxy.keys().isConfigured()) {
+      return () -> {};
+    }
+    CoverageNote note = new CoverageNote(proxy.own().in(ACCOUNT, CONTAINER));
+    return Thread.startVirtualThread(() -> note.publish(proxy.keys().encryptsAll()))::interrupt;
+  }
+
+  /// Opens the sealed ETag in an event; empty without its key.
+  public Optional<String> etag(ObjectPath object, String etag) {
+    return HashOpener.s3Etag(services.keys(), object, etag);
+  }
+
   public Reports reports() {
     return reports;
   }
 
   @Override
   public void close() {
+    services.encryption().ifPresent(KeyServices::close);
     hints.close();
   }
 }

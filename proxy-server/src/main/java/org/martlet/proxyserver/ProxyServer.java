@@ -137,7 +137,11 @@ public final class ProxyServer implements AutoCloseable {
       return new ProxyServer(
           ports,
           requests,
-          List.of(services.backfill()::close, hints::close, previousRings::close),
+          List.of(
+              services.backfill()::close,
+              InventoryReports.publishCoverage(services),
+              hints::close,
+              previousRings::close),
           services,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,

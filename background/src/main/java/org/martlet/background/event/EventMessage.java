@@ -13,6 +13,7 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.S3Etags;
+import org.martlet.common.protocol.SealedHash;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The message about an event for its receiver.
@@ -27,7 +28,7 @@ final class EventMessage {
   private EventMessage() {}
 
   /// @throws java.util.NoSuchElementException if the event has no note
-  static byte[] of(QueuedEvent event) {
+  static byte[] of(QueuedEvent event, SealedEtags etags) {
     EventNote note = event.note().orElseThrow();
     Map<String, Object> record = new LinkedHashMap<>();
     record.put("eventVersion", note.kind().text().startsWith("Lifecycle") ? "2.3" : "2.1");
@@ -38,12 +39,12 @@ final class EventMessage {
     record.put("userIdentity", Map.of("principalId", note.user()));
     record.put("requestParameters", Map.of("sourceIPAddress", note.address()));
     record.put("responseElements", Map.of("x-amz-request-id", note.request()));
-    record.put("s3", s3(event, note));
+    record.put("s3", s3(event, note, etags));
     return JSON.writeValueAsString(Map.of("Records", List.of(record)))
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  private static Map<String, Object> s3(QueuedEvent event, EventNote note) {
+  private static Map<String, Object> s3(QueuedEvent event, EventNote note, SealedEtags etags) {
     ObjectPath path = event.path();
     String name = String.valueOf(path.container());
     Map<String, Object> bucket = new LinkedHashMap<>();
@@ -54,18 +55,21 @@ final class EventMessage {
     s3.put("s3SchemaVersion", "1.0");
     s3.put("configurationId", note.rule());
     s3.put("bucket", bucket);
-    s3.put("object", object(event, note));
+    s3.put("object", object(event, note, etags));
     return s3;
   }
 
-  private static Map<String, Object> object(QueuedEvent event, EventNote note) {
+  private static Map<String, Object> object(QueuedEvent event, EventNote note, SealedEtags etags) {
     Map<String, Object> object = new LinkedHashMap<>();
     String key = String.valueOf(event.path().object());
     object.put("key", PercentCoding.encodePath(key).replace("%20", "+"));
     Optional<EventNote.Shown> shown = note.shown().or(() -> stored(event.facts()));
     if (shown.isPresent()) {
       object.put("size", shown.get().size());
-      object.put("eTag", shown.get().etag());
+      String etag = shown.get().etag();
+      Optional<String> opened =
+          SealedHash.isSealed(etag) ? etags.open(event.path(), etag) : Optional.of(etag);
+      opened.ifPresent(known -> object.put("eTag", known));
     }
     String version = shown.map(EventNote.Shown::version).orElse(version(event.facts()));
     if (!version.isEmpty()) {

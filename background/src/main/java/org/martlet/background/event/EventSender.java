@@ -37,6 +37,7 @@ public final class EventSender extends DeviceService<EventSource> {
   private final EventReceiver receiver;
   private final Webhook webhook;
   private final Turns turns;
+  private final SealedEtags etags;
   private final Workers workers;
   private final ReceiverHealth health;
   private final Map<String, Backlog> backlogs = new ConcurrentHashMap<>();
@@ -47,12 +48,14 @@ public final class EventSender extends DeviceService<EventSource> {
       EventReceiver receiver,
       Webhook webhook,
       Turns turns,
+      SealedEtags etags,
       Iterable<LocalDevice<EventSource>> devices,
       InstantSource clock) {
     super("events " + receiver.name(), INTERVAL, devices, clock);
     this.receiver = receiver;
     this.webhook = webhook;
     this.turns = turns;
+    this.etags = etags;
     this.workers = new Workers(receiver.concurrency());
     this.health = new ReceiverHealth(receiver.name());
   }
@@ -189,7 +192,7 @@ public final class EventSender extends DeviceService<EventSource> {
       return false;
     }
     try {
-      webhook.send(EventMessage.of(event));
+      webhook.send(EventMessage.of(event, etags));
       health.worked();
       progress().done();
       return true;

@@ -31,6 +31,7 @@ public final class EventServices {
       Backends backends,
       Iterable<LocalDevice<EventSource>> devices,
       Function<RingDevice, EventSource> peers,
+      SealedEtags etags,
       Optional<SSLContext> tls,
       InstantSource clock,
       MeterRegistry metrics) {}
@@ -41,7 +42,12 @@ public final class EventServices {
     for (EventReceiver receiver : receivers) {
       EventSender sender =
           new EventSender(
-              receiver, new HttpWebhook(receiver, around.tls), turns, around.devices, around.clock);
+              receiver,
+              new HttpWebhook(receiver, around.tls),
+              turns,
+              around.etags,
+              around.devices,
+              around.clock);
       register(sender, around.metrics);
       services.add(sender);
     }

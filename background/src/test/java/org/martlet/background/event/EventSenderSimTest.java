@@ -103,7 +103,12 @@ class EventSenderSimTest {
     for (int i = 0; i < DEVICES; i++) {
       senders.add(
           new EventSender(
-              receiver, this::receive, turns, List.of(cluster.local(i, queues.get(i))), clock));
+              receiver,
+              this::receive,
+              turns,
+              (object, etag) -> Optional.empty(),
+              List.of(cluster.local(i, queues.get(i))),
+              clock));
     }
   }
 
@@ -238,7 +243,7 @@ class EventSenderSimTest {
     Timestamp old = Timestamp.of(clock.instant().minus(Duration.ofDays(8)));
     QueuedEvent event =
         new QueuedEvent("o", ObjectPath.object("a", "c", "o"), 0, old, Optional.of(note), Map.of());
-    assertThat(EventMessage.of(event))
+    assertThat(EventMessage.of(event, (object, etag) -> Optional.empty()))
         .asString()
         .contains("\"eventTime\":\"2027-01-15T08:00:00.000Z");
     queues.getFirst().waiting.put(1L, event);

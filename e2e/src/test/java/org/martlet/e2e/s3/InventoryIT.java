@@ -293,4 +293,49 @@ class InventoryIT {
                         + " \"s3:ListBucket\", \"Resource\": \"arn:aws:s3:::private\"}]}"));
     mustFail(() -> put(s3, "private", inventory("a", to -> {})), "AccessDenied");
   }
+
+  @Test
+  void aReportKnowsEncryptedObjectsAndIsEncryptedItself() {
+    s3.createBucket(request -> request.bucket("mixed"));
+    store("mixed", "clear", "x");
+    s3.putObject(
+        request ->
+            request
+                .bucket("mixed")
+                .key("kms")
+                .serverSideEncryption("aws:kms")
+                .bucketKeyEnabled(true),
+        RequestBody.fromString("yz"));
+    s3.putObject(
+        request -> request.bucket("mixed").key("s3").serverSideEncryption("AES256"),
+        RequestBody.fromString("abc"));
+    assertThat(s3.listObjectsV2(request -> request.bucket("mixed")).contents().getLast().eTag())
+        .isEqualTo('"' + md5("abc") + '"');
+    assertThatThrownBy(
+            () ->
+                put(
+                    s3,
+                    "mixed",
+                    inventory(
+                        "a", to -> to.encryption(how -> how.ssekms(key -> key.keyId("unknown"))))))
+        .hasMessageContaining("no KMS key");
+    put(
+        s3,
+        "mixed",
+        inventory("e", to -> to.encryption(how -> how.sses3(empty -> {}))).toBuilder()
+            .optionalFieldsWithStrings("Size", "ETag", "EncryptionStatus", "BucketKeyStatus")
+            .build());
+    assertThat(lines("mixed/e/", "Bucket, Key, Size, ETag, EncryptionStatus, BucketKeyStatus"))
+        .map(line -> line.replace("\"", ""))
+        .containsExactly(
+            "mixed,clear,1," + md5("x") + ",NOT-SSE,DISABLED",
+            "mixed,kms,2," + md5("yz") + ",SSE-KMS,ENABLED",
+            "mixed,s3,3," + md5("abc") + ",SSE-S3,DISABLED");
+    assertThat(s3.listObjectsV2(request -> request.bucket("reports").prefix("mixed/")).contents())
+        .map(
+            file ->
+                s3.headObject(request -> request.bucket("reports").key(file.key()))
+                    .serverSideEncryptionAsString())
+        .containsExactly("AES256", "AES256", "AES256");
+  }
 }

@@ -1,5 +1,6 @@
 package org.martlet.launcher.report;
 
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +12,11 @@ import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
 
 /// Has the proxy's services write the reports of inventories, within the budget of background work.
 ///
-/// The first report creates these services: a cluster without inventories has none.
+/// These services also open the ETags in events. They are created when they are first needed.
 public final class ReportService implements ReportWriter, AutoCloseable {
   private final Supplier<InventoryReports> start;
   private final Budget budget;
@@ -26,24 +28,29 @@ public final class ReportService implements ReportWriter, AutoCloseable {
     this.budget = budget;
   }
 
-  private synchronized Reports reports() {
+  private synchronized InventoryReports services() {
     if (services == null) {
       services = start.get();
     }
-    return services.reports();
+    return services;
+  }
+
+  /// See [InventoryReports#etag].
+  public Optional<String> etag(ObjectPath object, String etag) {
+    return services().etag(object, etag);
   }
 
   @Override
   public boolean write(ObjectPath container, String inventory, long today, LongConsumer listed)
       throws ReplicaFault {
     try {
-      return reports().write(container, inventory, today, new Pace(budget, listed));
+      return services().reports().write(container, inventory, today, new Pace(budget, listed));
     } catch (Failure failure) {
       boolean mayPass =
           failure.kind() == Failure.Kind.UNAVAILABLE || failure.kind() == Failure.Kind.RIVAL;
       throw new ReplicaFault(
           mayPass ? ReplicaFault.Kind.UNAVAILABLE : ReplicaFault.Kind.PROTOCOL,
-          "its inventory " + Inventory.parse(inventory).id() + ": " + failure.getMessage(),
+          "its inventory " + Inventory.parse(inventory).id() + ": " + reason(failure),
           failure);
     } catch (IllegalArgumentException e) {
       throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, String.valueOf(e.getMessage()), e);
@@ -51,6 +58,12 @@ public final class ReportService implements ReportWriter, AutoCloseable {
       Thread.currentThread().interrupt();
       throw new ReplicaFault(ReplicaFault.Kind.STOPPED, "it is stopping", e);
     }
+  }
+
+  private static String reason(Failure failure) {
+    return failure instanceof KeyFailure key && key.reason() == KeyFailure.Reason.NOT_CONFIGURED
+        ? "the report must be encrypted, but this node has no key manager: set from in [encryption] of replicator.toml"
+        : String.valueOf(failure.getMessage());
   }
 
   private record Pace(Budget budget, LongConsumer listener) implements Reports.Pace {

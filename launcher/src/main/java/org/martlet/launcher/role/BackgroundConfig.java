@@ -1,5 +1,7 @@
 package org.martlet.launcher.role;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import org.martlet.background.AccountReaperConfig;
 import org.martlet.background.ExpirerConfig;
 import org.martlet.background.ReconcilerConfig;
@@ -18,6 +20,7 @@ import org.martlet.replicator.run.ReplicatorConfig;
 /// @param segments how to remove unreferenced segments
 /// @param lifecycle how to remove objects by the rules of their containers
 /// @param inventory when to write lists of what containers hold
+/// @param encryptionFrom a proxy's file, whose key managers serve events and inventories
 public record BackgroundConfig(
     ReplicatorConfig replication,
     ExpirerConfig expirer,
@@ -25,7 +28,8 @@ public record BackgroundConfig(
     ReconcilerConfig reconciler,
     SegmentRemoverConfig segments,
     LifecycleConfig lifecycle,
-    InventoryConfig inventory) {
+    InventoryConfig inventory,
+    Optional<Path> encryptionFrom) {
   public static final BackgroundConfig DEFAULT =
       new BackgroundConfig(
           ReplicatorConfig.DEFAULT,
@@ -34,7 +38,8 @@ public record BackgroundConfig(
           ReconcilerConfig.DEFAULT,
           SegmentRemoverConfig.DEFAULT,
           LifecycleConfig.DEFAULT,
-          InventoryConfig.DEFAULT);
+          InventoryConfig.DEFAULT,
+          Optional.empty());
 
   /// Reads the whole file.
   public static BackgroundConfig read(ConfigTable root) {
@@ -45,6 +50,9 @@ public record BackgroundConfig(
         root.table("reconciler", ReconcilerConfig::read),
         root.table("segment_remover", SegmentRemoverConfig::read),
         root.table("lifecycle", LifecycleConfig::read),
-        root.table("inventory", InventoryConfig::read));
+        root.table("inventory", InventoryConfig::read),
+        root.table(
+            "encryption",
+            table -> table.optionalPath("from").map(given -> table.requiredPathFromFile("from"))));
   }
 }

@@ -30,6 +30,7 @@ import org.martlet.background.backend.ContainerEventNotes;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.event.EventServices;
 import org.martlet.background.event.HttpEventSource;
+import org.martlet.background.event.SealedEtags;
 import org.martlet.background.inventory.Inventories;
 import org.martlet.background.inventory.InventorySource;
 import org.martlet.background.inventory.ReportWriter;
@@ -52,6 +53,7 @@ import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.RingMoves;
 import org.martlet.launcher.device.DeviceWork;
 import org.martlet.launcher.report.ReportService;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;
@@ -104,6 +106,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
 
   static BackgroundService start(
       BackgroundConfig config,
+      Optional<EncryptionConfig> encryption,
       Services services,
       ClientRequests clients,
       Cluster cluster,
@@ -128,8 +131,10 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     Replicator replicator =
         new Replicator(replication, budget, runtime.clock(), runtime.metrics().registry());
     Wiring wiring = new Wiring(cluster, wire, replicator);
-    ReportService reports = new ReportService(() -> ProxyService.reports(cluster, runtime), budget);
-    List<Service> made = wiring.services(config, services, runtime, reports);
+    ReportService reports =
+        new ReportService(() -> ProxyService.reports(encryption, cluster, runtime), budget);
+    SealedEtags etags = encryption.isPresent() ? reports::etag : (object, etag) -> Optional.empty();
+    List<Service> made = wiring.services(config, services, runtime, reports, etags);
     if (services.objects() != null) {
       wiring.followObjects(services.objects());
     }
@@ -237,7 +242,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     }
 
     List<Service> services(
-        BackgroundConfig config, Services services, SharedRuntime runtime, ReportWriter reports) {
+        BackgroundConfig config,
+        Services services,
+        SharedRuntime runtime,
+        ReportWriter reports,
+        SealedEtags etags) {
       Backends backends = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
       EventNotes notes =
           cluster.eventReceivers().isEmpty()
@@ -255,6 +264,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                     backends,
                     devices(objects, HttpEventSource::new),
                     peer -> new HttpEventSource(peer(peer)),
+                    etags,
                     cluster.tls().trust().map(Trust::withPublicAuthorities),
                     runtime.clock(),
                     runtime.metrics().registry())));

@@ -32,6 +32,7 @@ import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.proxyserver.ServiceEnvironment;
 import org.martlet.proxyserver.service.keystore.KeyWatch;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
 
 /// Wires the proxy.
 public final class ProxyService {
@@ -95,8 +96,10 @@ public final class ProxyService {
   }
 
   /// Creates the proxy's services for reports, in a process that need not have a proxy.
-  static InventoryReports reports(Cluster cluster, SharedRuntime runtime) {
+  static InventoryReports reports(
+      Optional<EncryptionConfig> encryption, Cluster cluster, SharedRuntime runtime) {
     return InventoryReports.start(
+        encryption,
         view(cluster, runtime),
         new ServiceEnvironment(
             runtime.client(),

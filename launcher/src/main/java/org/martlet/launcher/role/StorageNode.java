@@ -4,15 +4,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.recon.ReconContext;
+import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.ObjectServerConfig;
+import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,18 +60,24 @@ public final class StorageNode {
   /// their own. They stop together with `running`.
   static void start(Path directory, Cluster cluster, SharedRuntime runtime, Running running)
       throws IOException {
-    BackgroundService background = startAll(directory, cluster, runtime, running);
+    BackgroundService background = startAll(directory, Optional.empty(), cluster, runtime, running);
     cluster.forgetSettled(runtime.timer(), background.address(), background);
   }
 
   /// The same in a process with a proxy, which needs the previous rings longer.
   public static void startBesideProxy(
       Path directory, Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
-    startAll(directory, cluster, runtime, running);
+    startAll(
+        directory, Optional.of(directory.resolve("proxy-server.toml")), cluster, runtime, running);
   }
 
   private static BackgroundService startAll(
-      Path directory, Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
+      Path directory,
+      Optional<Path> proxyFile,
+      Cluster cluster,
+      SharedRuntime runtime,
+      Running running)
+      throws IOException {
     ObjectServerConfig objectFile =
         runtime
             .configuration()
@@ -97,6 +108,7 @@ public final class StorageNode {
     }
     return node.begin(
         background,
+        proxyFile,
         new BackgroundService.Services(
             objects.local(), listings.localContainers(), listings.localAccounts()));
   }
@@ -114,7 +126,10 @@ public final class StorageNode {
     StorageNode node = new StorageNode(ServerCommand.directoryOf(file), cluster, runtime, running);
     ObjectService objects = node.objects(config, OwnListings.NONE, new DeviceLogs(LOG_PATIENCE));
     BackgroundService begun =
-        node.begin(background, new BackgroundService.Services(objects.local(), null, null));
+        node.begin(
+            background,
+            Optional.empty(),
+            new BackgroundService.Services(objects.local(), null, null));
     cluster.forgetSettled(runtime.timer(), begun.address(), begun);
   }
 
@@ -133,6 +148,7 @@ public final class StorageNode {
     BackgroundService begun =
         node.begin(
             background,
+            Optional.empty(),
             new BackgroundService.Services(
                 null, listings.localContainers(), listings.localAccounts()));
     cluster.forgetSettled(runtime.timer(), begun.address(), begun);
@@ -161,12 +177,27 @@ public final class StorageNode {
     return running.addStorage("container-server", service, service.ports());
   }
 
+  /// @param proxyFile of a proxy in this process
   private BackgroundService begin(
-      LiveFiles.LiveFile<BackgroundConfig> file, BackgroundService.Services services) {
+      LiveFiles.LiveFile<BackgroundConfig> file,
+      Optional<Path> proxyFile,
+      BackgroundService.Services services) {
+    Optional<EncryptionConfig> encryption =
+        file.config()
+            .encryptionFrom()
+            .or(() -> proxyFile)
+            .map(path -> ServerFiles.read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read))
+            .flatMap(ProxyServerConfig::encryption);
+    if (encryption.isEmpty() && file.config().encryptionFrom().isPresent()) {
+      throw new UserMistake(
+          file.config().encryptionFrom().get()
+              + " has no key in [encryption]: copy the tables of the proxies into it");
+    }
     BackgroundService background =
         running.add(
             "background work",
-            BackgroundService.start(file.config(), services, page.clients(), cluster, runtime));
+            BackgroundService.start(
+                file.config(), encryption, services, page.clients(), cluster, runtime));
     file.onChange(ReloadedKeys.BACKGROUND, background::change);
     page.began(background);
     runtime.rings().reportedBy(background);

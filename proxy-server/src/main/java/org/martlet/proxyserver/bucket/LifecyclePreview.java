@@ -95,7 +95,7 @@ final class LifecyclePreview {
   private boolean readVersions(String prefix) throws InterruptedException {
     boolean hasVersions = ContainerVersioning.of(containers.info(bucket)) != Versioning.NEVER;
     WholeListing listing = new WholeListing(containers, bucket, prefix, hasVersions);
-    List<S3Row> page = listing.after(caller, WholeListing.Position.START, PAGE);
+    List<S3Row> page = listing.after(caller, WholeListing.Position.START, PAGE).all();
     while (!page.isEmpty()) {
       for (S3Row row : page) {
         if (rows == MAX_ROWS || tagReads == MAX_TAG_READS) {
@@ -107,7 +107,7 @@ final class LifecyclePreview {
       page =
           page.size() < PAGE
               ? List.of()
-              : listing.after(caller, WholeListing.Position.after(page.getLast()), PAGE);
+              : listing.after(caller, WholeListing.Position.after(page.getLast()), PAGE).all();
     }
     removals.endOfName();
     return true;

@@ -91,7 +91,7 @@ final class OperationTable {
         new SettingRequests(
             containers,
             new BucketLifecycle(containers),
-            new Inventories(containers, services.access(), layers.versions()),
+            new Inventories(containers, services.access(), layers.versions(), encryption),
             encryption);
     this.notifications =
         new Notifications(containers, layers.versions(), services.eventReceivers());

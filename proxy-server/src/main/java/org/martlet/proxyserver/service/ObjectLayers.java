@@ -100,7 +100,7 @@ public record ObjectLayers(
     Objects uppermost = new MarkedEtags(joined, access);
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 
-    ObjectVersions versions = new ObjectVersions(access, plain, writer, locks);
+    ObjectVersions versions = new ObjectVersions(access, plain, writer, locks, keys);
     return new ObjectLayers(
         uppermost,
         archiving,

@@ -21,6 +21,7 @@ import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.policy.BucketPolicy;
 import org.martlet.proxyserver.service.policy.BucketRules;
 import org.martlet.proxyserver.service.policy.PolicyReader;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 class AccessDeciderTest {
   private static final ObjectPath BUCKET = ObjectPath.container("AUTH_test", "b");
@@ -146,7 +147,8 @@ class AccessDeciderTest {
 
   @Test
   void reportsAreBoundByWhatTheyDoButNotByWhereClientsAre() {
-    Caller reports = new ReportCaller("test:tester", "AUTH_test", () -> Instant.EPOCH);
+    Caller reports =
+        new ReportCaller("test:tester", Encryption.BY_DEFAULT, "AUTH_test", () -> Instant.EPOCH);
     Effect writing = Effect.of(Action.PUT_OBJECT, OBJECT);
     assertThat(
             reports.may(

@@ -85,6 +85,16 @@ public final class EncryptionOffer {
     return key.isPresent() || headers.contains(EncryptionHeaders.ALGORITHM);
   }
 
+  /// Tries the key for objects that the cluster will write itself. Encrypted disks do not count.
+  public void mustHaveKey(ObjectPath bucket, Optional<String> kmsKeyId) {
+    if (!keys.isConfigured()) {
+      throw new S3Exception(
+          ErrorCode.NOT_IMPLEMENTED,
+          "This cluster has no master key. The operator can set one in [encryption].");
+    }
+    keys.forWriting(bucket, kmsKeyId);
+  }
+
   private boolean hasOnlyDisks() {
     return hasEncryptedDisks && !keys.canEncrypt();
   }

@@ -3,7 +3,8 @@ package org.martlet.proxyserver.s3.inventory;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The optional columns of reports, in Amazon's order. Listings know all of them except locks.
+/// The optional columns of reports, in Amazon's order. Listings know all of them except locks and
+/// encryption.
 public enum Field {
   SIZE("Size"),
   LAST_MODIFIED("LastModifiedDate"),

@@ -13,6 +13,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.s3.S3Limits;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -27,6 +28,7 @@ import org.martlet.proxyserver.service.container.ListingPart;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Reads and changes the inventories of buckets.
 ///
@@ -42,11 +44,17 @@ public final class Inventories {
   private final Containers containers;
   private final ObjectAccess access;
   private final ObjectVersions versions;
+  private final EncryptionOffer encryption;
 
-  public Inventories(Containers containers, ObjectAccess access, ObjectVersions versions) {
+  public Inventories(
+      Containers containers,
+      ObjectAccess access,
+      ObjectVersions versions,
+      EncryptionOffer encryption) {
     this.containers = containers;
     this.access = access;
     this.versions = versions;
+    this.encryption = encryption;
   }
 
   /// GetBucketInventoryConfiguration.
@@ -99,8 +107,17 @@ public final class Inventories {
     mustHaveRoom(info, inventory);
     mustBeReported(caller, bucket, info, inventory);
     versions.mustBeKept(caller, bucket, info.policy());
+    mustHaveKey(bucket, inventory);
     containers.update(caller, bucket, Headers.of(InventoryAttributes.of(id), inventory.stored()));
     return Response.empty(200);
+  }
+
+  /// A wrong setting fails now, and not each report later.
+  private void mustHaveKey(ObjectPath bucket, Inventory inventory) {
+    Inventory.Target target = inventory.target();
+    if (!(target.encryption() instanceof Encryption.ByDefault)) {
+      encryption.mustHaveKey(ReportKeys.of(bucket, inventory).bucket(), target.kmsKeyId());
+    }
   }
 
   private static void mustHaveRoom(ContainerInfo info, Inventory inventory) {
@@ -122,7 +139,9 @@ public final class Inventories {
   /// Judges the inventory as its reports will be judged.
   private void mustBeReported(
       Caller caller, ObjectPath bucket, ContainerInfo info, Inventory inventory) {
-    Caller writer = new ReportCaller(inventory.user(), bucket.account(), caller::at);
+    Caller writer =
+        new ReportCaller(
+            inventory.user(), inventory.target().encryption(), bucket.account(), caller::at);
     Action listing = inventory.hasVersions() ? Action.LIST_BUCKET_VERSIONS : Action.LIST_BUCKET;
     writer.must(
         Effect.listing(

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// An inventory of a bucket, as its owner wants it.
 ///
@@ -38,7 +39,9 @@ public record Inventory(
           "versions",
           "fields",
           "filter",
-          "by");
+          "by",
+          "sse",
+          "kms");
 
   /// The first of January 1970 was a Thursday.
   private static final long FIRST_SUNDAY = 3;
@@ -49,7 +52,21 @@ public record Inventory(
   ///
   /// @param account as the owner wrote it
   /// @param prefix the beginning of the reports' keys
-  public record Target(String bucket, Optional<String> account, Optional<String> prefix) {}
+  /// @param encryption SSE-S3, SSE-KMS with a key id, or the destination's default
+  public record Target(
+      String bucket, Optional<String> account, Optional<String> prefix, Encryption encryption) {
+    static Encryption kms(String keyId) {
+      return new Encryption.Kms(Optional.of(keyId), Optional.empty(), false);
+    }
+
+    Optional<String> kmsKeyId() {
+      return encryption instanceof Encryption.Kms kms ? kms.keyId() : Optional.empty();
+    }
+
+    boolean hasServerKey() {
+      return encryption instanceof Encryption.ServerKey;
+    }
+  }
 
   public Inventory {
     fields = List.copyOf(fields);
@@ -71,6 +88,10 @@ public record Inventory(
             .add("bucket", target.bucket);
     target.account.ifPresent(account -> out.add("account", account));
     target.prefix.ifPresent(prefix -> out.add("prefix", prefix));
+    if (target.hasServerKey()) {
+      out.add("sse", "true");
+    }
+    target.kmsKeyId().ifPresent(key -> out.add("kms", key));
     out.add("weekly", Boolean.toString(isWeekly))
         .add("versions", Boolean.toString(hasVersions))
         .add("fields", fields.stream().map(Field::text).collect(Collectors.joining(LIST)));
@@ -96,7 +117,10 @@ public record Inventory(
         new Target(
             text(in, "bucket"),
             Optional.ofNullable(in.get("account")),
-            Optional.ofNullable(in.get("prefix"))),
+            Optional.ofNullable(in.get("prefix")),
+            Optional.ofNullable(in.get("kms"))
+                .map(Target::kms)
+                .orElse(in.get("sse") == null ? Encryption.BY_DEFAULT : Encryption.SERVER_KEY)),
         text(in, "weekly").equals("true"),
         text(in, "versions").equals("true"),
         Stream.of(text(in, "fields").split(LIST, -1))

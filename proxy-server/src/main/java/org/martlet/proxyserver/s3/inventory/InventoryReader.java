@@ -2,7 +2,6 @@ package org.martlet.proxyserver.s3.inventory;
 
 import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
-import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Reads an `InventoryConfiguration`. Whatever is unknown or not supported is refused, so every
 /// stored inventory gets exactly the reports that it describes.
@@ -44,7 +44,7 @@ final class InventoryReader {
                   leaf("Bucket"),
                   leaf("Format"),
                   leaf("Prefix"),
-                  unsupported("Encryption", "inventory reports cannot be encrypted"))),
+                  parent("Encryption", parent("SSE-S3"), parent("SSE-KMS", leaf("KeyId"))))),
           parent("Schedule", leaf("Frequency")),
           leaf("IncludedObjectVersions"),
           parent("OptionalFields", leaf("Field").repeated()),
@@ -119,7 +119,25 @@ final class InventoryReader {
               + account
               + ", or be left out.");
     }
-    return new Inventory.Target(bucket.substring(ARN.length()), owner, prefix(destination));
+    return new Inventory.Target(
+        bucket.substring(ARN.length()),
+        owner,
+        prefix(destination),
+        destination
+            .child("Encryption")
+            .map(InventoryReader::encryption)
+            .orElse(Encryption.BY_DEFAULT));
+  }
+
+  private static Encryption encryption(XmlElement element) {
+    Optional<XmlElement> kms = element.child("SSE-KMS");
+    if (element.child("SSE-S3").isEmpty()) {
+      return kms.map(key -> Inventory.Target.kms(text(key, "KeyId"))).orElse(Encryption.BY_DEFAULT);
+    }
+    if (kms.isPresent()) {
+      throw malformed("Encryption can have SSE-S3 or SSE-KMS, but not both.");
+    }
+    return Encryption.SERVER_KEY;
   }
 
   private static Optional<String> prefix(XmlElement parent) {

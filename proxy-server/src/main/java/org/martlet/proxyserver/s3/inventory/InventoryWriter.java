@@ -14,6 +14,12 @@ final class InventoryWriter {
     target.account().ifPresent(account -> out.element("AccountId", account));
     out.element("Bucket", "arn:aws:s3:::" + target.bucket()).element("Format", "CSV");
     target.prefix().ifPresent(prefix -> out.element("Prefix", prefix));
+    if (target.hasServerKey()) {
+      out.start("Encryption").start("SSE-S3").end().end();
+    }
+    target
+        .kmsKeyId()
+        .ifPresent(id -> out.start("Encryption").start("SSE-KMS").element("KeyId", id).end().end());
     out.end().end();
     out.start("Schedule").element("Frequency", inventory.isWeekly() ? "Weekly" : "Daily").end();
     out.element("IncludedObjectVersions", inventory.hasVersions() ? "All" : "Current");

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.s3.listing;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Containers;
@@ -31,10 +32,13 @@ public record WholeListing(
     }
   }
 
+  /// @param hasEncrypted whether any of the rows is that of an encrypted object
+  public record Rows(List<S3Row> all, boolean hasEncrypted) {}
+
   /// The rows after a place, in order.
   ///
   /// @param limit the most rows; if there are fewer, these are the last
-  public List<S3Row> after(Caller caller, Position place, int limit) throws InterruptedException {
+  public Rows after(Caller caller, Position place, int limit) throws InterruptedException {
     ListingPart part = ListingPart.first(limit).withPrefix(prefix).after(place.key());
     Listing listing =
         hasVersions
@@ -42,6 +46,6 @@ public record WholeListing(
             : containers.objectRows(caller, bucket, part);
     List<S3Row> rows = new ArrayList<>();
     PageReader.read(listing, rows::add);
-    return rows;
+    return new Rows(rows, listing.facts().contains(BackendHeaders.SEALED_HASHES));
   }
 }

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service.object;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.event.EventRules;
@@ -37,16 +38,18 @@ record ObjectEvents(EventRules rules, Origin origin, String request) {
   /// The same for making a version current, which counts as a copy.
   ///
   /// @param version its attributes as they are stored
-  Optional<String> textOfChoice(ObjectPath object, Headers version) {
-    return note(EventKind.CREATED_BY_COPY, object).map(note -> note.showing(shown(version)).text());
+  /// @param seal hides the ETag of an encrypted version, because devices store the event
+  Optional<String> textOfChoice(ObjectPath object, Headers version, UnaryOperator<String> seal) {
+    return note(EventKind.CREATED_BY_COPY, object)
+        .map(note -> note.showing(shown(version, seal)).text());
   }
 
-  private static EventNote.Shown shown(Headers version) {
+  private static EventNote.Shown shown(Headers version, UnaryOperator<String> seal) {
     String name = ObjectVersions.nameIn(version);
     return new EventNote.Shown(
         ContainerInfo.number(
             version.getOr(Attributes.SLO_SIZE, version.getOr("Content-Length", ""))),
-        S3Etags.ofRow(version.getOr(Attributes.LISTED_ETAG, version.getOr("ETag", ""))),
+        seal.apply(S3Etags.ofRow(version.getOr(Attributes.LISTED_ETAG, version.getOr("ETag", "")))),
         name.equals(ObjectVersions.UNVERSIONED) ? "" : name);
   }
 

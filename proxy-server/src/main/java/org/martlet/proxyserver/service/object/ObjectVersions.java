@@ -1,6 +1,8 @@
 package org.martlet.proxyserver.service.object;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
@@ -12,6 +14,9 @@ import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FollowUp;
 import org.martlet.proxyserver.service.container.Tags;
+import org.martlet.proxyserver.service.hashes.ListedHashes;
+import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Operations on single versions of objects. A version's name is its timestamp, or `null` if it was
 /// written without versioning.
@@ -32,13 +37,19 @@ public final class ObjectVersions {
   private final PlainObjects objects;
   private final ObjectWriter writer;
   private final VersionLocks locks;
+  private final ScopeKeys keys;
 
   public ObjectVersions(
-      ObjectAccess access, PlainObjects objects, ObjectWriter writer, VersionLocks locks) {
+      ObjectAccess access,
+      PlainObjects objects,
+      ObjectWriter writer,
+      VersionLocks locks,
+      ScopeKeys keys) {
     this.access = access;
     this.objects = objects;
     this.writer = writer;
     this.locks = locks;
+    this.keys = keys;
   }
 
   /// Whether the container of an object keeps versions.
@@ -128,7 +139,12 @@ public final class ObjectVersions {
     ObjectAccess.allowed(
         caller, ObjectEffects.ofRestoring(object, version, tags), container.forObject(tags));
     ObjectTarget target = PlainObjects.target(caller, object, container);
-    writer.makeCurrent(target, id, found.attributes());
+    UnaryOperator<String> seal =
+        found.encryption() instanceof Encryption.None
+            ? etag -> etag
+            : etag ->
+                new ListedHashes(keys.forWriting(object, Optional.empty()), object).seal(etag);
+    writer.makeCurrent(target, id, target.events().textOfChoice(object, found.attributes(), seal));
     return found.attributes();
   }
 

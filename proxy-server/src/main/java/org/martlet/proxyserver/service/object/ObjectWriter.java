@@ -240,11 +240,8 @@ public final class ObjectWriter {
   }
 
   /// Makes a version the current one.
-  ///
-  /// @param attributes of that version
-  void makeCurrent(ObjectTarget target, VersionId version, Headers attributes)
+  void makeCurrent(ObjectTarget target, VersionId version, Optional<String> event)
       throws InterruptedException {
-    Optional<String> event = target.events().textOfChoice(target.path(), attributes);
     change(target, new MakeCurrent(version), event);
   }
 

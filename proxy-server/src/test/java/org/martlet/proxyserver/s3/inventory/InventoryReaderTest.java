@@ -58,13 +58,25 @@ class InventoryReaderTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"<SSE-S3></SSE-S3>,sse=true", "<SSE-KMS><KeyId>pay</KeyId></SSE-KMS>,kms=pay"})
+  void theEncryptionOfReportsIsStored(String element, String field) {
+    String content =
+        SHORT.replace("</Format>", "</Format><Encryption>" + element + "</Encryption>");
+    String stored =
+        "id=b&on=false&bucket=reports&" + field + "&weekly=false&versions=false&fields=&by=a%3Aann";
+    assertThat(read(content).stored()).isEqualTo(stored);
+    assertThat(written(Inventory.parse(stored))).isEqualTo(content);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "<Format>CSV|<Format>ORC|NotImplemented",
         "<Format>CSV|<Format>Parquet|NotImplemented",
         "<Format>CSV|<Format>XLS|MalformedXML",
-        "<Format>|<Encryption><SSE-S3/></Encryption><Format>|NotImplemented",
+        "<Format>|<Encryption><SSE-KMS/></Encryption><Format>|MalformedXML",
+        "<Format>|<Encryption><SSE-S3/><SSE-KMS><KeyId>k</KeyId></SSE-KMS></Encryption><Format>|MalformedXML",
         "<Field>Size|<Field>ChecksumAlgorithm|NotImplemented",
         "<Field>Size|<Field>Colour|MalformedXML",
         "<Field>Size|<Field>ETag|MalformedXML",

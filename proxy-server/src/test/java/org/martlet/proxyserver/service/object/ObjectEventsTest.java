@@ -19,7 +19,7 @@ class ObjectEventsTest {
 
   private static EventNote.Shown shown(Headers version) {
     return new ObjectEvents(new EventRules(List.of(CREATED)), Origin.CLUSTER, "tx")
-        .textOfChoice(ObjectPath.object("a", "c", "o"), version)
+        .textOfChoice(ObjectPath.object("a", "c", "o"), version, etag -> etag)
         .flatMap(EventNote::parse)
         .flatMap(EventNote::shown)
         .orElseThrow();

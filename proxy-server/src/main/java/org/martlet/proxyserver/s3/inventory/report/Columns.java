@@ -13,8 +13,11 @@ import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.inventory.Field;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.proxyserver.service.container.KeyFailure;
+import org.martlet.proxyserver.service.hashes.WithheldHash;
 import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
 import org.martlet.proxyserver.service.object.Retention;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// The columns of an inventory's lists, in Amazon's order and form.
 ///
@@ -22,7 +25,7 @@ import org.martlet.proxyserver.service.object.Retention;
 /// @param hasVersions whether there are columns about versions
 /// @param optional the further columns, in their order
 record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
-  private static final Pattern OF_PARTS = Pattern.compile("\"[0-9a-f]{32}-[0-9]+\"");
+  private static final Pattern OF_PARTS = Pattern.compile("[0-9a-f]{32}-[0-9]+");
 
   static Columns of(ObjectPath bucket, Inventory inventory) {
     List<Field> optional =
@@ -45,10 +48,24 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
     return optional.stream().anyMatch(Field::isOfLock);
   }
 
+  /// Whether a line needs the encryption of its object.
+  boolean haveEncryption() {
+    return optional.contains(Field.ENCRYPTION) || optional.contains(Field.BUCKET_KEY);
+  }
+
+  /// What only the object itself tells.
+  ///
+  /// @param lock its attributes; empty if it cannot be locked
+  /// @param encryption empty if the object has gone
+  record Details(Optional<Headers> lock, Optional<Encryption> encryption) {
+    static final Details PLAIN = new Details(Optional.empty(), Optional.of(Encryption.NONE));
+    static final Details GONE = new Details(Optional.empty(), Optional.empty());
+  }
+
   /// Adds a line of CSV. Keys are percent-encoded, so that they cannot break it.
   ///
-  /// @param lock the object's attributes; empty if it cannot be locked
-  void write(S3Row row, Optional<Headers> lock, StringBuilder out) {
+  /// @throws KeyFailure if it needs the ETag, and the key manager is away
+  void write(S3Row row, Details details, StringBuilder out) {
     add(String.valueOf(bucket.container()), out);
     String key = PercentCoding.encodePath(row.name());
     // Spreadsheets calculate a cell that begins with a minus.
@@ -60,25 +77,49 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
     }
     for (Field field : optional) {
       boolean isKnown = !row.isDeletion() || field == Field.LAST_MODIFIED || field == Field.OWNER;
-      String value =
-          field.isOfLock() ? lock.map(of -> lock(field, of)).orElse("") : value(field, row);
-      add(isKnown ? value : "", out.append(','));
+      add(isKnown ? value(field, row, details) : "", out.append(','));
     }
     out.append('\n');
   }
 
-  private String value(Field field, S3Row row) {
+  private String value(Field field, S3Row row, Details details) {
     return switch (field) {
       case SIZE -> Long.toString(row.bytes());
       case LAST_MODIFIED -> XmlWriter.date(row.modified());
-      case ETAG -> row.etag().replace("\"", "");
+      case ETAG -> etag(row).orElse("");
       case STORAGE_CLASS -> "STANDARD";
-      case IS_MULTIPART -> Boolean.toString(OF_PARTS.matcher(row.etag()).matches());
-      case ENCRYPTION -> "NOT-SSE";
-      case BUCKET_KEY -> "DISABLED";
+      case IS_MULTIPART ->
+          etag(row).map(etag -> Boolean.toString(OF_PARTS.matcher(etag).matches())).orElse("");
+      case ENCRYPTION -> details.encryption.map(Columns::status).orElse("");
+      case BUCKET_KEY -> details.encryption.map(Columns::bucketKey).orElse("");
       case OWNER -> bucket.account();
-      case REPLICATION, TIER, LOCKED_UNTIL, LOCK_MODE, LEGAL_HOLD -> "";
+      case LOCKED_UNTIL, LOCK_MODE, LEGAL_HOLD ->
+          details.lock.map(of -> lock(field, of)).orElse("");
+      case REPLICATION, TIER -> "";
     };
+  }
+
+  /// Empty if this process will not get the key.
+  private static Optional<String> etag(S3Row row) {
+    String etag = row.etag().replace("\"", "");
+    if (WithheldHash.isTemporary(etag)) {
+      throw new KeyFailure(KeyFailure.Reason.UNAVAILABLE);
+    }
+    return WithheldHash.isWithheld(etag) ? Optional.empty() : Optional.of(etag);
+  }
+
+  private static String status(Encryption encryption) {
+    return switch (encryption) {
+      case Encryption.ServerKey server -> "SSE-S3";
+      case Encryption.Kms kms -> "SSE-KMS";
+      case Encryption.Customer customer -> "SSE-C";
+      case Encryption.None none -> "NOT-SSE";
+      case Encryption.ByDefault open -> throw new IllegalStateException("only writes have it");
+    };
+  }
+
+  private static String bucketKey(Encryption encryption) {
+    return encryption instanceof Encryption.Kms kms && kms.bucketKey() ? "ENABLED" : "DISABLED";
   }
 
   private static String lock(Field field, Headers attributes) {

@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
-import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.S3Row;
 
 /// A part of a list that is being made, in memory: CSV, compressed by gzip.
@@ -26,17 +24,16 @@ final class ListFile {
     }
   }
 
-  /// Finds the attributes of objects with their locks.
+  /// Finds what the columns need beyond the row.
   @FunctionalInterface
-  interface Locks {
-    /// Empty if the object cannot be locked, or if no column needs its lock.
-    Optional<Headers> of(S3Row row) throws InterruptedException;
+  interface Lookup {
+    Columns.Details of(S3Row row) throws InterruptedException;
   }
 
-  void add(List<S3Row> page, Locks locks) throws InterruptedException {
+  void add(List<S3Row> page, Lookup lookup) throws InterruptedException {
     StringBuilder lines = new StringBuilder();
     for (S3Row row : page) {
-      columns.write(row, locks.of(row), lines);
+      columns.write(row, lookup.of(row), lines);
     }
     rows += page.size();
     try {

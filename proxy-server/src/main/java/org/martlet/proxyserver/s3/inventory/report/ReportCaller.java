@@ -2,6 +2,7 @@ package org.martlet.proxyserver.s3.inventory.report;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.proxyserver.auth.TempAuthPrincipals;
@@ -12,7 +13,9 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Effect;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.object.ObjectEffects;
 import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// The cluster as it writes a report for the owner who set up the inventory.
 ///
@@ -20,7 +23,8 @@ import org.martlet.proxyserver.service.policy.PolicyRequest;
 /// Statements about the address, the TLS or the signature of a client do not apply.
 ///
 /// @param user the owner's name
-public record ReportCaller(String user, String account, InstantSource clock)
+/// @param encryption of the reports, which policies judge like the headers of a client
+public record ReportCaller(String user, Encryption encryption, String account, InstantSource clock)
     implements Caller, PolicyRequest.Facts {
   @Override
   public String transactionId() {
@@ -35,9 +39,10 @@ public record ReportCaller(String user, String account, InstantSource clock)
   @Override
   public void must(Effect effect, ContainerInfo container) {
     Principal owner = TempAuthPrincipals.owner(user, account);
+    Effect judged = ObjectEffects.keeping(List.of(effect), encryption).getFirst();
     Verdict verdict =
         new AccessDecider(account::equals, name -> null)
-            .decide(Optional.of(owner), effect, container, this);
+            .decide(Optional.of(owner), judged, container, this);
     if (!verdict.isAllowed()) {
       throw new Failure(
           Failure.Kind.DENIED,

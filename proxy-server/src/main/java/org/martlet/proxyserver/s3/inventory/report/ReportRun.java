@@ -20,6 +20,7 @@ import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.ReportKeys;
 import org.martlet.proxyserver.s3.inventory.report.ReportState.Stage;
 import org.martlet.proxyserver.s3.listing.WholeListing;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
@@ -29,6 +30,7 @@ import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
 import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Reading;
+import org.martlet.proxyserver.service.seal.Encryption;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The work on one report.
@@ -38,8 +40,15 @@ final class ReportRun {
   /// What a row takes in the answer of a server, about.
   private static final int ROW_BYTES = 256;
 
-  /// With the locks of objects, each row takes a request: a fault must not cost hours of them.
-  private static final int ROWS_WITH_LOCKS = 100_000;
+  /// Locks and encryption take a request for each row: a fault must not cost hours of them.
+  private static final int MOST_LOOKUPS = 100_000;
+
+  private static final Reading LOOK =
+      Reading.head()
+          .newest()
+          .withoutKeys()
+          .asStored(Reading.Reference.MANIFEST)
+          .asStored(Reading.Reference.SYMLINK);
 
   /// After this time, other reports have their turn.
   private static final Duration TURN = Duration.ofMinutes(1);
@@ -62,7 +71,9 @@ final class ReportRun {
     this.services = services;
     this.bucket = bucket;
     this.inventory = inventory;
-    this.caller = new ReportCaller(inventory.user(), bucket.account(), services.clock());
+    this.caller =
+        new ReportCaller(
+            inventory.user(), inventory.target().encryption(), bucket.account(), services.clock());
     this.keys = ReportKeys.of(bucket, inventory);
     this.columns = Columns.of(bucket, inventory);
     this.register = register;
@@ -118,8 +129,7 @@ final class ReportRun {
         return Optional.empty();
       }
       boolean hasLocks = columns.haveLocks() && ObjectLockConfiguration.of(present).isPresent();
-      ListFile.Locks locks = hasLocks ? row -> lock(row, pace) : row -> Optional.empty();
-      state = register.save(withAnother(state, locks, hasLocks, pace));
+      state = register.save(withAnother(state, hasLocks, pace));
     } while (state.stage() == Stage.LISTING && services.clock().instant().isBefore(end));
     return Optional.of(state);
   }
@@ -130,10 +140,13 @@ final class ReportRun {
         .equals(Optional.of(inventory));
   }
 
-  /// The newest lock of a version, or of the current object where versions are not listed.
-  private Optional<Headers> lock(S3Row row, Reports.Pace pace) throws InterruptedException {
-    if (row.isDeletion() || row.version().equals(ObjectVersions.UNVERSIONED)) {
-      return Optional.empty();
+  /// Looks at a version, or at the current object where versions are not listed. It needs no key.
+  private Columns.Details details(
+      S3Row row, boolean hasLocks, boolean mayBeEncrypted, Reports.Pace pace)
+      throws InterruptedException {
+    boolean isLockable = hasLocks && !row.version().equals(ObjectVersions.UNVERSIONED);
+    if (row.isDeletion() || !(isLockable || mayBeEncrypted)) {
+      return Columns.Details.PLAIN;
     }
     pace.take(ROW_BYTES);
     Optional<String> version = Optional.of(row.version()).filter(name -> !name.isEmpty());
@@ -144,25 +157,26 @@ final class ReportRun {
           services
               .objects()
               .read(
-                  caller,
+                  isLockable ? caller : new FollowUp(caller),
                   path,
-                  Reading.head().newest().withVersion(version.map(ObjectVersions::id)));
+                  LOOK.withVersion(version.map(ObjectVersions::id)));
       found.discard();
-      return Optional.of(found.attributes());
+      return new Columns.Details(
+          isLockable ? Optional.of(found.attributes()) : Optional.empty(),
+          Optional.of(found.encryption()));
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
-        return Optional.empty();
+        return Columns.Details.GONE;
       }
       throw failure;
     }
   }
 
   /// @param hasLocks whether each row takes a request
-  private ReportState withAnother(
-      ReportState state, ListFile.Locks locks, boolean hasLocks, Reports.Pace pace)
+  private ReportState withAnother(ReportState state, boolean hasLocks, Reports.Pace pace)
       throws InterruptedException {
     // The files grow with their number: the state that names them has a limit.
-    long mostRows = hasLocks ? ROWS_WITH_LOCKS * (1L + state.files().size() / 100) : Long.MAX_VALUE;
+    long lookups = MOST_LOOKUPS * (1L + state.files().size() / 100);
     WholeListing listing =
         new WholeListing(
             services.containers(), bucket, inventory.filter().orElse(""), inventory.hasVersions());
@@ -171,13 +185,16 @@ final class ReportRun {
     boolean isLast;
     do {
       pace.take((long) PAGE * ROW_BYTES);
-      List<S3Row> rows = listing.after(caller, place, PAGE);
+      WholeListing.Rows page = listing.after(caller, place, PAGE);
+      List<S3Row> rows = page.all();
       isLast = rows.isEmpty();
       if (!isLast) {
-        file.add(rows, locks);
+        boolean mayBeEncrypted = columns.haveEncryption() && page.hasEncrypted();
+        file.add(rows, row -> details(row, hasLocks, mayBeEncrypted, pace));
+        lookups -= hasLocks || mayBeEncrypted ? rows.size() : 0;
         place = WholeListing.Position.after(rows.getLast());
       }
-    } while (!isLast && file.size() < services.fileBytes() && file.rows() < mostRows);
+    } while (!isLast && file.size() < services.fileBytes() && lookups > 0);
     ReportState after = state;
     if (file.rows() > 0) {
       byte[] content = file.content();
@@ -194,7 +211,18 @@ final class ReportRun {
   private void store(ObjectPath path, String type, byte[] content) throws InterruptedException {
     NewObject object =
         new NewObject(Headers.of("Content-Type", type), Optional.of(Md5.hex(content)), false);
-    services.objects().write(caller, path, object, Body.of(content));
+    services.objects().write(caller, path, object.encrypted(encryption()), Body.of(content));
+  }
+
+  /// This process may not know the operator's setting, and would then write in the clear.
+  private Encryption encryption() throws InterruptedException {
+    Encryption asked = inventory.target().encryption();
+    boolean isDue =
+        asked instanceof Encryption.ByDefault
+            && new CoverageNote(services.states()).encryptsAll()
+            && BucketEncryption.of(services.containers().info(keys.bucket())).mode()
+                != BucketEncryption.Mode.KMS;
+    return isDue ? Encryption.SERVER_KEY : asked;
   }
 
   /// Writes the manifest. If this was broken off before, it writes the same one again.
@@ -239,7 +267,7 @@ final class ReportRun {
   private void remove(String name) throws InterruptedException {
     ObjectPath file = keys.data(name);
     try {
-      services.objects().read(new FollowUp(caller), file, Reading.head().newest()).discard();
+      services.objects().read(new FollowUp(caller), file, LOOK).discard();
       services.objects().delete(caller, file);
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.MISSING) {

@@ -7,11 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import org.martlet.clusterclient.backend.ListingServers;
@@ -43,6 +46,7 @@ import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.BucketRules;
 import org.martlet.proxyserver.service.policy.PolicyReader;
+import org.martlet.proxyserver.service.seal.Encryption;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -63,6 +67,12 @@ final class ReportWorld {
   final Headers attributes = new Headers();
   Instant now = Instant.parse("2026-12-24T10:20:30Z");
   long listed;
+
+  /// What the listing shows in place of true hashes, by key.
+  final Map<String, String> withheld = new HashMap<>();
+
+  /// What the writes of reports asked for.
+  final Set<Encryption> encryptions = new HashSet<>();
 
   ReportWorld(String inventory) {
     inventory(inventory);
@@ -224,7 +234,8 @@ final class ReportWorld {
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("name", key);
             row.put("bytes", key.length());
-            row.put("hash", Md5.hex(key.getBytes(StandardCharsets.UTF_8)));
+            row.put(
+                "hash", withheld.getOrDefault(key, Md5.hex(key.getBytes(StandardCharsets.UTF_8))));
             row.put("last_modified", "2026-12-24T01:02:03.000000");
             rows.add(row);
           }
@@ -260,6 +271,7 @@ final class ReportWorld {
     @Override
     public Stored write(Caller caller, ObjectPath path, NewObject object, Body body) {
       step.taken();
+      encryptions.add(object.encryption());
       Stored stored = reports.write(caller, path, object, body);
       step.taken();
       return stored;

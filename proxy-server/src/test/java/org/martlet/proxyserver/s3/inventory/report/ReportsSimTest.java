@@ -9,9 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.proxyserver.service.container.Effect;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.KeyFailure;
+import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 class ReportsSimTest {
   private static final String DAILY =
@@ -298,5 +305,46 @@ class ReportsSimTest {
             Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.DENIED))
         .hasMessageContaining("statement no");
     assertThat(world.reports.all).isEmpty();
+  }
+
+  @Test
+  void aReportWaitsForAKeyManagerThatIsAwayButNotForALostKey() throws Exception {
+    world.keys.add("a");
+    world.withheld.put("a", "withheld.unavailable.0-N");
+    assertThatThrownBy(() -> world.write(DAILY, NOTHING)).isInstanceOf(KeyFailure.class);
+    assertThat(world.reports.all).isEmpty();
+    world.withheld.put("a", "withheld.lost.0-N");
+    world.write(DAILY, NOTHING);
+    assertThat(world.lines(world.manifests().getFirst(), new ArrayList<>()))
+        .containsExactly("\"photos\",\"a\",\"1\",\"\"");
+  }
+
+  @Test
+  void reportsAreEncryptedWhileProxiesEncryptEverything() throws Exception {
+    keys(1);
+    for (boolean all : List.of(true, false)) {
+      assertThat(new CoverageNote(world.states).trySet(all)).isTrue();
+      world.now = world.now.plus(Duration.ofDays(1));
+      world.encryptions.clear();
+      world.write(DAILY, NOTHING);
+      assertThat(world.encryptions)
+          .containsExactly(all ? Encryption.SERVER_KEY : Encryption.BY_DEFAULT);
+    }
+  }
+
+  @Test
+  void aPolicySeesTheEncryptionOfAReport() throws Exception {
+    world.deny(
+        """
+        {"Statement": [{"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+          "Resource": "arn:aws:s3:::photos/*",
+          "Condition": {"Null": {"s3:x-amz-server-side-encryption": "true"}}}]}""");
+    Effect put = Effect.of(Action.PUT_OBJECT, ObjectPath.object("AUTH_a", "photos", "report"));
+    Consumer<Encryption> write =
+        how ->
+            new ReportCaller("a:ann", how, "AUTH_a", () -> world.now)
+                .must(put, ContainerInfo.of(world.attributes));
+    write.accept(Encryption.SERVER_KEY);
+    assertThatThrownBy(() -> write.accept(Encryption.BY_DEFAULT)).isInstanceOf(Failure.class);
   }
 }

@@ -1,0 +1,37 @@
+package org.martlet.background.event;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.event.EventKind;
+import org.martlet.common.event.EventNote;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+
+class EventMessageTest {
+  private static String message(String listedEtag, SealedEtags etags) {
+    EventNote note = new EventNote(EventKind.CREATED_BY_PUT, "r", "audit", "u", "a", "tx");
+    QueuedEvent event =
+        new QueuedEvent(
+            "id",
+            ObjectPath.object("a", "c", "o"),
+            0,
+            Timestamp.ofTicks(1),
+            Optional.of(note),
+            Map.of("Size", "5", "Etag", listedEtag));
+    return new String(EventMessage.of(event, etags), UTF_8);
+  }
+
+  @Test
+  void aSealedEtagIsOpenedOrLeftOut() {
+    String row = "sealed:k:own; slo_etag=sealed:k:whole";
+    assertThat(message(row, (object, etag) -> Optional.of(object + " " + etag)))
+        .contains("\"size\":5,\"eTag\":\"/a/c/o sealed:k:whole-N\"");
+    SealedEtags keyless = (object, etag) -> Optional.empty();
+    assertThat(message(row, keyless)).contains("\"size\":5").doesNotContain("eTag", "sealed");
+    assertThat(message("plain", keyless)).contains("\"eTag\":\"plain\"");
+  }
+}
