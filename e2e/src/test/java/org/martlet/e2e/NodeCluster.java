@@ -1,5 +1,6 @@
 package org.martlet.e2e;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A proxy and storage nodes as processes of their own, started from the samples in `etc/` as an
 /// operator would: rings, files edited, one command each.
@@ -32,6 +34,13 @@ final class NodeCluster implements AutoCloseable {
   private final int metricsPort;
   private final int consolePort;
   private final Map<String, MartletProcess> running = new LinkedHashMap<>();
+
+  private final Map<String, String[]> commands = new HashMap<>();
+
+  /// The checkout whose samples are copied, and whose processes are started.
+  private Path release = MartletProcess.home();
+
+  private int format = 3;
 
   private NodeCluster(Path root, int nodes, boolean named, Map<String, String> environment)
       throws IOException {
@@ -57,6 +66,14 @@ final class NodeCluster implements AutoCloseable {
   static NodeCluster start(Path root, int nodes, Map<String, String> environment)
       throws IOException {
     return start(new NodeCluster(root, nodes, false, environment), nodes);
+  }
+
+  /// The same from the checkout of an earlier release, with its disk format.
+  static NodeCluster startOf(Path release, int format, Path root, int nodes) throws IOException {
+    NodeCluster cluster = new NodeCluster(root, nodes, false, Map.of());
+    cluster.release = release;
+    cluster.format = format;
+    return start(cluster, nodes);
   }
 
   /// The same with names in the rings: `node1`, `node2` …
@@ -129,8 +146,8 @@ final class NodeCluster implements AutoCloseable {
     RingBuilding.run(List.of(arguments));
   }
 
-  private static String sample(String name) throws IOException {
-    return Files.readString(MartletProcess.home().resolve("etc").resolve(name));
+  private String sample(String name) throws IOException {
+    return Files.readString(release.resolve("etc").resolve(name));
   }
 
   /// Sets a line of a sample, whether it is commented out or not.
@@ -149,7 +166,7 @@ final class NodeCluster implements AutoCloseable {
     String cluster = sample("cluster.toml");
     cluster = set(cluster, "hash_suffix", "\"of the test\"");
     cluster = set(cluster, "secret", "\"a secret of the test that is long\"");
-    cluster = set(cluster, "format", "3");
+    cluster = set(cluster, "format", "" + format);
     cluster = set(cluster, "ring_directory", "\"" + root.resolve("rings") + "\"");
     // Nothing is ever sent there: it is for what servers tell of receivers.
     cluster += "\n[[event_receiver]]\nname = \"unused\"\nurl = \"http://127.0.0.1/\"\n";
@@ -228,7 +245,11 @@ final class NodeCluster implements AutoCloseable {
       variables.put(
           "MARTLET_JVM_OPTS", MartletProcess.QUICK_START + " -Djdk.net.hosts.file=" + hosts);
     }
-    running.put(name, MartletProcess.start(variables, command));
+    commands.put(name, command);
+    running.put(
+        name,
+        MartletProcess.start(
+            variables, Lists.asList(release.resolve("martlet").toString(), command)));
   }
 
   /// What commands about the cluster are given.
@@ -262,6 +283,19 @@ final class NodeCluster implements AutoCloseable {
   void restart(int n) {
     startNode(n);
     running.get("node" + n).await(READY);
+  }
+
+  /// Kills a process, and starts it from another checkout.
+  MartletProcess launchFrom(Path other, String name) {
+    kill(name);
+    release = other;
+    start(name, commands.get(name));
+    return process(name);
+  }
+
+  /// The same, and waits until they serve.
+  void restartFrom(Path other, String... names) {
+    Stream.of(names).map(name -> launchFrom(other, name)).toList().forEach(one -> one.await(READY));
   }
 
   MartletProcess process(String name) {
