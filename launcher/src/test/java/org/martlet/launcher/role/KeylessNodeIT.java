@@ -219,7 +219,8 @@ class KeylessNodeIT {
                 id ->
                     RingDevice.of(new DeviceId(id), 1, id, HOST, port.getLocalPort(), "d" + id, 1))
             .toList();
-    RingFile.write(root.resolve(name + ".ring.gz"), Ring.of(1, both, new int[][] {{0, 1}}, 1));
+    RingFile.write(
+        root.resolve(name + ".ring.gz"), Ring.of(2, both, new int[][] {{0, 1, 0, 1}}, 1));
   }
 
   @AfterAll
