@@ -42,6 +42,7 @@ import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.service.SmallObjects;
+import org.martlet.proxyserver.service.keystore.KeyMeters;
 import org.martlet.proxyserver.service.keystore.KeyServices;
 import org.martlet.proxyserver.service.keystore.KeyWatch;
 import org.slf4j.Logger;
@@ -169,12 +170,10 @@ public final class ProxyServer implements AutoCloseable {
         listen.port() == 0 ? UUID.randomUUID().toString() : Integer.toString(listen.port());
     String name = process.host() + "/" + listen.host() + ":" + port;
     KeyWiring keys = new KeyWiring(cluster, process.services(), config.backend(), hints);
+    Optional<KeyServices> encryption = config.encryption().map(table -> keys.open(table, name));
+    new KeyMeters(process.meters()).register(encryption);
     return Services.of(
-        ServiceSettings.of(config),
-        cluster,
-        process.services(),
-        storage,
-        config.encryption().map(table -> keys.open(table, name)));
+        ServiceSettings.of(config), cluster, process.services(), storage, encryption);
   }
 
   private static Dispatcher.Apis apis(

@@ -64,6 +64,13 @@ class JsonRolesIT {
           POST, policies/readonly/attach?account=test2, {"groups": ["a"]}, 403, 403
           POST, identity/check, {"user": "test:member"}, 403, 403
           POST, identity/revoke, {"subject": "test:ann@corp"}, 403, 403
+          GET, encryption, '', 403, 409
+          GET, encryption/check, '', 403, 409
+          POST, encryption/backup, '', 403, 403
+          POST, encryption/rewrap, '', 403, 403
+          POST, encryption/rotate, {"account": "AUTH_test"}, 403, 403
+          POST, encryption/erase, {"account": "AUTH_test"}, 403, 403
+          POST, encryption/restore, '', 403, 403
           GET, audit, '', 403, 200
           GET, audit?kind=all, '', 403, 400
           DELETE, audit, '', 403, 405

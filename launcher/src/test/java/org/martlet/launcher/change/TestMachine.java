@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.kv.KeyValueConfig;
@@ -27,6 +28,7 @@ import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.log.ProcessLog;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.ManagedToml;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.role.ProxyService;
 import org.martlet.launcher.role.Running;
@@ -34,16 +36,18 @@ import org.martlet.launcher.role.SharedRuntime;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.proxyserver.ProxyServer;
+import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.proxyserver.service.SmallObjects;
 import picocli.CommandLine;
 
 /// A machine with a proxy and a storage node in this process, at a loopback address of its own.
-final class TestMachine implements AutoCloseable {
+public final class TestMachine implements AutoCloseable {
   private static final KeyValueConfig MEMORY =
       new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
   private static final int PORTS = 6;
 
-  final Home home;
+  public final Home home;
   private final Running running = new Running();
   private Cluster cluster;
   private NodeClient client;
@@ -55,8 +59,15 @@ final class TestMachine implements AutoCloseable {
 
   /// A cluster of one.
   static TestMachine first(Path root, int disks) throws IOException {
+    return first(root, disks, toml -> {});
+  }
+
+  /// @param proxy changes the proxy's settings
+  public static TestMachine first(Path root, int disks, Consumer<ManagedToml> proxy)
+      throws IOException {
     TestMachine machine = new TestMachine(new Home(root.resolve("1/home")));
     Setup.found(machine.home, network(1), Optional.empty(), disks(root, 1, disks));
+    machine.home.edit(ConfigRole.PROXY_SERVER, proxy);
     return machine.start();
   }
 
@@ -137,6 +148,15 @@ final class TestMachine implements AutoCloseable {
             .proxy()
             .ownObjects("test", SmallObjects.MAX_BYTES);
     return this;
+  }
+
+  /// Starts one more proxy, as another process would.
+  public ProxyServer proxy(ProxyServerConfig config) throws IOException {
+    SharedRuntime runtime =
+        running.add(
+            "runtime", new SharedRuntime(MEMORY, cluster, ProcessLog.quiet(), AuditConfig.DEFAULT));
+    return running.add(
+        "proxy", ProxyService.start(config, Optional.empty(), cluster, runtime, "test"));
   }
 
   String address() {

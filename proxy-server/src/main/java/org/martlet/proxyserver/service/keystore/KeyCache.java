@@ -201,6 +201,10 @@ final class KeyCache<K, V> {
     entries.keySet().removeIf(which);
   }
 
+  void forgetValues(Predicate<V> which) {
+    entries.values().removeIf(entry -> entry.value != null && which.test(entry.value));
+  }
+
   /// Drops what can serve no more.
   void sweep() {
     long now = rules.ticker.read();

@@ -3,9 +3,10 @@ package org.martlet.proxyserver.service.keystore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
 
 /// The metrics of scope keys.
-record KeyMeters(MeterRegistry registry) {
+public record KeyMeters(MeterRegistry registry) {
   void called(String outcome) {
     calls(outcome).increment();
   }
@@ -17,12 +18,15 @@ record KeyMeters(MeterRegistry registry) {
         .register(registry);
   }
 
-  void register(StoredScopeKeys keys, KeyWatch watch) {
+  /// @param keys empty without a master key; then all stay 0
+  public void register(Optional<KeyServices> keys) {
     calls("ok");
-    Gauge.builder("martlet.proxy.scope.keys", keys, StoredScopeKeys::cached)
+    Gauge.builder("martlet.proxy.scope.keys", () -> keys.map(KeyServices::cached).orElse(0))
         .description("scope keys in the proxy's cache")
         .register(registry);
-    Gauge.builder("martlet.proxy.key.problems", watch, of -> of.problems().size())
+    Gauge.builder(
+            "martlet.proxy.key.problems",
+            () -> keys.map(of -> of.watch().problems().size()).orElse(0))
         .description("problems with key managers and scope keys; martlet status names them")
         .register(registry);
   }

@@ -55,18 +55,17 @@ public final class KeyServices implements AutoCloseable {
       Map<String, KeyManager> clients,
       Places places,
       Environment process) {
-    KeyMeters meters = new KeyMeters(process.meters);
     this.config = config;
-    this.managers = new Managers(clients, meters);
+    this.managers = new Managers(clients, new KeyMeters(process.meters));
     KeyObjects objects = new KeyObjects(places.keys, places.anyKeys);
     ProxyRoster roster = new ProxyRoster(places.state, config, process.name, process.clock);
     MasterKeys masters = new MasterKeys(places.state, managers, roster);
     CurrentKeys current =
         new CurrentKeys(config, places.state, objects, masters, process.clock, process.random);
-    this.watch = new KeyWatch(config, objects, masters, process.clock);
-    this.keys = new StoredScopeKeys(config, current, objects, managers, watch::suspect, process);
+    Suspects suspects = new Suspects();
+    this.keys = new StoredScopeKeys(config, current, objects, managers, suspects, process);
+    this.watch = new KeyWatch(config, objects, masters, suspects, keys, process.clock);
     this.maintenance = new KeyMaintenance(config, objects, masters, current, keys);
-    meters.register(keys, watch);
   }
 
   public EncryptionConfig config() {
@@ -83,6 +82,10 @@ public final class KeyServices implements AutoCloseable {
 
   public KeyWatch watch() {
     return watch;
+  }
+
+  int cached() {
+    return keys.cached();
   }
 
   /// Begins to look for problems, and to tell other proxies of this one.

@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds problems with keys before clients do. Each round tries all master keys of the settings,
-/// the scope keys that have failed, and the next few of all scope keys.
+/// the scope keys that have failed, and the next few of all scope keys. A key that is lost leaves
+/// the cache, so that no more writes are acknowledged under it.
 ///
 /// Storage servers that fail are no problem of this kind: `martlet status` knows them.
 ///
@@ -41,17 +42,26 @@ public final class KeyWatch {
   private final KeyObjects objects;
   private final MasterKeys masters;
   private final InstantSource clock;
-  private final Set<ScopeKeyId> suspects = ConcurrentHashMap.newKeySet();
+  private final Suspects suspects;
+  private final StoredScopeKeys cache;
   private volatile List<String> problems = List.of();
   private volatile Map<MasterKeyName, String> versions = Map.of();
   private Instant lastRound = Instant.EPOCH;
   private String after = "";
   private volatile boolean isInUse;
 
-  KeyWatch(EncryptionConfig config, KeyObjects objects, MasterKeys masters, InstantSource clock) {
+  KeyWatch(
+      EncryptionConfig config,
+      KeyObjects objects,
+      MasterKeys masters,
+      Suspects suspects,
+      StoredScopeKeys cache,
+      InstantSource clock) {
     this.config = config;
     this.objects = objects;
     this.masters = masters;
+    this.suspects = suspects;
+    this.cache = cache;
     this.clock = clock;
   }
 
@@ -68,12 +78,6 @@ public final class KeyWatch {
   public Report report() {
     return new Report(
         config.fingerprint(), isInUse ? "" : versions.getOrDefault(config.key(), ""), problems);
-  }
-
-  void suspect(ScopeKeyId id) {
-    if (suspects.size() < MAX_PROBLEMS) {
-      suspects.add(id);
-    }
   }
 
   /// Makes a round if it is due. In between, other proxies learn of a changed key file.
@@ -101,7 +105,7 @@ public final class KeyWatch {
     try {
       isInUse = isInUse || masters.areInUse();
       if (isInUse) {
-        FewAtOnce.each(List.copyOf(suspects), AT_ONCE, round::unwrap);
+        FewAtOnce.each(suspects.all(), AT_ONCE, round::unwrap);
         List<ScopeKeyId> next = objects.ids(after, KEYS_IN_ROUND);
         after = next.size() < KEYS_IN_ROUND ? "" : next.getLast().text();
         FewAtOnce.each(next, AT_ONCE, round::unwrap);
@@ -112,6 +116,12 @@ public final class KeyWatch {
     }
   }
 
+  private enum Outcome {
+    WORKS,
+    FAILS,
+    LOST
+  }
+
   private final class Round {
     private final Set<String> found = ConcurrentHashMap.newKeySet();
     private final Map<MasterKeyName, String> newest = new ConcurrentHashMap<>();
@@ -120,40 +130,54 @@ public final class KeyWatch {
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
     void probe(MasterKeyName master) throws InterruptedException {
-      ask(master, key -> newest.put(key, masters.probe(key).version()));
+      if (ask(master, key -> newest.put(key, masters.probe(key).version())) == Outcome.LOST) {
+        cache.forgetAllUnder(master);
+      }
     }
 
     void unwrap(ScopeKeyId id) throws InterruptedException {
-      try {
-        KeyDocument key = objects.readAny(id);
-        if (key.isErased()
-            || ask(
-                key.wrapped().orElseThrow().master(), master -> masters.managers().secretOf(key))) {
-          suspects.remove(id);
-          return;
-        }
-      } catch (KeyProblem problem) {
-        found.add(problem.text());
+      Outcome outcome = tryKey(id);
+      if (outcome == Outcome.WORKS) {
+        suspects.remove(id);
+      } else {
+        suspects.add(id);
       }
-      suspect(id);
+      if (outcome == Outcome.LOST) {
+        cache.forget(id);
+      }
     }
 
-    private boolean ask(MasterKeyName master, FewAtOnce.Task<MasterKeyName> call)
+    private Outcome tryKey(ScopeKeyId id) throws InterruptedException {
+      try {
+        KeyDocument key = objects.readAny(id);
+        return key.isErased()
+            ? Outcome.WORKS
+            : ask(key.wrapped().orElseThrow().master(), master -> masters.managers().secretOf(key));
+      } catch (KeyProblem problem) {
+        return note(problem);
+      }
+    }
+
+    private Outcome ask(MasterKeyName master, FewAtOnce.Task<MasterKeyName> call)
         throws InterruptedException {
       if (silent.contains(master.manager())) {
-        return false;
+        return Outcome.FAILS;
       }
       Instant slow = clock.instant().plusSeconds(1);
       try {
         call.run(master);
-        return true;
+        return Outcome.WORKS;
       } catch (KeyProblem problem) {
-        found.add(problem.text());
         if (!problem.isLost() && clock.instant().isAfter(slow)) {
           silent.add(master.manager());
         }
-        return false;
+        return note(problem);
       }
+    }
+
+    private Outcome note(KeyProblem problem) {
+      found.add(problem.text());
+      return problem.isLost() ? Outcome.LOST : Outcome.FAILS;
     }
 
     void publish() {

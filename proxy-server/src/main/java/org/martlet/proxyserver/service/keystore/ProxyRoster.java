@@ -57,7 +57,7 @@ final class ProxyRoster {
           .path(wrapped.master().manager())
           .valueStream()
           .map(held -> held.asString(""))
-          .anyMatch(held -> held.equals(ALL) || wrapped.version().endsWith(":" + held));
+          .anyMatch(held -> held.equals(ALL) || wrapped.text().contains(":" + held + ":"));
     }
   }
 

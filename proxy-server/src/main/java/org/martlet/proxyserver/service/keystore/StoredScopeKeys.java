@@ -4,10 +4,10 @@ import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.proxyserver.service.scope.MasterKeyName;
 import org.martlet.proxyserver.service.scope.Scope;
 import org.martlet.proxyserver.service.scope.ScopeKey;
 import org.martlet.proxyserver.service.scope.ScopeKeyId;
@@ -22,20 +22,19 @@ public final class StoredScopeKeys implements ScopeKeys {
 
   private static final int MAX_KEYS = 10_000;
 
-  private record Unwrapped(String account, ScopeKey key) {}
+  private record Unwrapped(Scope scope, ScopeKey key) {}
 
   private final EncryptionConfig config;
   private final KeyCache<Scope, ScopeKeyId> current;
   private final KeyCache<ScopeKeyId, KeyDocument> documents;
   private final KeyCache<ScopeKeyId, Unwrapped> secrets;
 
-  /// @param suspects learns of keys that cannot be used
   StoredScopeKeys(
       EncryptionConfig config,
       CurrentKeys currentKeys,
       KeyObjects objects,
       Managers managers,
-      Consumer<ScopeKeyId> suspects,
+      Suspects suspects,
       KeyServices.Environment process) {
     this.config = config;
     KeyCache.Rules ofManagers =
@@ -53,21 +52,21 @@ public final class StoredScopeKeys implements ScopeKeys {
     this.secrets =
         new KeyCache<>(
             reporting(id -> unwrap(objects.readAny(id), managers), suspects),
-            (id, key) -> key.account,
+            (id, key) -> key.scope.account(),
             ofManagers);
   }
 
   private static Unwrapped unwrap(KeyDocument key, Managers managers) throws InterruptedException {
-    return new Unwrapped(key.scope().account(), new ScopeKey(key.id(), managers.secretOf(key)));
+    return new Unwrapped(key.scope(), new ScopeKey(key.id(), managers.secretOf(key)));
   }
 
   private static <V> KeyCache.Source<ScopeKeyId, V> reporting(
-      KeyCache.Source<ScopeKeyId, V> source, Consumer<ScopeKeyId> suspects) {
+      KeyCache.Source<ScopeKeyId, V> source, Suspects suspects) {
     return id -> {
       try {
         return source.load(id);
       } catch (KeyProblem problem) {
-        suspects.accept(id);
+        suspects.add(id);
         throw problem;
       }
     };
@@ -109,6 +108,10 @@ public final class StoredScopeKeys implements ScopeKeys {
   void forget(ScopeKeyId id) {
     documents.forget(id);
     secrets.forget(id);
+  }
+
+  void forgetAllUnder(MasterKeyName master) {
+    secrets.forgetValues(key -> config.masterOf(key.scope).equals(master));
   }
 
   /// @param account empty for all
