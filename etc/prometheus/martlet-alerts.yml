@@ -356,6 +356,17 @@ groups:
           description: "Most primaries of these names do not answer or have no vote. The requests were {{ $labels.result }}."
           runbook_url: docs/run/alerts.md#martletnomajority
 
+      - alert: MartletKeyProblem
+        expr: |
+          martlet_proxy_key_problems > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use an encryption key"
+          description: "A key manager is away or sealed, or a key is lost. martlet status names the problem."
+          runbook_url: docs/run/alerts.md#martletkeyproblem
+
       - alert: MartletConnectionsNearLimit
         expr: |
           martlet_http_connections / martlet_http_connections_max > 0.9

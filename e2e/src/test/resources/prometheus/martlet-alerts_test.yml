@@ -721,6 +721,26 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 8m
         exp_samples: []
+  - name: MartletKeyProblem fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_key_problems{job="martlet-proxy",instance="p1"}'
+        values: '1x5'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - labels: '{alertname="MartletKeyProblem"}'
+            value: 1
+  - name: MartletKeyProblem is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_key_problems{job="martlet-proxy",instance="p1"}'
+        values: '0 0 0 1 0'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
   - name: MartletConnectionsNearLimit fires
     interval: 1m
     input_series:
