@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -17,9 +18,13 @@ import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// All that a process does with scope keys. Making it asks neither a key manager nor a server.
 public final class KeyServices implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyServices.class);
+  private static final int LEAVE_SECONDS = 3;
   private static final int TICK_SECONDS = 5;
   private static final int ROUND_SECONDS = 45;
 
@@ -42,6 +47,7 @@ public final class KeyServices implements AutoCloseable {
 
   private final EncryptionConfig config;
   private final Managers managers;
+  private final ProxyRoster roster;
   private final KeyWatch watch;
   private final StoredScopeKeys keys;
   private final KeyMaintenance maintenance;
@@ -58,7 +64,7 @@ public final class KeyServices implements AutoCloseable {
     this.config = config;
     this.managers = new Managers(clients, new KeyMeters(process.meters));
     KeyObjects objects = new KeyObjects(places.keys, places.anyKeys);
-    ProxyRoster roster = new ProxyRoster(places.state, config, process.name, process.clock);
+    this.roster = new ProxyRoster(places.state, config, process.name, process.clock);
     MasterKeys masters = new MasterKeys(places.state, managers, roster);
     CurrentKeys current =
         new CurrentKeys(config, places.state, objects, masters, process.clock, process.random);
@@ -118,7 +124,17 @@ public final class KeyServices implements AutoCloseable {
 
   @Override
   public void close() {
-    watcher.shutdownNow();
-    managers.close();
+    try {
+      Future<?> left = watcher.submit(roster::leave);
+      watcher.shutdown();
+      left.get(LEAVE_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+      LOG.debug("this proxy may stay in the roster until its entry expires", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      watcher.shutdownNow();
+      managers.close();
+    }
   }
 }

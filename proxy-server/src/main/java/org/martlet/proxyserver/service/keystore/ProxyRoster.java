@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.keymanager.KeyManagerConfig;
 import org.martlet.proxyserver.service.SmallObjects;
@@ -18,18 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The proxies that run, with their settings and the master keys that they have. Each renews its
-/// own entry, which expires when it has stopped.
+/// own entry, and removes it when it stops. After a crash, it expires.
 ///
 /// - Errors: a `Failure` if too few servers answer; a [KeyProblem].
-/// - Threads: any, but one for [#announce]; blocks.
+/// - Threads: any, but one for [#announce] and [#leave]; blocks.
 final class ProxyRoster {
   static final Duration LIFE = Duration.ofMinutes(5);
 
   private static final Duration RENEWAL = Duration.ofMinutes(2);
   private static final String PREFIX = "proxy/";
   private static final int MAX_PROXIES = 10_000;
-  private static final String IF_STOPPED =
-      " (a proxy that has stopped counts for " + LIFE.toMinutes() + " more minutes)";
+  private static final String IF_CRASHED =
+      " (a proxy that has crashed counts for " + LIFE.toMinutes() + " more minutes)";
 
   /// Stands for the versions in a manager that is a server: all its clients have the same.
   private static final String ALL = "*";
@@ -65,7 +65,7 @@ final class ProxyRoster {
   private final EncryptionConfig config;
   private final String name;
   private final InstantSource clock;
-  private @Nullable Entry announced;
+  private boolean isAnnounced;
   private Instant due = Instant.MIN;
 
   /// @param name of this proxy; the same after a restart
@@ -84,11 +84,18 @@ final class ProxyRoster {
         .forEach((manager, place) -> heldBy(place).forEach(managers.putArray(manager)::add));
     Entry entry = new Entry(name, config.fingerprint(), managers);
     Instant now = clock.instant();
-    if (!entry.equals(announced) || !now.isBefore(due)) {
+    // A predecessor on the same port may have removed it.
+    if (!Arrays.equals(entry.bytes(), objects.read(PREFIX + name).orElse(null))
+        || !now.isBefore(due)) {
+      isAnnounced = true;
       objects.write(PREFIX + name, entry.bytes(), Optional.of(now.plus(LIFE)));
-      announced = entry;
       due = now.plus(RENEWAL);
     }
+  }
+
+  /// @return whether there was an entry
+  boolean leave() throws InterruptedException {
+    return isAnnounced && objects.delete(PREFIX + name);
   }
 
   private static List<String> heldBy(KeyManagerConfig manager) {
@@ -118,7 +125,7 @@ final class ProxyRoster {
     for (byte[] stored : FewAtOnce.found(objects.list(PREFIX, "", MAX_PROXIES), 8, objects::read)) {
       Entry other = Documents.parse("the entry of a proxy", stored, Entry::of);
       if (!other.proxy.equals(name) && !rule.test(other)) {
-        throw KeyProblem.refused("the proxy " + other.proxy + " " + otherwise + IF_STOPPED);
+        throw KeyProblem.refused("the proxy " + other.proxy + " " + otherwise + IF_CRASHED);
       }
     }
   }

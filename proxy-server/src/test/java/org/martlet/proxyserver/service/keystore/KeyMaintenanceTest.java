@@ -53,6 +53,18 @@ class KeyMaintenanceTest extends KeyCase {
   }
 
   @Test
+  void aProxyThatHasStoppedHoldsNothingUpButItsSuccessorCounts() throws Exception {
+    b.look();
+    Proxy successor = new Proxy("b", USUAL);
+    successor.look();
+    b.services.close();
+    Proxy moved = new Proxy("a", MOVED);
+    assertThat(moved.rewrap()).isEmpty();
+    successor.services.watch().tick();
+    assertThatThrownBy(moved::rewrap).hasMessageContaining("proxy b");
+  }
+
+  @Test
   void aProxyThatMissedTheMoveMakesNoKeyUntilTheClusterMovesBack() throws Exception {
     assertThat(new Proxy("a", MOVED).rewrap()).isEmpty();
     assertFails(UNAVAILABLE, () -> b.write("eve"));
