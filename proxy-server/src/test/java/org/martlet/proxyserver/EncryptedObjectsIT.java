@@ -119,6 +119,20 @@ class EncryptedObjectsIT {
   }
 
   @Test
+  void aCopyOntoItselfAppliesANewDefaultButIsNoMove() throws Exception {
+    bucket("/late");
+    s3("PUT", "/late/a", TEXT, Map.of());
+    setDefault("/late", "payroll");
+    String[] ofS3cmd = {
+      COPY, "/late/a", "x-amz-metadata-directive", "COPY", "x-amz-storage-class", "STANDARD"
+    };
+    expect(400, "illegal", s3("PUT", "/late/a", "", Map.of(), ofS3cmd));
+    expect(400, "illegal", s3("PUT", "/late/a", "", Mode.S3.headers, ofS3cmd));
+    shows(Mode.KMS, s3("PUT", "/late/a", "", Map.of(), COPY, "/late/a"));
+    expect(400, "illegal", s3("PUT", "/late/a", "", Mode.KMS.headers, ofS3cmd));
+  }
+
+  @Test
   void aCopyTakesExactlyTheKeyOfItsSource() throws Exception {
     expect(400, "correct parameters", s3("PUT", "/plain/x", "", Mode.C.headers, COPY, "/plain/C"));
     expect(

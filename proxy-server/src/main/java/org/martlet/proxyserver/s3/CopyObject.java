@@ -11,7 +11,6 @@ import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
 import org.martlet.proxyserver.s3.encryption.CustomerKeyHeaders;
 import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
-import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -20,6 +19,7 @@ import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
 import org.martlet.proxyserver.service.object.ObjectTags;
@@ -73,22 +73,19 @@ final class CopyObject {
       carried.remove(Carried.TAGS);
       ObjectTags.add(TagRules.ofNewObject(request.headers()), given);
     }
-    boolean changesNothing =
-        from.path().equals(to)
-            && from.version().isEmpty()
-            && !replaces
-            && !hasNewClass(request)
-            && !hasNewEncryption(request, from);
-    if (changesNothing) {
-      throw new S3Exception(
-          ErrorCode.INVALID_REQUEST,
-          "This copy request is illegal because it is trying to copy an object to itself without"
-              + " changing the object's metadata or encryption attributes.");
-    }
+    boolean keepsAllElse =
+        from.path().equals(to) && from.version().isEmpty() && !replaces && !hasNewClass(request);
     Optional<ChecksumAlgorithm> algorithm = ChecksumAlgorithm.wantedIn(request.headers());
     try (ObjectCopy copy =
         from.open(objects, request.caller(), conditions(request), Optional.empty())) {
 
+      if (keepsAllElse && !hasNewEncryption(request, copy.source().encryption(), encryption)) {
+        throw new S3Exception(
+            ErrorCode.INVALID_REQUEST,
+            "This copy request is illegal because it is trying to copy an object to itself without"
+                + " changing the object's metadata or encryption attributes. To change only the"
+                + " encryption, name it, and leave out x-amz-metadata-directive.");
+      }
       Headers source = copy.source().attributes();
       Objects.NewObject wanted = copy.newObject(carried, given);
       boolean showsTags = carried.contains(Carried.TAGS) && !ObjectTags.in(source).isEmpty();
@@ -140,9 +137,15 @@ final class CopyObject {
   }
 
   /// Whether a copy of an object onto itself shall encrypt it anew, or take SSE-C away.
-  private static boolean hasNewEncryption(S3Request request, CopiedObject from) {
-    return from.key().isPresent()
-        || EncryptionOffer.isAskedFor(request.headers(), request.customerKey());
+  private static boolean hasNewEncryption(S3Request request, Encryption now, Encryption wanted) {
+    if (request.headers().contains(ObjectWrites.STORAGE_CLASS)) {
+      // It may be the move of hasNewClass, with the encryption of s3cmd's configuration.
+      return false;
+    }
+    return !(wanted instanceof Encryption.ByDefault)
+        || now instanceof Encryption.Customer
+        || (now instanceof Encryption.None
+            && BucketEncryption.of(request.buckets().apply(request.bucket())).alwaysEncrypts());
   }
 
   /// The algorithm of an object's checksum, or the default if it has none.

@@ -80,11 +80,6 @@ public final class EncryptionOffer {
     }
   }
 
-  /// Whether a request names an encryption, even one that only the disks provide.
-  public static boolean isAskedFor(Headers headers, Optional<CustomerKey> key) {
-    return key.isPresent() || headers.contains(EncryptionHeaders.ALGORITHM);
-  }
-
   /// Tries the key for objects that the cluster will write itself. Encrypted disks do not count.
   public void mustHaveKey(ObjectPath bucket, Optional<String> kmsKeyId) {
     if (!keys.isConfigured()) {

@@ -87,6 +87,11 @@ public record BucketEncryption(
         "This proxy cannot read the bucket's default encryption. Set it again, or delete it.");
   }
 
+  /// Whether new objects are encrypted, whatever the operator has set.
+  public boolean alwaysEncrypts() {
+    return mode == Mode.SERVER_KEY || mode == Mode.KMS;
+  }
+
   /// Whether new objects cannot have SSE-C.
   public boolean blocksCustomerKeys() {
     return blockedTypes.contains(SSE_C);
