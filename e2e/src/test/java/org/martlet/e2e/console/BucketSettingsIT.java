@@ -81,6 +81,32 @@ class BucketSettingsIT extends BucketCase {
   }
 
   @Test
+  void newFilesAreEncryptedByTheDefault() throws Exception {
+    create("settings-encryption");
+    visit();
+    Keyboard encryption = unfold("Encryption");
+    encryption.choose("Default encryption", "SSE-KMS");
+    encryption.fill("KMS key ID", "unknown");
+    encryption.press("Block uploads");
+    encryption.press("Save");
+    awaitIn(encryption, "no KMS key with this id");
+    look("bucket-encryption-refused");
+    encryption.choose("Default encryption", "SSE-S3");
+    save(encryption);
+    awaitIn(encryption, "SSE-S3; SSE-C is blocked");
+    client.put("/settings-encryption/a", new byte[1]);
+    assertThat(
+            client
+                .head("/settings-encryption/a?details")
+                .headers()
+                .firstValue("X-Object-Encryption"))
+        .contains("SSE-S3");
+    encryption.choose("Default encryption", "None");
+    saveDespite(encryption, "Encrypted files stay encrypted");
+    assertThat(stored("encryption")).contains("SSE-C").doesNotContain("AES256");
+  }
+
+  @Test
   void aLifecycleRuleSaysWhatItWouldRemove() throws Exception {
     create("settings-rules");
     s3("PUT", "/logs/a", "old");

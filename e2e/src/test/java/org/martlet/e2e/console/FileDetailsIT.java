@@ -70,6 +70,43 @@ class FileDetailsIT extends AdminCase {
   }
 
   @Test
+  void aFileKeepsItsEncryptionAndSaysWhenItsKeyIsAway() throws IOException {
+    client.createContainer("file-sealed");
+    s3.putObject(
+        to -> to.bucket("file-sealed").key("pay.txt").serverSideEncryption("aws:kms"),
+        RequestBody.fromString("twelve crowns"));
+    asTester("#/files/file-sealed/?o=pay.txt");
+    browser.awaitText("SSE-KMS");
+    keyboard.press("Edit");
+    browser.await("document.querySelector('dialog[open]')");
+    browser.keys("team", Keys.TAB, "blue");
+    // The next look at the file finds its key manager away.
+    browser.run(
+        """
+        const real = window.fetch;
+        window.fetch = async (url, options) => {
+          const answer = await real(url, options);
+          if (!String(url).endsWith('pay.txt?details') || window.isBack) return answer;
+          return new Response(null, { headers: [...answer.headers, ['x-encryption-problem', 'key-unavailable']] });
+        };""");
+    confirm("Save metadata");
+    browser.awaitText("key is not available");
+    browser.awaitNoText("Share link");
+    look("file-key-away");
+    browser.run("window.isBack = true");
+    keyboard.press("Try again");
+    browser.awaitText("twelve crowns");
+    browser.picture("file-encrypted");
+    keyboard.press("Rename or move");
+    keyboard.fill("Container and name", "file-sealed/paid.txt");
+    browser.keys(Keys.ENTER);
+    browser.awaitText("Moved pay.txt");
+    var renamed = s3.headObject(of -> of.bucket("file-sealed").key("paid.txt"));
+    assertThat(renamed.serverSideEncryptionAsString()).isEqualTo("aws:kms");
+    assertThat(renamed.metadata()).containsEntry("team", "blue");
+  }
+
+  @Test
   void anEarlierVersionIsUnlockedAndDeleted() throws IOException {
     s3.createBucket(to -> to.bucket("file-locks").objectLockEnabledForBucket(true));
     client.put("/file-locks/deed", new byte[30]);
