@@ -19,4 +19,14 @@ class BackgroundConfigTest {
     assertThat(ConfigReader.parse("test", "", BackgroundConfig::read).config())
         .isEqualTo(BackgroundConfig.DEFAULT);
   }
+
+  @Test
+  void theFileWithTheKeyManagersIsBesideThisOne() throws Exception {
+    String text = "[encryption]\nfrom = \"keys.toml\"";
+    assertThat(
+            ConfigReader.parse("/etc/m/replicator.toml", text, BackgroundConfig::read)
+                .config()
+                .encryptionFrom())
+        .contains(Path.of("/etc/m/keys.toml"));
+  }
 }
