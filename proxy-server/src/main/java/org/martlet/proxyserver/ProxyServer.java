@@ -153,6 +153,7 @@ public final class ProxyServer implements AutoCloseable {
           });
     } catch (IOException | RuntimeException e) {
       ports.forEach(HttpServer::close);
+      services.encryption().ifPresent(KeyServices::close);
       hints.close();
       requests.close();
       throw e;

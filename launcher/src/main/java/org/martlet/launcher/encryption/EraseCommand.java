@@ -94,7 +94,10 @@ final class EraseCommand extends ScopeKeyCommand {
           master
               + (isShared
                   ? " serves other accounts too. Rotate it, rewrap, and destroy its old versions."
-                  : " wraps no key of another account. Destroy it to make the erasure final."));
+                  : " wraps no key of another account. Destroy it."));
     }
+    say(
+        out,
+        "The erasure is final only if their master keys from before any rewrap are destroyed, too.");
   }
 }
