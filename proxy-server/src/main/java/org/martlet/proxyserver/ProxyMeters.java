@@ -10,6 +10,7 @@ import org.martlet.clusterclient.backend.AgreedReads;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.RowMajority;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
@@ -26,7 +27,9 @@ final class ProxyMeters {
     this.registry = registry;
   }
 
-  void register(ErrorLimiter limiter) {
+  void register(ErrorLimiter limiter, StorageCluster storage) {
+    register(storage.withoutMajority());
+    register(storage.rows());
     Gauge.builder("martlet.proxy.error.limited.devices", limiter, ErrorLimiter::limitedDevices)
         .description("devices that the proxy asks last, because they failed recently")
         .register(registry);

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.PreviousRings;
 import org.martlet.clusterclient.backend.RepairHints;
@@ -93,17 +94,13 @@ public final class ProxyServer implements AutoCloseable {
     RepairHints hints =
         RepairHints.start(
             process.client(), cluster.servers().signature(), config.backend(), process.meters());
-    ErrorLimiter limiter =
-        new ErrorLimiter(
-            config.backend().errorLimit(), config.backend().errorInterval(), process.clock());
-    new ProxyMeters(process.meters()).register(limiter);
+    ErrorLimiter limiter = limiter(config.backend(), process);
     StorageCluster storage =
         cluster
             .servers()
             .client(process.client(), config.backend(), limiter, hints, process.clock());
     ProxyMeters meters = new ProxyMeters(process.meters());
-    meters.register(storage.withoutMajority());
-    meters.register(storage.rows());
+    meters.register(limiter, storage);
     AccessLog accessLog = accessLog(config.clientApi(), process);
     Services services = services(config, cluster, process, storage, hints);
     AccessControl access =
@@ -158,6 +155,10 @@ public final class ProxyServer implements AutoCloseable {
       requests.close();
       throw e;
     }
+  }
+
+  private static ErrorLimiter limiter(BackendConfig backend, ProxyEnvironment process) {
+    return new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
   }
 
   private static Services services(
