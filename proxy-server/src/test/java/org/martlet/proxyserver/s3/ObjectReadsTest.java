@@ -70,7 +70,7 @@ class ObjectReadsTest {
             "X-Backend-Etag-Is-At",
             "X-Object-Sysmeta-Secret"));
     assertThat(asked.getFirst().selection().encode(Timestamp.ZERO, false).names())
-        .containsExactly("X-Timestamp", "Range", "If-Match");
+        .containsExactly("X-Timestamp", "Range", "X-Backend-Knows-Encryption", "If-Match");
   }
 
   @Test
