@@ -35,6 +35,8 @@ class SegmentsIT {
       for (String container : List.of("parts", "films", "copies")) {
         client.createContainer(container);
       }
+      assertThat(text(client.at(cluster.url()).get("/info")))
+          .containsPattern("\"encryption\": ?\\{\"enabled\": ?true");
       expect(204, client.post("/films", "X-Versions-Enabled", "true"));
       for (String part : List.of("old/1", "old/ü", "new/1", "joined/1", "left", "linked")) {
         expect(201, client.put("/parts/" + encoded(part), part.getBytes(StandardCharsets.UTF_8)));

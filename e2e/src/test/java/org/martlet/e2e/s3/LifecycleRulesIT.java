@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import org.martlet.e2e.FakeClock;
 import org.martlet.e2e.Listings;
 import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.Tenant;
+import org.martlet.launcher.machine.Home;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkGlobalTime;
@@ -35,6 +38,7 @@ import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -237,9 +241,9 @@ class LifecycleRulesIT {
         .build();
   }
 
-  /// The cluster starts again with a clock that is three days ahead.
+  /// The cluster starts again with a clock that is three days ahead, and without its master key.
   @Test
-  void oldVersionsGoThreeDaysLaterUnlessTheyAreLocked(@TempDir Path data) {
+  void oldVersionsGoThreeDaysLaterUnlessTheyAreLocked(@TempDir Path data) throws IOException {
     assumeTrue(FakeClock.isPossible(), "needs faketime");
     String kept;
     String current;
@@ -269,7 +273,9 @@ class LifecycleRulesIT {
                           lock.mode(ObjectLockRetentionMode.COMPLIANCE)
                               .retainUntilDate(Instant.now().plus(Duration.ofDays(30)))));
       client.deleteObject(request -> request.bucket("old").key("all/locked"));
+      abandonEncryptedUpload(client, "sealed");
     }
+    Files.delete(data.resolve(Home.KEY_FILE));
     Map<String, String> later = new HashMap<>(FakeClock.environment("+3d"));
     later.put("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s");
     try (LocalCluster then = LocalCluster.up(data, later);
@@ -277,8 +283,29 @@ class LifecycleRulesIT {
       Listings.await(() -> versions(client, "old", "two/a"), List.of(current, kept));
       Listings.await(() -> versions(client, "old", "all/gone"), List.of());
       assertThat(versions(client, "old", "all/locked")).hasSize(2).contains(locked);
+      Listings.await(
+          () ->
+              client.listMultipartUploads(request -> request.bucket("sealed")).uploads().stream()
+                  .map(MultipartUpload::key)
+                  .toList(),
+          List.of());
     }
     assertThat(SdkGlobalTime.getGlobalTimeOffset()).isZero();
+  }
+
+  private static void abandonEncryptedUpload(S3Client client, String bucket) {
+    LifecycleRule rule =
+        LifecycleRule.builder()
+            .id("abort")
+            .status("Enabled")
+            .filter(filter -> filter.prefix(""))
+            .abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(1))
+            .build();
+    client.createBucket(request -> request.bucket(bucket));
+    client.putBucketLifecycleConfiguration(
+        request -> request.bucket(bucket).lifecycleConfiguration(all -> all.rules(rule)));
+    client.createMultipartUpload(
+        request -> request.bucket(bucket).key("open").serverSideEncryption("AES256"));
   }
 
   /// If the SDK had to correct its clock, every later client of this JVM would begin with that one.
