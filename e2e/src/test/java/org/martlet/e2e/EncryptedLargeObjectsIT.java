@@ -300,6 +300,40 @@ class EncryptedLargeObjectsIT {
   }
 
   @Test
+  void aStaticLinkIsCheckedButShowsNoMetadataWithoutTheCustomerKey() throws Exception {
+    use("usual", "chain");
+    upload("c", Mode.C).with("hidden").complete();
+    put("middle", "", Mode.NONE);
+    expect(201, pin("pinned", "middle", md5("")));
+    link("middle", "c");
+
+    HttpResponse<byte[]> details = swift.head("/chain/pinned?details");
+    expect(200, details);
+    assertThat(details.headers().firstValue("X-Object-Meta-Note")).isEmpty();
+    put("middle", "", Mode.S3);
+    assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("pinned")).tagSet()).isEmpty();
+    put("middle", "other", Mode.C);
+    expect(409, swift.head("/chain/pinned?details"));
+  }
+
+  @Test
+  void aPolicyJudgesTheModeWithWhichAnUploadBegins() throws Exception {
+    use("usual", "policy");
+    encryptByDefault();
+    String policy =
+        """
+        {"Statement": [{"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+          "Resource": "arn:aws:s3:::policy/*",
+          "Condition": {"StringNotEquals": {"s3:x-amz-server-side-encryption": "aws:kms"}}}]}
+        """;
+    s3.putBucketPolicy(r -> r.bucket(bucket).policy(policy));
+
+    refused(403, "", () -> upload("a", Mode.NONE));
+    upload("a", Mode.KMS).with("allowed").complete();
+    assertThat(read("a", Mode.KMS)).isEqualTo("allowed");
+  }
+
+  @Test
   void renamesAndArchivesKeepTheMode() throws Exception {
     use("usual", "papers");
     swift.createContainer("archive");

@@ -13,6 +13,7 @@ import org.martlet.proxyserver.service.object.ObjectLayer;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
+import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Follows symlinks when objects are read, and checks the right to read at each step.
 ///
@@ -47,19 +48,35 @@ final class SymlinkObjects extends ObjectLayer {
       if (steps == SymlinkFailure.MAX_STEPS) {
         throw SymlinkFailure.tooLong();
       }
-      if (!how.usesKeys() && link.get().bytes().isPresent()) {
-        // Only the keys can tell whether a static link still leads to its content.
-        return read(caller, first.path(), asked.withoutCustomerKey());
-      }
+      boolean isStatic = link.get().bytes().isPresent();
+      boolean isPlain = isPlain(found);
       ObjectPath target = link.get().from(found.path());
       Optional<String> etag = link.get().etag();
       found = step(caller, target, how);
       link = Symlink.of(found.attributes());
-      if (etag.isPresent()) {
+      if (isStatic && !how.usesKeys() && !(isPlain && isPlain(found))) {
+        checkWithKeys(caller, first.path(), asked, found);
+      } else if (etag.isPresent()) {
         check(found, link, etag.get());
       }
     }
     return found;
+  }
+
+  private static boolean isPlain(Found found) {
+    return found.encryption().equals(Encryption.NONE);
+  }
+
+  /// Only the keys can tell whether a static link still leads to its content. What they open is not
+  /// for a reader without keys.
+  private void checkWithKeys(Caller caller, ObjectPath link, Reading asked, Found target)
+      throws InterruptedException {
+    try {
+      read(caller, link, asked.withBody(false).withoutCustomerKey()).discard();
+    } catch (RuntimeException | InterruptedException e) {
+      target.discard();
+      throw e;
+    }
   }
 
   private Found step(Caller caller, ObjectPath target, Reading how) throws InterruptedException {
