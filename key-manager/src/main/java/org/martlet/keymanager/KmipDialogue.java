@@ -8,6 +8,7 @@ import static org.martlet.keymanager.Ttlv.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ProtocolException;
 import java.util.Optional;
 import org.martlet.keymanager.FetchingManager.Purpose;
 import org.martlet.keymanager.KeyManagerException.Kind;
@@ -69,7 +70,7 @@ record KmipDialogue(InputStream in, OutputStream out, Optional<KmipConfig.User> 
     if (!attribute.get(KmipTag.ATTRIBUTE_NAME).asText().equals("State")
         || code < 1
         || code > State.values().length) {
-      throw new IOException("it reports an unknown state for the key " + key);
+      throw new ProtocolException("it reports an unknown state for the key " + key);
     }
     return State.values()[code - 1];
   }
@@ -131,7 +132,7 @@ record KmipDialogue(InputStream in, OutputStream out, Optional<KmipConfig.User> 
               Kind.DENIED,
               "Martlet needs the rights Get and Get Attributes for the key " + key + why);
       default ->
-          throw new IOException(
+          throw new ProtocolException(
               "it fails for the key " + key + " with Result Reason " + reason + why);
     };
   }

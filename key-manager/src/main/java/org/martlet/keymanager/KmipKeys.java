@@ -1,10 +1,12 @@
 package org.martlet.keymanager;
 
-import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.ProtocolException;
 import java.net.Socket;
-import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.security.GeneralSecurityException;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.StringJoiner;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -99,13 +100,14 @@ final class KmipKeys implements FetchingManager.Source {
     if (failure instanceof UnknownHostException) {
       return "its name is unknown";
     }
-    boolean isEnded =
-        failure instanceof SSLException
-            || failure instanceof EOFException
-            || failure.getClass() == SocketException.class;
-    return isEnded && !(failure.getCause() instanceof CertificateException)
-        ? Failures.reason(failure) + " (does the server trust client_certificate?)"
-        : Failures.reason(failure);
+    boolean hasOtherCause =
+        failure instanceof ConnectException
+            || failure instanceof NoRouteToHostException
+            || failure instanceof SocketTimeoutException
+            || failure instanceof ProtocolException
+            || failure.getCause() instanceof CertificateException;
+    return Failures.reason(failure)
+        + (hasOtherCause ? "" : " (does the server trust client_certificate?)");
   }
 
   static SSLContext tls(ServerIdentity own, TrustManager peers)

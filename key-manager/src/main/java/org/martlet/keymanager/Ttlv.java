@@ -7,6 +7,7 @@ import com.google.common.primitives.Ints;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.Optional;
 ///
 /// - Shape: a tag of 3 bytes, a type of 1, a length of 4, and the value, padded to a multiple of 8;
 ///   big-endian (KMIP 1.2, section 9.1).
-/// - Errors: an [IOException] for whatever is malformed or missing.
+/// - Errors: a [ProtocolException] for whatever is malformed or missing.
 final class Ttlv {
   private static final int MAX_BYTES = 64 * 1024;
   private static final int HEAD = 8;
@@ -70,11 +71,11 @@ final class Ttlv {
   static Ttlv read(InputStream stream, KmipTag tag) throws IOException {
     DataInputStream in = new DataInputStream(stream);
     if (in.readInt() != (tag.code << 8 | STRUCTURE)) {
-      throw new IOException("it does not speak KMIP");
+      throw new ProtocolException("it does not speak KMIP");
     }
     int length = in.readInt();
     if (length < 0 || length > MAX_BYTES) {
-      throw new IOException("its message is larger than 64 KiB");
+      throw new ProtocolException("its message is larger than 64 KiB");
     }
     byte[] value = new byte[length];
     in.readFully(value);
@@ -100,7 +101,8 @@ final class Ttlv {
   }
 
   Ttlv get(KmipTag wanted) throws IOException {
-    return find(wanted).orElseThrow(() -> new IOException("its " + tag + " has no " + wanted));
+    return find(wanted)
+        .orElseThrow(() -> new ProtocolException("its " + tag + " has no " + wanted));
   }
 
   int asEnumeration() throws IOException {
@@ -123,7 +125,7 @@ final class Ttlv {
 
   private void require(boolean isWellFormed) throws IOException {
     if (!isWellFormed) {
-      throw new IOException("its " + tag + " is malformed");
+      throw new ProtocolException("its " + tag + " is malformed");
     }
   }
 

@@ -36,6 +36,7 @@ abstract class VaultContract<V extends TestVault> extends ManagerContract<V> {
     } finally {
       server.unseal();
     }
+    clock.advance(VaultSession.PAUSE);
     assertWorks(early);
   }
 
