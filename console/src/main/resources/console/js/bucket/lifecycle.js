@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks';
 import { html } from '../html.js';
 import { json } from '../page/json.js';
+import { Table } from '../page/table.js';
 import { all, element, write } from '../s3/xml.js';
 import { count, shown, sizeText } from '../words.js';
 import { binder, Check, Field, Items, Pairs, Select, SizeField, Whole } from './controls.js';
@@ -48,11 +49,10 @@ const dueText = ({ due, complete, examined }) => `Due for removal now: ${totalsT
 
 /** @param {{preview: Preview}} props */
 const Removals = ({ preview }) => html`<p><b>${dueText(preview)}</b> Later: ${totalsText(preview.later)}.</p>
-  ${preview.first.length > 0 && html`<table class="plain">
-    <thead><tr><th>The first to go</th><th>Rule</th><th>Due (UTC)</th></tr></thead>
-    <tbody>${preview.first.map(({ kind, key, rule, date, due }) => html`<tr>
-      <td class="name">${shown(key)} ${kind !== 'object' && html`<small>${NOUNS[kind]}</small>`}</td>
-      <td class="name">${shown(rule)}</td><td>${due ? 'now' : date}</td></tr>`)}</tbody></table>`}`;
+  <${Table} label="Removals" columns=${[['The first to go'], ['Rule'], ['Due (UTC)', '']]}
+    rows=${preview.first.map(({ kind, key, rule, date, due }) => [
+      html`${shown(key)} ${kind !== 'object' && html`<small>${NOUNS[kind]}</small>`}`, shown(rule), due ? 'now' : date,
+    ])} />`;
 
 /** @param {{value: Rule, set: (rule: Rule) => void}} props */
 function RuleFields({ value, set }) {

@@ -21,10 +21,10 @@ const isRefusal = (fault, ...statuses) => fault instanceof S3Refusal && statuses
 
 /** @param {Work} work */
 async function* uploadPages(work) {
-  for (let page = await uploadsIn(work, 1000); ; page = await uploadsIn(work, 1000, page.uploads.at(-1))) {
+  for (let page = await uploadsIn(work, 1000); ; page = await uploadsIn(work, 1000, page.next)) {
     work.signal.throwIfAborted();
     yield page.uploads;
-    if (!page.more) return;
+    if (!page.next) return;
   }
 }
 

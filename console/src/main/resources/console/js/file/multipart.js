@@ -1,9 +1,9 @@
 // @ts-check
 // The multipart uploads of a container that were neither completed nor aborted.
-import { useState } from 'preact/hooks';
 import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { usePages } from '../page/paging.js';
 import { documentOf, s3 } from '../s3/client.js';
 import { all, child, textOf } from '../s3/xml.js';
 import { count, shown, sizeText, when } from '../words.js';
@@ -13,7 +13,7 @@ import { count, shown, sizeText, when } from '../words.js';
 
 const PAGE = 10;
 
-/** @type {(place: Container, most: number, after?: Upload) => Promise<{uploads: Upload[], more: boolean}>} */
+/** @type {(place: Container, most: number, after?: Upload) => Promise<{uploads: Upload[], next?: Upload}>} */
 export async function uploadsIn({ account, container: bucket }, most, after) {
   const query = { uploads: '', 'max-uploads': most, 'key-marker': after?.key, 'upload-id-marker': after?.id };
   const page = await documentOf({ account, bucket, query });
@@ -21,7 +21,7 @@ export async function uploadsIn({ account, container: bucket }, most, after) {
     account, bucket, key: textOf(one, 'Key'), id: textOf(one, 'UploadId'),
     begun: new Date(textOf(one, 'Initiated')), by: textOf(child(one, 'Initiator'), 'DisplayName'),
   }));
-  return { uploads, more: textOf(page, 'IsTruncated') === 'true' };
+  return { uploads, next: textOf(page, 'IsTruncated') === 'true' ? uploads.at(-1) : undefined };
 }
 
 /** @param {Upload} upload */
@@ -53,18 +53,14 @@ function One({ upload, changed }) {
 
 /** @param {Container & {changed: () => unknown}} props */
 export function OpenUploads({ changed, ...place }) {
-  // The last upload of each page before this one.
-  const [markers, setMarkers] = useState(/** @type {Upload[]} */ ([]));
-  const state = useLoaded(() => uploadsIn(place, PAGE, markers.at(-1)), [markers]);
-  /** @param {{uploads: Upload[], more: boolean}} page */
-  const show = ({ uploads, more }) => html`<p class="soft">${uploads.length
+  const { state, isFirst, pager } = usePages((/** @type {Upload | undefined} */ after) => uploadsIn(place, PAGE, after),
+    'Previous uploads', 'More uploads');
+  /** @param {{uploads: Upload[]}} page */
+  const show = ({ uploads }) => html`<p class="soft">${uploads.length
     ? 'S3 programs have begun these multipart uploads. The parts take space until an upload is completed or aborted.'
-    : `No ${markers.length ? 'further ' : ''}multipart upload is open.`}</p>
+    : `No ${isFirst ? '' : 'further '}multipart upload is open.`}</p>
     <ul class="versions">${uploads.map(upload =>
-    html`<${One} key=${upload.id} upload=${upload} changed=${() => { state.reload(); changed(); }} />`)}</ul>
-    <div class="acts">
-      ${markers.length > 0 && html`<button onClick=${() => setMarkers(markers.slice(0, -1))}>Previous uploads<//>`}
-      ${more && html`<button onClick=${() => setMarkers(markers.concat(uploads.slice(-1)))}>More uploads<//>`}</div>`;
+    html`<${One} key=${upload.id} upload=${upload} changed=${() => { state.reload(); changed(); }} />`)}</ul>`;
   return html`<section class="file-contents"><div><h2>Unfinished uploads</h2>
-    <${Loaded} state=${state} what="uploads">${show}<//></div></section>`;
+    <${Loaded} state=${state} what="uploads">${show}<//>${pager}</div></section>`;
 }

@@ -7,7 +7,8 @@ import { aboutVersions } from '../commands.js';
 import { note } from '../dialogs.js';
 import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
-import { Loaded, useAction, useLoaded } from '../page/loaded.js';
+import { Loaded, useAction } from '../page/loaded.js';
+import { usePages } from '../page/paging.js';
 import { moment, sizeText } from '../words.js';
 import { Lock } from './lock.js';
 import { exactly } from './model.js';
@@ -70,25 +71,20 @@ function One(props) {
 /** @param {Props & {seen: object}} props the list is loaded again when `seen` changes */
 export function Versions({ seen, ...props }) {
   const { account, container, name } = props.file;
-  // The last version of each page before this one.
-  const [markers, setMarkers] = useState(/** @type {string[]} */ ([]));
-  const state = useLoaded(async () => {
-    const after = markers.length ? { marker: name, version_marker: markers.at(-1) } : {};
+  const { state, pager } = usePages(async (/** @type {string | undefined} */ version) => {
+    const after = version ? { marker: name, version_marker: version } : {};
     /** @type {{rows: Version[]}} */
     const { rows } = await list(pathOf(account, container), { versions: '', prefix: name, limit: PAGE + 1, ...after })
       .catch(refuse);
-    return rows.filter(row => row.name === name);
-  }, [markers]);
+    const own = rows.filter(row => row.name === name);
+    return { rows: own, next: own.length > PAGE ? own[PAGE - 1].version_id : undefined };
+  }, 'Newer', 'Older');
   const first = useRef(seen);
   useLayoutEffect(() => { if (seen !== first.current) state.reload(); }, [seen]);
-  /** @param {Version[]} rows */
-  const show = rows => html`${!rows.length && html`<p class="soft">No versions.</p>`}
+  /** @param {{rows: Version[]}} page */
+  const show = ({ rows }) => html`${!rows.length && html`<p class="soft">No versions.</p>`}
     ${rows.slice(0, PAGE).map((row, i) =>
-    html`<${One} key=${row.version_id} ...${props} row=${row} before=${rows[i + 1]} />`)}
-    <div class="acts">
-      ${markers.length > 0 && html`<button onClick=${() => setMarkers(markers.slice(0, -1))}>Newer</button>`}
-      ${rows.length > PAGE
-        && html`<button onClick=${() => setMarkers([...markers, rows[PAGE - 1].version_id])}>Older</button>`}</div>`;
+    html`<${One} key=${row.version_id} ...${props} row=${row} before=${rows[i + 1]} />`)}`;
   return html`<section class="file-versions"><h3>Versions</h3>
-    <${Loaded} state=${state} what="versions">${show}<//></section>`;
+    <${Loaded} state=${state} what="versions">${show}<//>${pager}</section>`;
 }

@@ -6,7 +6,8 @@ import { note } from '../dialogs.js';
 import { html, Icon } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { lazy } from '../page/lazy.js';
-import { Loaded, useLoaded } from '../page/loaded.js';
+import { Loaded } from '../page/loaded.js';
+import { usePages } from '../page/paging.js';
 import { shown } from '../words.js';
 import { listKeys, revokeKey } from './calls.js';
 import { KeyForm } from './form.js';
@@ -28,14 +29,13 @@ const askToRevoke = key => confirmed({
 /** @param {{user: string}} props */
 function KeyList({ user }) {
   const session = who();
-  const [markers, setMarkers] = useState(['']);
-  const state = useLoaded(() => listKeys(user, markers[0]), [markers]);
+  const { state, isFirst, pager } = usePages((/** @type {string} */ after = '') => listKeys(user, after));
   const [panel, show] = useState(/** @type {{form?: boolean, made?: NewKey} | null} */ (null));
   const opener = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
     if (panel) opener.current?.focus();
   }, [panel]);
-  const { form, made } = panel ?? {}, next = state.value?.next;
+  const { form, made } = panel ?? {};
 
   /** @param {NewKey} [key] */
   const close = key => {
@@ -55,13 +55,10 @@ function KeyList({ user }) {
       <p><button type="button" onClick=${() => close()}>Done</button></p></div>`}
     ${state.value && !form && !made && html`<p><button type="button" class="main" ref=${opener}
       onClick=${() => show({ form: true })}><${Icon} name="plus" />New access key</button></p>`}
-    <${Loaded} state=${state} what="access keys">${(/** @type {Page} */ { keys }) => (keys.length
+    <${Loaded} state=${state} what="access keys">${(/** @type {Page} */ { keys, next }) => (keys.length
       ? html`<${KeyTable} keys=${keys} withUsers=${!user.includes(':')} revoke=${revoke} />`
-      : html`<p class="soft">There are no access keys${next || markers[0] ? ' on this page' : ''}.</p>`)}<//>
-    ${(next || markers[0]) && html`<div class="acts">
-      <button type="button" disabled=${!markers[0]} onClick=${() => setMarkers(markers.slice(1))}>Previous page</button>
-      <button type="button" disabled=${!next} onClick=${() => setMarkers([next ?? '', ...markers])}>Next page</button>
-    </div>`}</div>`;
+      : html`<p class="soft">There are no access keys${next || !isFirst ? ' on this page' : ''}.</p>`)}<//>
+    ${pager}</div>`;
 }
 
 const Styled = lazy(async () => KeyList, 'keys');

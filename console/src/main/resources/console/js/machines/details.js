@@ -1,9 +1,10 @@
 // @ts-check
 // The list of machines, and the pages of one machine and one disk.
 import { html } from '../html.js';
+import { WideTable } from '../page/table.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
 import { bayOf, diskState, failureOf, machineState, nameOf, percent } from './model.js';
-import { capital, Facts, linkTo, Say, Table } from './parts.js';
+import { capital, Facts, linkTo, Say } from './parts.js';
 import { Changes, ProgressOf } from './plan.js';
 import { isAbout, Problems } from './problems.js';
 
@@ -52,7 +53,7 @@ export function MachineList({ cluster }) {
   return html`<${Say} title=${`${count(machines.length, 'machine')} with ${count(disks.length, 'disk')}`}>
       ${copies.now} ${copies.later}<//>
     <${Pending} cluster=${cluster} /><${Tasks} links=${{ 'Add a machine': linkTo({}, 'add') }} />
-    <${Table} label="Machines" heads=${['Machine', 'State', 'Disks', 'Fullest', 'Zone', 'Version']}
+    <${WideTable} label="Machines" heads=${['Machine', 'State', 'Disks', 'Fullest', 'Zone', 'Version']}
       rows=${machines.map(machine => [
         html`<a href=${linkTo({ machine })}>${machine.name}</a>`,
         machineMark(machine),
@@ -86,7 +87,7 @@ export function MachinePage(subject) {
       'Replace this machine': linkTo(subject, 'swap'),
       'Remove this machine': linkTo(subject, 'remove'),
     }} />
-    <${Table} label="Disks" heads=${['Disk', 'State', 'Size', 'Full', 'Objects', 'Directory']}
+    <${WideTable} label="Disks" heads=${['Disk', 'State', 'Size', 'Full', 'Objects', 'Directory']}
       rows=${machine.disks.map(disk => [
         html`<a href=${linkTo({ machine, disk })}>${shown(disk.name)}</a>`,
         diskMark(disk), sizeOf(disk), fullest([disk]), counted(disk)?.objects.toLocaleString(),

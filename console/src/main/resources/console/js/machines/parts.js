@@ -39,12 +39,6 @@ export const Say = ({ title, children }) =>
 export const Facts = ({ rows }) => html`<dl class="facts-list about">
   ${Object.entries(rows).map(([name, value]) => value && html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 
-/** @param {{label: string, heads: string[], rows: unknown[][]}} props */
-export const Table = ({ label, heads, rows }) => html`
-  <div class="scroll" tabindex="0" role="region" aria-label=${label}><table class="plain">
-    <thead><tr>${heads.map(head => html`<th>${head}</th>`)}</tr></thead>
-    <tbody>${rows.map(row => html`<tr>${row.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
-
 /** @param {{children: unknown}} props */
 export const Awaited = ({ children }) => html`<p class="soft">This page goes on when ${children}.</p>`;
 

@@ -5,10 +5,11 @@ import { action } from '../api.js';
 import { Change, question } from '../dialogs.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { WideTable } from '../page/table.js';
 import { Terminal } from '../terminal.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
 import { isSettled, percent } from './model.js';
-import { capital, command, Facts, Table } from './parts.js';
+import { capital, command, Facts } from './parts.js';
 
 /**
  * @import {Cluster, Member, Progress} from './model.js'
@@ -59,7 +60,7 @@ const Forecast = ({ plan }) => html`<${Facts} rows=${{
       .map(([what, one]) => [`If one ${what} stops later`, one.text])),
   }} />
   <details><summary>The disks afterwards</summary>
-    <${Table} label="The disks afterwards" heads=${['Machine', 'Disk', 'Size', 'Of all objects']}
+    <${WideTable} label="The disks afterwards" heads=${['Machine', 'Disk', 'Size', 'Of all objects']}
       rows=${plan.machines.flatMap(machine => machine.disks.map(disk =>
         [machine.name, shown(disk.name), sizeText(disk.bytes), percent(disk.share)]))} /></details>`;
 

@@ -6,11 +6,12 @@ import { Change, note, question } from '../dialogs.js';
 import { Fix } from '../fix.js';
 import { html } from '../html.js';
 import { Loaded, messageOf, useAction, useLoaded } from '../page/loaded.js';
+import { WideTable } from '../page/table.js';
 import { go } from '../place.js';
 import { Terminal } from '../terminal.js';
 import { count, shown } from '../words.js';
 import { diskState, failureOf, isSettled, machinesOf, percent } from './model.js';
-import { linkTo, Say, Table } from './parts.js';
+import { linkTo, Say } from './parts.js';
 import { Changes } from './plan.js';
 import { diskKey, Effect, reweighted, ringsOf } from './ring-plans.js';
 
@@ -106,7 +107,7 @@ function Weights({ rings, status, done }) {
     ]] : [];
   }));
   return html`<form onSubmit=${submit}>
-      <${Table} label="Weights" heads=${['Machine', 'Disk', 'Weight', 'State', 'Full', 'Zone', 'Partitions']}
+      <${WideTable} label="Weights" heads=${['Machine', 'Disk', 'Weight', 'State', 'Full', 'Zone', 'Partitions']}
         rows=${rows} />
       <div class="end left"><button class=${plans.length ? '' : 'main'} disabled=${!isChanged} aria-busy=${busy}>
         Show what would move</button><span class="wrong" role="alert">${fault}</span></div></form>
@@ -128,7 +129,7 @@ export function Rings({ place, status, fault }) {
   const { text, done, left } = status.remaining;
   return html`<${Say} title=${sentence(status)}>${!isSettled(status) && text}<//>
     ${left > 0 && html`<progress aria-label="Moved" max=${done + left} value=${done} />`}
-    <${Table} label="Rings" heads=${['Ring', 'Version', 'Data', 'Not yet on']} rows=${status.rings.map(one => [
+    <${WideTable} label="Rings" heads=${['Ring', 'Version', 'Data', 'Not yet on']} rows=${status.rings.map(one => [
       one.ring, one.version, one.settled ? 'moved' : 'moving',
       one.lagging.length ? html`<span class="wrong">${one.lagging.map(lag => lag.node).join(', ')}</span>` : 'none',
     ])} />

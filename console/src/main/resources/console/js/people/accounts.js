@@ -3,9 +3,10 @@
 import { action } from '../api.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { count, shown, sizeText, when } from '../words.js';
 import { accountsOf, linkTo, usersOf } from './directory.js';
-import { Head, listed, Table, useFound } from './parts.js';
+import { Head, listed, useFound } from './parts.js';
 import { Quotas, share } from './quotas.js';
 
 /**

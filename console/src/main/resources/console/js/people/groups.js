@@ -5,6 +5,7 @@ import { Change } from '../dialogs.js';
 import { html, Icon } from '../html.js';
 import { Field } from '../page/controls.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { count, shown } from '../words.js';
 import { ChoosePolicies, usePolicies } from './attachments.js';
 import {
@@ -12,7 +13,7 @@ import {
   OWNER, providersWith, regroup, seesAll,
 } from './directory.js';
 import { AccountChoice, chosenAccount, toGroup, toPolicy, toUser } from './links.js';
-import { edit, Head, listed, Picker, Section, Table, usePicked } from './parts.js';
+import { edit, Head, listed, Picker, Section, usePicked } from './parts.js';
 import { useKeptKeys } from './user-forms.js';
 
 /** @import {Directory, Page} from './directory.js' */

@@ -81,12 +81,6 @@ export function Picker({ legend, options, chosen, set }) {
       checked=${chosen.includes(name)} onChange=${() => turn(name)} />`)}</div>${rest}</fieldset>`;
 }
 
-/** @param {{label: string, columns: [title: string, style?: string][], rows: unknown[][]}} props */
-export const Table = ({ label, columns, rows }) => rows.length > 0 && html`<table class="plain" aria-label=${label}>
-  <thead><tr>${columns.map(([title, style]) => html`<th class=${style}>${title}</th>`)}</tr></thead>
-  <tbody>${rows.map(cells => html`<tr>
-    ${cells.map((cell, at) => html`<td class=${columns[at][1] ?? 'name'}>${cell}</td>`)}</tr>`)}</tbody></table>`;
-
 /** @param {unknown[]} items */
 export const listed = (items, none = 'none') =>
   (items.length ? items.map((one, at) => [at ? ', ' : '', one]) : html`<span class="soft">${none}</span>`);

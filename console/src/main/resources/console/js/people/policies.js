@@ -7,6 +7,7 @@ import { confirmed } from '../page/confirm.js';
 import { Field } from '../page/controls.js';
 import { json } from '../page/json.js';
 import { Loaded, useAction, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { PolicyEditor } from '../policy/editor.js';
 import { shown } from '../words.js';
 import { BUILT_IN, ChooseHolders } from './attachments.js';
@@ -14,7 +15,7 @@ import {
   containersOf, directoryOf, linkTo, managesPolicies, policiesOf, policyPath, providersWith, seesAll, sorted,
 } from './directory.js';
 import { AccountChoice, chosenAccount, toGroup, toPolicy, toUser } from './links.js';
-import { edit, Head, listed, saved, Section, Select, Table, Warnings } from './parts.js';
+import { edit, Head, listed, saved, Section, Select, Warnings } from './parts.js';
 import { templatesFor } from './templates.js';
 
 /** @import {Directory, Page, Policy} from './directory.js' */

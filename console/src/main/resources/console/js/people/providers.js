@@ -5,10 +5,11 @@ import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { json } from '../page/json.js';
 import { Loaded, useAction, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { shown } from '../words.js';
 import { accountOf, roleOf, withoutRoles } from './directory.js';
 import { toGroup, toPolicy, toUser } from './links.js';
-import { Head, listed, Section, Table, Warnings } from './parts.js';
+import { Head, listed, Section, Warnings } from './parts.js';
 import { endSessions } from './user.js';
 
 /**

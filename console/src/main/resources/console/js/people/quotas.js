@@ -6,10 +6,11 @@ import { Change } from '../dialogs.js';
 import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { link } from '../place.js';
 import { count, shown, sizeText } from '../words.js';
 import { linkTo, seesAll } from './directory.js';
-import { edit, Head, Table } from './parts.js';
+import { edit, Head } from './parts.js';
 
 /**
  * @typedef {'Bytes' | 'Count'} Kind

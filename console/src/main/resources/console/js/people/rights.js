@@ -5,9 +5,10 @@ import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { json } from '../page/json.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { Table } from '../page/table.js';
 import { shown } from '../words.js';
 import { containersOf, MOST_CONTAINERS } from './directory.js';
-import { Select, Table } from './parts.js';
+import { Select } from './parts.js';
 
 /** @typedef {{all: import('./directory.js').Directory, login: string}} Props */
 

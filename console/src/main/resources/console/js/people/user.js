@@ -7,6 +7,7 @@ import { confirmed } from '../page/confirm.js';
 import { json } from '../page/json.js';
 import { Loaded, messageOf, useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
+import { Table } from '../page/table.js';
 import { shown, when } from '../words.js';
 import { ChoosePolicies } from './attachments.js';
 import { auditOf } from './audit.js';
@@ -15,7 +16,7 @@ import {
   withoutRoles,
 } from './directory.js';
 import { stayIn, toGroup, toPolicy } from './links.js';
-import { edit, Head, listed, Section, Table } from './parts.js';
+import { edit, Head, listed, Section } from './parts.js';
 import { Rights } from './rights.js';
 import { MadeKey, NewKey, RoleAndGroups } from './user-forms.js';
 

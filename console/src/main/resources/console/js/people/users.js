@@ -3,10 +3,11 @@
 import { html, Icon } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
+import { Table } from '../page/table.js';
 import { shown, when } from '../words.js';
 import { accountOf, linkTo, roleOf, seesAll, usersOf, withoutRoles } from './directory.js';
 import { toGroup, toUser } from './links.js';
-import { Head, listed, Table, useFound } from './parts.js';
+import { Head, listed, useFound } from './parts.js';
 import { MadeKey, NewUser } from './user-forms.js';
 import { UserPage } from './user.js';
 

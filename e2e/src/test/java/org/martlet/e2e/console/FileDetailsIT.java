@@ -139,6 +139,24 @@ class FileDetailsIT extends AdminCase {
   }
 
   @Test
+  void pagesOfVersionsAreTurnedWithoutLosingTheFocus() throws IOException {
+    client.put("/file-pages", new byte[0], "X-Versions-Enabled", "true");
+    for (int size = 100; size <= 120; size++) {
+      client.put("/file-pages/draft", new byte[size]);
+    }
+    asTester("#/files/file-pages/?o=draft");
+    browser.awaitText("101 bytes");
+    browser.awaitNoText("100 bytes");
+    keyboard.press("Older");
+    browser.awaitText("100 bytes");
+    browser.awaitNoText("101 bytes");
+    browser.keys(Keys.chord(Keys.SHIFT, Keys.TAB));
+    browser.keys(Keys.ENTER);
+    browser.awaitText("101 bytes");
+    assertThat(browser.await("document.activeElement.innerText")).isEqualTo("Newer");
+  }
+
+  @Test
   void aDeleteMarkerIsRemovedAndAVersionRestored() throws IOException {
     client.put("/file-versions", new byte[0], "X-Versions-Enabled", "true");
     client.put("/file-versions/draft", new byte[30]);
