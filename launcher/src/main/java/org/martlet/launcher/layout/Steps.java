@@ -73,15 +73,23 @@ public final class Steps {
   }
 
   private static LayoutRing next(Layout layout, LayoutRing ring, Instant now) {
+    if (layout.replicasOf(ring) == 0) {
+      throw new IllegalArgumentException(
+          "no disk would be left in the ring "
+              + ring.name()
+              + ". Add one first, or put an empty disk in the place of a dead one with martlet disk replace");
+    }
     RingBuilder builder = ring.builder();
     try {
       boolean settled = !isUrgent(layout);
-      boolean loses = false;
       for (Member member : layout.members()) {
         for (Disk disk : member.disks()) {
-          loses |= edit(builder, ring, member, disk, settled);
+          if (member.presenceOf(disk) != Presence.LOST) {
+            edit(builder, ring, member, disk, settled);
+          }
         }
       }
+      boolean loses = dropLost(builder, ring, layout);
       builder.setReplicas(replicas(layout, ring, loses));
       boolean edited =
           builder.version() != ring.ring().version() || builder.replicas() != ring.replicas();
@@ -94,8 +102,7 @@ public final class Steps {
   }
 
   /// @param settled whether the data is in its place; else a disk without partitions may have some
-  /// @return whether replicas are lost with the disk
-  private static boolean edit(
+  private static void edit(
       RingBuilder builder, LayoutRing ring, Member member, Disk disk, boolean settled)
       throws RingBuilderException {
     Presence presence = member.presenceOf(disk);
@@ -106,12 +113,12 @@ public final class Steps {
       if (weight > 0) {
         builder.add(wanted);
       }
-      return false;
+      return;
     }
     boolean holds = ring.shareOf(member, disk) > 0;
-    if (presence == Presence.LOST || (presence == Presence.DRAINING && !holds && settled)) {
+    if (presence == Presence.DRAINING && !holds && settled) {
       builder.remove(device.id());
-      return holds;
+      return;
     }
     builder.update(
         new RingDevice(
@@ -125,15 +132,29 @@ public final class Steps {
             device.device(),
             weight,
             device.meta()));
-    return false;
+  }
+
+  /// After new disks are added: a builder never lets go of its last device.
+  ///
+  /// @return whether replicas are lost with them
+  private static boolean dropLost(RingBuilder builder, LayoutRing ring, Layout layout)
+      throws RingBuilderException {
+    boolean loses = false;
+    for (Member member : layout.members()) {
+      for (Disk disk : member.disks()) {
+        Optional<RingDevice> device = ring.deviceOf(member, disk);
+        if (device.isPresent() && member.presenceOf(disk) == Presence.LOST) {
+          builder.remove(device.get().id());
+          loses |= ring.shareOf(member, disk) > 0;
+        }
+      }
+    }
+    return loses;
   }
 
   /// One more at a time, and none while lost ones are replaced.
   private static double replicas(Layout layout, LayoutRing ring, boolean loses) {
     double wanted = layout.replicasOf(ring);
-    if (wanted == 0) {
-      throw new IllegalArgumentException("no disk would be left in the ring " + ring.name());
-    }
     double now = ring.replicas();
     return Math.min(wanted, loses ? now : Math.floor(now) + 1);
   }

@@ -139,6 +139,20 @@ class StepsTest {
   }
 
   @Test
+  void aLoneDeadDiskIsGivenUpOnlyForANewOne() {
+    Layout dead =
+        Layouts.of(1).changing(at(1), one -> one.changing("d1", disk -> disk.with(Presence.LOST)));
+    assertThatThrownBy(() -> Steps.next(dead, NOW))
+        .hasMessageContainingAll("no disk would be left", "martlet disk replace");
+
+    Layout added = dead.with(machine(1, "", 1, 1));
+    assertThat(Forecast.of(added, Steps.all(added, NOW), DATA).lost()).isEqualTo(1);
+    assertThat(applied(added).members().getFirst().disks())
+        .extracting(Disk::name)
+        .containsExactly("d2");
+  }
+
+  @Test
   void aMachineThatReportsAgainChangesNothingAndUndoesNoRemoval() {
     Layout leaving = Layouts.of(2).changing(at(2), one -> one.with(Presence.DRAINING));
     Member again = machine(2, "", 1).with(Disk.of("d1", TERABYTE + TERABYTE / 100));
