@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `martlet cluster show`, `remove` and `apply` for the web console. This process takes the steps
 /// of a confirmed plan as the command would, and none after a restart.
 ///
-/// - Bound: one plan is made at a time, and a few wait. One is carried out, and the latest waits.
+/// - Bound: one plan is made at a time, and a few wait. The last confirmed one is carried out.
 /// - Threads: any; blocks. Rings are computed and written on threads of its own.
 public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsoleChanges.class);
@@ -48,6 +48,9 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   private final Function<String, byte[]> disks;
   private final ThreadPoolExecutor planner = thread("plans", WAITING_PLANS);
   private final ThreadPoolExecutor mover = thread("rollout", 1);
+
+  /// Only the planner's thread uses it.
+  private Optional<Rollout> latest = Optional.empty();
 
   /// @param wished the record with the operator's wish, which is not stored yet
   private record Proposal(Layout wished, Plan plan, List<String> obstacles) {}
@@ -121,6 +124,9 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
           LOG.info("{} applies in the web console: {}", user, proposal.plan().changes());
           Rollout rollout = rollout();
           MoveReport report = rollout.announced(from, proposal.plan(), user);
+          // The consoles now show this report, which would stand still behind an earlier rollout.
+          latest.ifPresent(Rollout::supersede);
+          latest = Optional.of(rollout);
           mover.execute(() -> carryOut(rollout, from, proposal.plan(), report));
           return from;
         });

@@ -40,6 +40,7 @@ final class Rollout {
   private final PrintWriter out;
   private final Optional<Instant> deadline;
   private Duration pause = SHORTEST_PAUSE;
+  private volatile boolean superseded;
 
   /// @param out for the progress
   /// @param deadline when to stop waiting
@@ -233,7 +234,15 @@ final class Rollout {
     }
   }
 
+  /// Makes [#run] stop when it next has to wait. Any thread may call this.
+  void supersede() {
+    superseded = true;
+  }
+
   private void pause(String why) {
+    if (superseded) {
+      throw new UserMistake("a plan that was confirmed later takes over");
+    }
     if (deadline.filter(Instant.now()::isAfter).isPresent()) {
       throw new UserMistake("the time is over, but " + why);
     }

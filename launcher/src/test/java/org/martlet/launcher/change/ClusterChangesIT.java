@@ -38,6 +38,7 @@ import org.martlet.launcher.layout.Steps;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.ring.RingCommand;
 import org.martlet.launcher.ring.RingPlans;
+import org.martlet.launcher.status.ReplicationCommand;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine;
@@ -189,6 +190,28 @@ class ClusterChangesIT {
             first.cluster().progress().latest(Instant.now()).orElseThrow().state()
                 == Progress.State.DONE);
     assertThat(addresses(first.store().read())).containsExactly(first.address());
+  }
+
+  @Test
+  void aRunningPlanThatIsConfirmedAgainGoesOnReporting() throws Exception {
+    TestMachine only = started(TestMachine.first(root, 4));
+    String cluster = only.home.clusterFile().toString();
+    assertThat(new CommandLine(new ReplicationCommand()).execute("PAUSE", "--cluster", cluster))
+        .isZero();
+    only.run(new RemoveCommand(), only.address(), "--disk", "d4");
+    only.store().change(ClusterChangesIT::step);
+    ConsoleChanges console = only.console();
+    console.apply(seen(console, Optional.empty()), "ann");
+    console.apply(seen(console, Optional.empty()), "bob");
+
+    assertThat(disk(only, new StringWriter(), "close", "d4", "--force")).isEmpty();
+    Waiting.await(
+        "the later plan tells what holds it up",
+        () -> {
+          Progress now = only.cluster().progress().latest(Instant.now()).orElseThrow();
+          assertThat(now.state()).isEqualTo(Progress.State.RUNNING);
+          return now.by().equals("bob") && !now.reasons().isEmpty();
+        });
   }
 
   @Test
