@@ -65,10 +65,11 @@ export async function signOn(provider) {
   location.assign(url);
 }
 
-// Finds the session when the page has loaded. Fails only if the browser comes from a provider, and is not let in.
+// Finds the session when the page has loaded. Fails only if the cluster cannot look up its user, or if the browser comes
+// from a provider and is not let in.
 export async function arrive() {
   const query = location.search.slice(1);
-  if (!new URLSearchParams(query).has('state')) return resume().catch(() => {});
+  if (!new URLSearchParams(query).has('state')) return resume().catch(fault => { if (fault.status === 503) throw fault; });
   history.replaceState(null, '', '.');
   try {
     const given = await action('POST', 'session/arrive', { query });

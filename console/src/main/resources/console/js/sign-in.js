@@ -17,6 +17,7 @@ export function SignIn({ refusal }) {
   const enter = async (name, secret) => {
     setBusy(true);
     setWrong('');
+    setRefused('');
     try {
       await signIn(name, secret);
     } catch (fault) {
@@ -46,7 +47,7 @@ export function SignIn({ refusal }) {
     <label>User<input ref=${user} name="user" autocomplete="username" autocapitalize="off" spellcheck=${false} placeholder=${directory ? 'your name, or account:user' : 'account:user'} required /></label>
     <label>${directory ? 'Password or key' : 'Key'}<span class="with"><input ref=${key} name="key" type=${seen ? 'text' : 'password'} autocomplete="current-password" required />
       <button type="button" class="quiet" onClick=${() => see(!seen)}>${seen ? 'Hide' : 'Show'}</button></span></label>
-    <p class="wrong" role="alert">${wrong}</p>
+    <p class="wrong" role="alert">${wrong || (asked && !providers.length && refused) || null}</p>
     <button class=${main ? '' : 'main'} disabled=${busy}>${busy ? 'Signing in' : 'Sign in'}</button>
   </form></main>`;
 }

@@ -81,7 +81,7 @@ final class Actions {
     try {
       return answered(server, entry);
     } catch (Users.Unavailable e) {
-      return told(503, "The cluster cannot look up users now. Try again.");
+      return told(503, Users.Unavailable.FOR_USERS);
     } catch (ProviderUnavailable e) {
       return told(503, ProviderUnavailable.FOR_USERS);
     } catch (Users.Refusal e) {

@@ -145,7 +145,7 @@ public final class Console implements HttpHandler {
     try {
       tokens = tickets.user(ticket, isZip ? path + Tickets.ZIP : path).map(this::tokens);
     } catch (Users.Unavailable e) {
-      return done(Response.text(503, "The cluster cannot look up users now. Try again.\n"));
+      return done(Response.text(503, Users.Unavailable.FOR_USERS + "\n"));
     } catch (Users.Refusal e) {
       return done(audit.refuse(server, e.status, e.getMessage() + "\n"));
     }

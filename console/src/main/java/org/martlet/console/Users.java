@@ -45,8 +45,14 @@ public interface Users {
   final class Unavailable extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    static final String FOR_USERS =
+        "The cluster cannot look up users now: too few of the disks that store them answer. With one"
+            + " or two disks, one dead disk is enough for that. If it lasts, run “martlet status” on"
+            + " a server, which says what to start or replace. Users in proxy-server.toml can still"
+            + " sign in.";
+
     public Unavailable() {
-      super("users cannot be looked up now");
+      super(FOR_USERS);
     }
   }
 
