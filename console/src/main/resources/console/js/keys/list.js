@@ -15,7 +15,12 @@ import { Programs } from './programs.js';
 import { Secret } from './secret.js';
 import { KeyTable } from './table.js';
 
-/** @import {Key, NewKey, Page} from './calls.js' */
+/**
+ * @import {Key, NewKey, Page} from './calls.js'
+ * @typedef {object} Props
+ * @property {string} user `account:user`, an account for all its users, or nothing for all accounts
+ * @property {boolean} [isExternal] only such users themselves can make their keys
+ */
 
 /** @param {Key} key */
 const askToRevoke = key => confirmed({
@@ -26,9 +31,9 @@ const askToRevoke = key => confirmed({
   send: () => revokeKey(key),
 });
 
-/** @param {{user: string}} props */
-function KeyList({ user }) {
-  const session = who();
+/** @param {Props} props */
+function KeyList({ user, isExternal }) {
+  const session = who(), creates = !isExternal || user === session.user;
   const { state, isFirst, pager } = usePages((/** @type {string} */ after = '') => listKeys(user, after));
   const [panel, show] = useState(/** @type {{form?: boolean, made?: NewKey} | null} */ (null));
   const opener = useRef(/** @type {HTMLElement | null} */ (null));
@@ -53,7 +58,7 @@ function KeyList({ user }) {
     ${form && html`<${KeyForm} ...${{ user, session, close }} maxLife=${state.value?.max_life_seconds} />`}
     ${made && html`<div class="keys-panel"><${Secret} made=${made} /><${Programs} session=${session} made=${made} />
       <p><button type="button" onClick=${() => close()}>Done</button></p></div>`}
-    ${state.value && !form && !made && html`<p><button type="button" class="main" ref=${opener}
+    ${creates && state.value && !form && !made && html`<p><button type="button" class="main" ref=${opener}
       onClick=${() => show({ form: true })}><${Icon} name="plus" />New access key</button></p>`}
     <${Loaded} state=${state} what="access keys">${(/** @type {Page} */ { keys, next }) => (keys.length
       ? html`<${KeyTable} keys=${keys} withUsers=${!user.includes(':')} revoke=${revoke} />`
@@ -63,5 +68,5 @@ function KeyList({ user }) {
 
 const Styled = lazy(async () => KeyList, 'keys');
 
-/** @param {{user: string}} props `account:user`, an account for all its users, or nothing for all accounts */
-export const KeysOf = ({ user }) => html`<${Styled} key=${user} user=${user} />`;
+/** @param {Props} props */
+export const KeysOf = props => html`<${Styled} key=${props.user} ...${props} />`;

@@ -27,6 +27,9 @@ export const seesAll = me => me.role === 'operator' || me.role === 'reader';
 export const accountOf = login => login.split(':')[0];
 /** @param {{me: Me, account: string}} all */
 export const managesPolicies = ({ me, account }) => me.role === 'operator' || (me.owner && account === me.account);
+/** Such a name has the ids of a project and a user. @param {Me} me @param {string} login */
+export const isOfKeystone = (me, login) => me.providers.some(one => one.kind === 'keystone')
+  && (/^([0-9a-f]{32,64}|\.keystone):[0-9a-f]{32,64}$/.test(login) || login.endsWith('@keystone'));
 /** Others are in proxy-server.toml. @param {User} user */
 export const isStored = user => user.created !== undefined;
 /** @param {string[]} names */

@@ -12,8 +12,8 @@ import { shown, when } from '../words.js';
 import { ChoosePolicies } from './attachments.js';
 import { auditOf } from './audit.js';
 import {
-  accountOf, isStored, linkTo, managesPolicies, OPERATOR, OWNER, policiesOf, roleOf, seesAll, userPath, usersOf,
-  withoutRoles,
+  accountOf, isOfKeystone, isStored, linkTo, managesPolicies, OPERATOR, OWNER, policiesOf, roleOf, seesAll,
+  userPath, usersOf, withoutRoles,
 } from './directory.js';
 import { stayIn, toGroup, toPolicy } from './links.js';
 import { edit, Head, listed, Section } from './parts.js';
@@ -99,15 +99,17 @@ export function UserPage({ me, login }) {
   const page = all => {
     const user = all.users.find(one => one.user === login), manages = managesPolicies(all);
     const part = { all, user: user ?? { user: login, groups: [] }, reload: state.reload };
-    if (!user && !login.includes('@')) return html`<p>There is no such user.</p>`;
-    return html`${user ? html`<${Facts} ...${part} />` : html`<p class="soft">This is no local user. An identity
-        provider gives its users their role, groups and further policies when they sign in. Only they can make their
-        access keys.</p>`}
+    const ofKeystone = isOfKeystone(me, login), hasSessions = !user && !ofKeystone;
+    if (!user && !ofKeystone && !login.includes('@')) return html`<p>There is no such user.</p>`;
+    return html`${user ? html`<${Facts} ...${part} />` : html`<p class="soft">${ofKeystone
+      ? 'This is no local user. Keystone gives its users their roles, tokens and EC2 credentials.'
+      : `This is no local user. An identity provider gives its users their role, groups and further policies when they
+        sign in. Only they can make their access keys.`}</p>`}
       ${all.fault ? html`<p class="wrong" role="alert">${all.fault}</p>` : html`<${PoliciesOf} ...${part} />`}
       ${user && manages && html`<${Section} title="What may this user do?"><${Rights} all=${all} login=${login} /><//>`}
-      ${manages && html`<${Section} title="Access keys"><${KeysOf} user=${login} /><//>`}
+      ${manages && html`<${Section} title="Access keys"><${KeysOf} user=${login} isExternal=${!user} /><//>`}
       <div class="controls topic">${(user ? manages : me.role === 'operator') && html`
-        <button onClick=${() => endSessions(login, !user)}>${user ? 'End temporary keys' : 'End sessions'}</button>`}
+        <button onClick=${() => endSessions(login, hasSessions)}>End ${hasSessions ? 'sessions' : 'temporary keys'}</button>`}
         ${seesAll(me) && html`<a class="button" href=${auditOf({ user: login })}>Show in the audit log</a>`}</div>`;
   };
   return html`<${Head} title=${shown(login)} back=${[linkTo('users'), 'All users']} />

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ import org.martlet.e2e.FreePorts;
 import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.identity.keystone.FakeKeystone;
+import org.martlet.identity.keystone.TestKeystone;
 import org.martlet.identity.ldap.FakeDirectory;
 import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
@@ -51,6 +54,8 @@ class PeopleIT extends AdminCase {
       urls = ["ldap://127.0.0.1:%d"]
       timeout = "100 ms"
       user_base = "dc=silent"
+      [keystone]
+      %s
       """;
 
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
@@ -191,9 +196,12 @@ class PeopleIT extends AdminCase {
   @Test
   void providersAndTheAuditLogAreShownAcrossTwoProxies(@TempDir Path files) throws Exception {
     try (FakeDirectory directory = FakeDirectory.start(files);
+        FakeKeystone keystone = new FakeKeystone(InstantSource.system());
         ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Path config = Files.createDirectories(files.resolve("data/etc")).resolve("proxy-server.toml");
-      Files.writeString(config, WITH_PROVIDERS.formatted(directory.table(), silent.getLocalPort()));
+      Files.writeString(
+          config,
+          WITH_PROVIDERS.formatted(directory.table(), silent.getLocalPort(), keystone.table()));
       int port = FreePorts.find(1).getFirst();
       String other = "127.0.0.1:" + port;
       try (LocalCluster own =
@@ -208,6 +216,10 @@ class PeopleIT extends AdminCase {
           proxy.await(Pattern.compile("ServerCommand ready"));
           manageAnExternalUser(SwiftClient.login("http://" + other, "ann", "password of ann"));
           searchTheAuditLog(other);
+          browser.go(url + "#/users/users/admin:ann@corp");
+          browser.awaitText("There are no access keys");
+          browser.awaitNoText("New access key");
+          tryKeystoneUpAndAway(keystone);
           noScriptHasFailed();
           browser.forget();
         }
@@ -238,6 +250,42 @@ class PeopleIT extends AdminCase {
     corp.press("End sessions");
     confirm("End sessions");
     assertThat(ann.get("/lake").statusCode()).isEqualTo(401);
+  }
+
+  private void tryKeystoneUpAndAway(FakeKeystone keystone) throws Exception {
+    TestKeystone.User kim = keystone.user("kim", keystone.project("photos"), "SwiftOperator");
+    String login = kim.project().id() + ":" + kim.id();
+    Keyboard section = keyboard.within("main section:last-of-type");
+    String says = "document.querySelector(arguments[0])?.innerText.includes(arguments[1])";
+    keyboard.press("Identity providers");
+    browser.await(says, section.scope(), "keystone (Keystone)");
+    browser.await(says, section.scope(), "Works: ");
+    section.fill("Token to try", keystone.token(kim));
+    section.press("Try");
+    browser.awaitText("AUTH_" + kim.project().id());
+    look("people-keystone");
+    section.press(login);
+    browser.awaitText("Keystone gives its users their roles");
+    keyboard.press("End temporary keys");
+    confirm("End temporary keys");
+    Waiting.await(
+        "the revocation",
+        () ->
+            api("GET", "audit?outcome=done&text=" + kim.id(), "")
+                .toString()
+                .contains("session:Revoke"));
+
+    keyboard.press("Identity providers");
+    browser.await(says, section.scope(), "Works: ");
+    keystone.isAway = true;
+    keyboard.press("Check again");
+    browser.await(says, section.scope(), "Fails: ");
+    browser.await(says, "main section", "Works: ");
+    browser.picture("people-keystone-away");
+    assertThat(api("POST", "identity/check", "").path("providers").valueStream())
+        .filteredOn(one -> !one.path("works").asBoolean())
+        .extracting(one -> one.path("name").asString())
+        .containsExactly("silent", "keystone");
   }
 
   private void searchTheAuditLog(String other) throws Exception {
