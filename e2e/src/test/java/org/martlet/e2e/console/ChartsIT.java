@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/// The charts of capacity and requests.
+/// The charts of capacity and requests. [MachineStepsIT] holds them to real requests.
 @Tag("long")
 class ChartsIT extends AdminCase {
   /// Puts a day of requests and a month of capacity into the fields of the server's response.

@@ -20,9 +20,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class MachineStepsIT extends AdminCase {
   private static final int OBJECTS = 20;
+  private static final String API = "import(new URL('js/api.js', location))";
 
   private ServedMachine first;
   private ServedMachine second;
+  private ServedMachine third;
 
   @AfterEach
   void stop() {
@@ -30,6 +32,7 @@ class MachineStepsIT extends AdminCase {
       browser.go("about:blank");
       first.close();
       second.close();
+      third.close();
     }
   }
 
@@ -37,6 +40,7 @@ class MachineStepsIT extends AdminCase {
   void machinesAndDisksComeAndGo(@TempDir Path root) throws IOException {
     first = new ServedMachine(root, 1);
     second = new ServedMachine(root, 2);
+    third = new ServedMachine(root, 3);
     first.serve("cluster init --accept-plain", "d1", "d2");
     SwiftClient owner = first.client();
     owner.createContainer("kept");
@@ -45,15 +49,18 @@ class MachineStepsIT extends AdminCase {
     }
     open(first);
 
+    replaceOneOfTwoDisks();
+    readAll(owner);
     addADisk();
     addTheSecondMachine();
     replaceADeadDisk();
     swapADiskThatWorks();
-    removeTheSecondMachine();
+    keepTheSecondMachineAfterAll();
+    replaceTheSecondMachine();
+    removeTheThirdMachine();
+    seeTheRequestsInTheCharts();
 
-    for (int i = 0; i < OBJECTS; i++) {
-      assertThat(owner.get("/kept/" + i).body()).hasSize(10_000 + i);
-    }
+    readAll(owner);
     Path audit = first.home().resolve("audit/changes.log");
     List<String> entry =
         List.of("cluster:Apply", ServedMachine.USER, "add machine " + second.name());
@@ -62,6 +69,34 @@ class MachineStepsIT extends AdminCase {
         () ->
             Files.readAllLines(audit).stream()
                 .anyMatch(line -> entry.stream().allMatch(line::contains)));
+  }
+
+  private static void readAll(SwiftClient owner) throws IOException {
+    for (int i = 0; i < OBJECTS; i++) {
+      assertThat(owner.get("/kept/" + i).body()).hasSize(10_000 + i);
+    }
+  }
+
+  /// One replica of two is no majority, so the page must give all commands beforehand.
+  private void replaceOneOfTwoDisks() throws IOException {
+    keyboard.press("d2");
+    keyboard.press("Replace this disk");
+    browser.awaitText("With two replicas, requests and this console can fail");
+    String replace = Pasted.line(browser, "martlet disk replace");
+    noScriptHasFailed();
+    first.run(Pasted.line(browser, "martlet disk close"));
+    browser.awaitText("The cluster cannot look up users now");
+    browser.reload();
+    browser.await("document.querySelector('.door')?.innerText.includes('martlet status')");
+    look("sign-in-without-majority");
+
+    Files.move(first.disk("d2"), first.disk("old"));
+    Files.createDirectory(first.disk("d2"));
+    first.run(replace);
+    browser.await(API + ".then(api => api.resume()).then(() => true, () => false)");
+    browser.awaitText("The disk is online, and has all its data.");
+    assertThat(browser.complaints()).allMatch(line -> line.contains("status of 503"));
+    awaitResponse("status", "all.devices.every(one => one.objects >= " + OBJECTS + ")");
   }
 
   private void addADisk() throws IOException {
@@ -76,9 +111,9 @@ class MachineStepsIT extends AdminCase {
   private void addTheSecondMachine() throws IOException {
     keyboard.press("All machines");
     keyboard.press("Add a machine");
-    String invitation = first.run(Pasted.line(browser, "martlet cluster invite"));
+    browser.awaitText("Join the new machine");
     look("machine-add");
-    second.serve(invitation.substring(invitation.indexOf("cluster join")).strip(), "d1");
+    join(second);
     browser.awaitText("If one machine stops meanwhile");
     look("machine-plan");
     first.run("martlet replication pause");
@@ -119,19 +154,68 @@ class MachineStepsIT extends AdminCase {
     assertThat(disks()).containsExactly("d1", "d3", "spare", "d1");
   }
 
-  /// At its own console, which takes the steps.
-  private void removeTheSecondMachine() {
+  private void keepTheSecondMachineAfterAll() {
     keyboard.press("All machines");
     browser.awaitText("2 machines");
     keyboard.press(second.name());
     browser.awaitText("Add a disk");
     look("machine");
+    first.run("martlet replication pause");
     keyboard.press("Remove this machine");
     confirm("Drain and remove machine " + second.name());
+    awaitResponse("machines", "all.record.machines[1].disks[0].share === 0");
+    browser.awaitText("Step 1 of");
+    keyboard.press("Keep it after all");
+    browser.awaitText("Keep machine " + second.name());
+    confirmWith("Keep it", "Keep " + second.name());
+    first.run("martlet replication resume");
+    browser.awaitText("The last change is done");
+    JsonNode kept = machines().get(1);
+    assertThat(kept.path("presence").asString()).isEqualTo("staying");
+    assertThat(kept.at("/disks/0/share").asDouble()).isPositive();
+  }
+
+  /// At its own console, which takes the steps.
+  private void replaceTheSecondMachine() throws IOException {
+    keyboard.press("All machines");
+    keyboard.press(second.name());
+    keyboard.press("Replace this machine");
+    join(third);
+    confirm("Drain and remove machine " + second.name(), "Add machine " + third.name());
+    Pasted.line(browser, "systemctl disable");
+    browser.go(first.console() + "#/cluster/machines/");
+    browser.awaitText("2 machines");
+    second.close();
+    assertThat(machines().valueStream().map(machine -> machine.path("name").asString()))
+        .containsExactly(first.name(), third.name());
+  }
+
+  private void removeTheThirdMachine() {
+    keyboard.press(third.name());
+    keyboard.press("Remove this machine");
+    confirm("Drain and remove machine " + third.name());
     Pasted.line(browser, "systemctl disable");
     assertThat(disks()).containsExactly("d1", "d3", "spare");
-    browser.go("about:blank");
-    second.close();
+    third.close();
+  }
+
+  /// Here, because the minute after which they are counted has passed meanwhile. The console's own
+  /// requests, of which some have failed, must not count.
+  private void seeTheRequestsInTheCharts() {
+    int sent = 1 + 2 * OBJECTS;
+    awaitResponse("lately", "all.requests.reduce((sum, n) => sum + n, 0) >= " + sent);
+    keyboard.press("Charts");
+    browser.awaitText("requests in all");
+    browser.picture("charts-of-requests");
+    assertThat((String) browser.await("document.querySelector('main').innerText"))
+        .contains("\n" + sent + " requests in all", "\n0 errors in all")
+        .containsPattern("to the first byte\\s+Peak: \\d+ m?s")
+        .containsPattern("with the upload\\s+Peak: \\d+ m?s");
+  }
+
+  private void join(ServedMachine machine) throws IOException {
+    String invitation = first.run(Pasted.line(browser, "martlet cluster invite"));
+    machine.serve(invitation.substring(invitation.indexOf("cluster join")).strip(), "d1");
   }
 
   private void open(ServedMachine machine) {
@@ -142,22 +226,32 @@ class MachineStepsIT extends AdminCase {
   }
 
   private void confirm(String... changes) {
-    keyboard.press("Move the data");
+    confirmWith("Move the data", changes);
+  }
+
+  private void confirmWith(String button, String... changes) {
+    keyboard.press(button);
     assertThat((String) browser.await("document.querySelector('dialog[open]')?.innerText"))
         .contains(changes);
-    keyboard.press("Move the data");
+    keyboard.press(button);
     browser.await("!document.querySelector('dialog')");
   }
 
+  /// Asks the API below `cluster/` until a condition holds for its response, `all`.
+  private JsonNode awaitResponse(String path, String condition) {
+    String asked =
+        ".then(api => api.action('GET', 'cluster/%s')).then(all => %s && JSON.stringify(all))";
+    return JsonMapper.shared()
+        .readTree((String) browser.await(API + asked.formatted(path, condition)));
+  }
+
   /// Waits until nothing is pending.
+  private JsonNode machines() {
+    return awaitResponse("machines", "!all.record.pending.length").at("/record/machines");
+  }
+
   private List<String> disks() {
-    Object json =
-        browser.await(
-            "import(new URL('js/api.js', location)).then(api => api.action('GET', 'cluster/machines'))"
-                + ".then(all => !all.record.pending.length && JSON.stringify(all))");
-    JsonNode record = JsonMapper.shared().readTree((String) json).path("record");
-    return record
-        .path("machines")
+    return machines()
         .valueStream()
         .flatMap(machine -> machine.path("disks").valueStream())
         .map(disk -> disk.path("name").asString())
