@@ -24,6 +24,8 @@ export function Dialog({ title, close, children, onSubmit }) {
   useLayoutEffect(() => {
     const dialog = box.current;
     dialog.showModal();
+    // The browser takes the first choice of a group, which would look chosen.
+    if (document.activeElement.type === 'radio') document.activeElement.closest('fieldset')?.querySelector(':checked')?.focus();
     // This returns the focus to where it was.
     return () => dialog.close();
   }, []);

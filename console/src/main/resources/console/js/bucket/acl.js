@@ -31,10 +31,10 @@ const BLOCKS = {
 
 /** @type {Record<string, string>} */
 const OWNERSHIP = {
-  '': 'ACLs count',
+  '': 'ACLs are on',
   BucketOwnerEnforced: 'ACLs are off (BucketOwnerEnforced)',
-  BucketOwnerPreferred: 'ACLs count (BucketOwnerPreferred)',
-  ObjectWriter: 'ACLs count (ObjectWriter)',
+  BucketOwnerPreferred: 'ACLs are on (BucketOwnerPreferred)',
+  ObjectWriter: 'ACLs are on (ObjectWriter)',
 };
 
 /** @param {string} text */

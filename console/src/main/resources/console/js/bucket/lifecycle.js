@@ -102,7 +102,8 @@ export const lifecycle = {
       return null;
     });
     if (preview?.complete && !preview.due.length) return '';
-    return `${preview ? dueText(preview) : 'What is due cannot be shown.'} The cluster begins within the hour.`;
+    const due = preview ? dueText(preview) : 'The server cannot say now which files these rules would remove.';
+    return `${due} If you save, the cluster begins to remove what is due within the hour.`;
   },
   write: (bucket, rules) => putDocument(bucket, 'lifecycle', documentOf(rules)),
 };

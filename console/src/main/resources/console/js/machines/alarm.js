@@ -6,7 +6,10 @@ import { link } from '../place.js';
 import { useStatus, watchers } from './status.js';
 
 export function Alarm() {
-  const [critical, set] = useState(0), { fault } = useStatus(30);
+  const [critical, set] = useState(0), [isLost, setLost] = useState(false);
+  // While it gets no status, it asks sooner, so that the alarm does not outlast its cause.
+  const { fault } = useStatus(isLost ? 5 : 30);
+  useLayoutEffect(() => setLost(fault !== ''), [fault]);
   // The cluster's pages ask more often.
   useLayoutEffect(() => {
     /** @param {import('./status.js').Status} status */

@@ -3,7 +3,7 @@
 import { html } from '../html.js';
 import { WideTable } from '../page/table.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
-import { bayOf, diskState, failureOf, machineState, nameOf, percent } from './model.js';
+import { bayOf, diskState, failureOf, isLeaving, machineState, nameOf, percent } from './model.js';
 import { capital, Facts, linkTo, Say } from './parts.js';
 import { Changes, ProgressOf } from './plan.js';
 import { isAbout, Problems } from './problems.js';
@@ -85,7 +85,7 @@ export function MachinePage(subject) {
     <${Tasks} links=${{
       'Add a disk': linkTo(subject, 'add'),
       'Replace this machine': linkTo(subject, 'swap'),
-      'Remove this machine': linkTo(subject, 'remove'),
+      [isLeaving(subject) ? 'Follow or undo its removal' : 'Remove this machine']: linkTo(subject, 'remove'),
     }} />
     <${WideTable} label="Disks" heads=${['Disk', 'State', 'Size', 'Full', 'Objects', 'Directory']}
       rows=${machine.disks.map(disk => [
@@ -122,6 +122,6 @@ export function DiskPage(subject) {
     }} />
     <${Tasks} links=${{
       ...!failureOf(disk) && { 'Replace this disk': linkTo(subject, 'replace') },
-      'Remove this disk': linkTo(subject, 'remove'),
+      [isLeaving(subject) ? 'Follow or undo its removal' : 'Remove this disk']: linkTo(subject, 'remove'),
     }} />`;
 }

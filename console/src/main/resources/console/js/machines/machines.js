@@ -7,7 +7,7 @@ import { shown } from '../words.js';
 import { AddDisk, AddMachine } from './add.js';
 import { DiskPage, MachineList, MachinePage } from './details.js';
 import { bareMachine, hasLeft, hostOf, machinesOf, nameOf } from './model.js';
-import { linkTo, Say } from './parts.js';
+import { Blind, capital, linkTo, NotKnown, OutOfDate, Say } from './parts.js';
 import { Move } from './plan.js';
 import { Keep, Remove, Swap } from './remove.js';
 import { ReplaceDisk } from './replace.js';
@@ -49,19 +49,14 @@ function OfMachine({ cluster, place }) {
   };
   return html`<${Trail}>${known && (disk || task) && html`<a href=${linkTo({ machine })}>${machine.name}</a>`}
       ${disk && task && machine.disks.includes(disk) && html`<a href=${linkTo({ machine, disk })}>${shown(name)}</a>`}
-    <//><${Loaded} state=${state} what="its disks">${page}<//>`;
+    <//>${!state.value && html`<${Say} title=${capital(nameOf({ machine, disk }))} />`}
+    <${Loaded} state=${state} what="the machine’s disks">${page}<//>`;
 }
-
-const Blind = () => html`<p>While too many disks or machines are down, the console may not work.${' '}
-  <span class="mono">martlet status</span> on a machine says what is wrong, and what to do.</p>`;
 
 /** @param {{place: Subject['place'], status?: import('./status.js').Status, fault: string}} props */
 export function Machines({ place, status, fault }) {
   const state = usePolled(() => action('GET', 'cluster/machines'), 1);
-  if (!status) {
-    return fault ? html`<${Say} title="The state of the cluster is not known.">${fault}<//><${Blind} />`
-      : html`<${Say} title="Asking all servers" />`;
-  }
+  if (!status || !state.value) return html`<${NotKnown} fault=${fault || state.fault} />`;
   /** @param {Overview} overview */
   const page = overview => {
     const cluster = { ...overview, status, machines: machinesOf(status, overview.record), reload: state.reload };
@@ -70,7 +65,7 @@ export function Machines({ place, status, fault }) {
       : html`${Task && html`<${Trail} />`}<${Task ?? MachineList} cluster=${cluster} place=${place} />`;
   };
   return html`<div>
-    ${fault && !state.fault && html`<p class="wrong" role="alert">This page is out of date: ${fault}</p>`}
+    ${!state.fault && html`<${OutOfDate} fault=${fault} />`}
     ${state.fault && html`<p class="wrong"><b>This page is out of date.</b></p><${Blind} />`}
     <${Loaded} state=${state} what="machines">${page}<//></div>`;
 }

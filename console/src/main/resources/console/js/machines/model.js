@@ -128,6 +128,9 @@ export const hasLeft = ({ cluster, machine, disk }) =>
   !(disk ? machine.disks.includes(disk) : cluster.machines.includes(machine));
 
 /** @param {Subject} subject */
+export const isLeaving = ({ machine, disk }) => ((disk ?? machine).recorded?.presence ?? 'staying') !== 'staying';
+
+/** @param {Pick<Subject, 'machine' | 'disk'>} subject */
 export const nameOf = ({ machine, disk }) =>
   (disk ? `disk ${disk.name} of ${machine.name}` : `machine ${machine.name}`);
 

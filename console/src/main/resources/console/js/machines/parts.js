@@ -35,6 +35,18 @@ export const capital = text => shown(text.charAt(0).toUpperCase() + text.slice(1
 export const Say = ({ title, children }) =>
   html`<div class="say"><h1>${shown(title)}</h1>${children && html`<p>${children}</p>`}</div>`;
 
+export const Blind = () => html`<p>While too many disks or machines are down, the console may not work.${' '}
+  <span class="mono">martlet status</span> on a machine says what is wrong, and what to do.</p>`;
+
+/** In place of a page, until the first response. @param {{fault: string}} props */
+export const NotKnown = ({ fault }) => (fault
+  ? html`<${Say} title="The state of the cluster is not known.">${fault}<//><${Blind} />`
+  : html`<${Say} title="Asking all servers" />`);
+
+/** @param {{fault: string}} props */
+export const OutOfDate = ({ fault }) =>
+  fault && html`<p class="wrong" role="alert">This page is out of date: ${fault}</p>`;
+
 /** Rows without a value are left out. @param {{rows: Record<string, unknown>}} props */
 export const Facts = ({ rows }) => html`<dl class="facts-list about">
   ${Object.entries(rows).map(([name, value]) => value && html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;

@@ -5,7 +5,7 @@ import { quoted } from '../page/shell.js';
 import { Terminal } from '../terminal.js';
 import { joining, mounting, Trial } from './add.js';
 import { removingByHand } from './by-hand.js';
-import { bayOf, hasLeft, isDead, nameOf } from './model.js';
+import { bayOf, hasLeft, isDead, isLeaving, nameOf } from './model.js';
 import { Awaited, command, goTo, linkTo, Say, Steps } from './parts.js';
 import { Move } from './plan.js';
 
@@ -24,7 +24,7 @@ function leaving(subject) {
   const inRings = (disk ? [disk] : machine.disks).some(one => one.recorded?.in_rings);
   const isOpen = presence === 'staying' || (presence === 'draining' && dead && inRings);
   return {
-    title: 'Move its data to the others',
+    title: `Move the data off ${disk ? `disk ${disk.name}` : machine.name}`,
     done: hasLeft(subject),
     result: 'It is not in the cluster any more.',
     body: html`${isOpen && html`<p>${dead ? `It is out of service, so this plan gives it up for good, and copies its
@@ -41,7 +41,7 @@ function takingOut(subject) {
   const { cluster, machine, disk, local } = subject, bay = bayOf(subject);
   if (!disk) {
     return {
-      title: 'Switch it off',
+      title: `Switch off ${machine.name}`,
       body: html`<p>Send it no more clients. If it still runs, as root there:</p>
         <${Terminal} lines=${['systemctl disable --now '
           + (cluster.installation === 'BY_HAND' ? 'martlet-node martlet-proxy' : 'martlet')]} />
@@ -50,7 +50,7 @@ function takingOut(subject) {
   }
   const directory = quoted(bay?.directory || 'DIRECTORY');
   return {
-    title: 'Take the disk out',
+    title: `Take disk ${disk.name} out`,
     done: local.answers && !bay,
     result: 'The machine has let go of it. Delete its line in /etc/fstab.',
     body: html`<p>As root on ${machine.name}:</p>
@@ -87,5 +87,7 @@ export function Swap(subject) {
 }
 
 /** @param {Subject} subject */
-export const Keep = subject => html`<${Say} title=${`Keep ${nameOf(subject)}`} />
-  <${Move} cluster=${subject.cluster} wish=${wishOf(subject, 'keep')} onBegun=${() => goTo({}, 'apply')} />`;
+export const Keep = subject => html`<${Say} title=${`Keep ${nameOf(subject)}`}>
+    ${isLeaving(subject) ? 'This takes its removal back.' : 'No removal of it is pending.'}<//>
+  ${isLeaving(subject) && html`
+    <${Move} cluster=${subject.cluster} wish=${wishOf(subject, 'keep')} onBegun=${() => goTo({}, 'apply')} />`}`;

@@ -11,7 +11,7 @@ import { go } from '../place.js';
 import { Terminal } from '../terminal.js';
 import { count, shown } from '../words.js';
 import { diskState, failureOf, isSettled, machinesOf, percent } from './model.js';
-import { linkTo, Say } from './parts.js';
+import { linkTo, NotKnown, OutOfDate, Say } from './parts.js';
 import { Changes } from './plan.js';
 import { diskKey, Effect, reweighted, ringsOf } from './ring-plans.js';
 
@@ -109,7 +109,7 @@ function Weights({ rings, status, done }) {
   return html`<form onSubmit=${submit}>
       <${WideTable} label="Weights" heads=${['Machine', 'Disk', 'Weight', 'State', 'Full', 'Zone', 'Partitions']}
         rows=${rows} />
-      <div class="end left"><button class=${plans.length ? '' : 'main'} disabled=${!isChanged} aria-busy=${busy}>
+      <div class="end left"><button class=${plans.length ? '' : 'main'} disabled=${!isChanged} aria-disabled=${busy}>
         Show what would move</button><span class="wrong" role="alert">${fault}</span></div></form>
     ${plans.length > 0 && html`<${Plan} plans=${plans} status=${status} done=${done} />`}`;
 }
@@ -124,13 +124,13 @@ function Chosen({ names, status }) {
 
 /** @param {{place: import('../page/menu.js').Place, status?: Status, fault: string}} props */
 export function Rings({ place, status, fault }) {
-  if (!status) return html`<${Say} title=${fault ? 'The state of the cluster is not known.' : 'Asking all servers'} />`;
+  if (!status) return html`<${NotKnown} fault=${fault} />`;
   const names = status.rings.map(one => one.ring), chosen = names.find(name => name === place.path?.split('/')[0]);
   const { text, done, left } = status.remaining;
-  return html`<${Say} title=${sentence(status)}>${!isSettled(status) && text}<//>
+  return html`<${OutOfDate} fault=${fault} /><${Say} title=${sentence(status)}>${!isSettled(status) && text}<//>
     ${left > 0 && html`<progress aria-label="Moved" max=${done + left} value=${done} />`}
-    <${WideTable} label="Rings" heads=${['Ring', 'Version', 'Data', 'Not yet on']} rows=${status.rings.map(one => [
-      one.ring, one.version, one.settled ? 'moved' : 'moving',
+    <${WideTable} label="Rings" heads=${['Ring', 'Version', 'Data', 'Servers behind']} rows=${status.rings.map(one => [
+      one.ring, one.version, one.settled ? 'in its place' : 'moving',
       one.lagging.length ? html`<span class="wrong">${one.lagging.map(lag => lag.node).join(', ')}</span>` : 'none',
     ])} />
     ${status.rings.some(one => one.lagging.length) && html`<${Terminal} lines=${['martlet ring push']} />

@@ -42,7 +42,7 @@ export function usePolled(load, seconds, deps = []) {
     };
     later();
     return () => { over = true; clearTimeout(timer); };
-  }, [begun]);
+  }, [begun, seconds]);
   return state;
 }
 

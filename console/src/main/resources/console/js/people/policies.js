@@ -37,7 +37,7 @@ const holders = (all, policy) => [...policy.groups.map(group => toGroup(group, a
 /** @param {{all: Directory, name?: string, stored?: string, containers?: string[]}} props no name for a new policy */
 function Form({ all, name, stored = '', containers = [] }) {
   const [typed, type] = useState(''), [text, setText] = useState(stored), [chosen, choose] = useState('');
-  const known = useRef(stored), { run, fault } = useAction();
+  const known = useRef(stored), { run, busy, fault } = useAction();
   const container = chosen || containers[0] || 'my-container', templates = templatesFor(container);
   /** A template that is still as it was follows the choice. @param {string} other */
   const move = other => {
@@ -67,7 +67,7 @@ function Form({ all, name, stored = '', containers = [] }) {
         options=${containers.map(one => [one])} />`}</div>`}
     <${PolicyEditor} label="Policy document" text=${text} onInput=${setText} fault=${fault}
       templates=${name ? [] : templates} />
-    <div><button class="main">${name ? 'Save policy' : 'Create policy'}</button></div></form>`;
+    <div><button class="main" aria-disabled=${busy}>${name ? 'Save policy' : 'Create policy'}</button></div></form>`;
 }
 
 /** @param {{all: Directory}} props */

@@ -19,7 +19,10 @@ import { endSessions } from './user.js';
  *   claims?: object}} Tried
  */
 
-const KINDS = { oidc: 'OpenID Connect', ldap: 'LDAP', keystone: 'Keystone' };
+const KINDS = { oidc: 'OpenID Connect', ldap: 'LDAP' };
+
+/** @param {Provider} provider */
+const titleOf = ({ name, kind }) => (kind === 'keystone' ? 'Keystone' : `${name} (${KINDS[kind]})`);
 
 /** @param {object} claims */
 const claimsText = claims => Object.entries(claims).map(([name, value]) => shown(`${name} = ${value}`)).join('; ');
@@ -44,11 +47,12 @@ const Result = ({ tried: { refused, user, operator, owns, groups, policies = [],
 
 /** @param {{label: string, act: string, send: (text: string) => unknown}} props further ones go to the input */
 function Line({ act, send, ...field }) {
-  const [text, set] = useState(''), { run, fault } = useAction();
+  const [text, set] = useState(''), { run, busy, fault } = useAction();
   /** @param {Event} event */
   const submit = event => { event.preventDefault(); run(() => send(text.trim())); };
   return html`<form class="controls" onSubmit=${submit}><${Field} ...${field} value=${text} set=${set} required />
-    <button>${act}</button></form>${fault && html`<p class="wrong" role="alert">${fault}</p>`}`;
+    <button aria-disabled=${busy}>${act}</button></form>
+    ${fault && html`<p class="wrong" role="alert">${fault}</p>`}`;
 }
 
 /** @param {{provider: Provider}} props */
@@ -81,7 +85,7 @@ export function Providers({ me }) {
   const state = useLoaded(() => Promise.all([json('GET', 'identity'), json('POST', 'identity/check')]), [round]);
   /** @param {Provider} provider @param {State} [now] */
   const section = (provider, now) => html`
-    <${Section} key=${provider.name} title=${`${provider.name} (${KINDS[provider.kind]})`}>
+    <${Section} key=${provider.name} title=${titleOf(provider)}>
       ${now && html`<p><b class=${now.works ? 'good' : 'wrong'}>
         ${now.works ? 'Works: ' : 'Fails: '}</b>${shown(now.detail)}</p>`}
       <${Table} label=${`Rules of ${provider.name}`} rows=${provider.rules.map(row)}

@@ -109,7 +109,8 @@ export function UserPage({ me, login }) {
       ${user && manages && html`<${Section} title="What may this user do?"><${Rights} all=${all} login=${login} /><//>`}
       ${manages && html`<${Section} title="Access keys"><${KeysOf} user=${login} isExternal=${!user} /><//>`}
       <div class="controls topic">${(user ? manages : me.role === 'operator') && html`
-        <button onClick=${() => endSessions(login, hasSessions)}>End ${hasSessions ? 'sessions' : 'temporary keys'}</button>`}
+        <button onClick=${() => endSessions(login, hasSessions)}>
+          End ${hasSessions ? 'sessions' : 'temporary keys'}</button>`}
         ${seesAll(me) && html`<a class="button" href=${auditOf({ user: login })}>Show in the audit log</a>`}</div>`;
   };
   return html`<${Head} title=${shown(login)} back=${[linkTo('users'), 'All users']} />

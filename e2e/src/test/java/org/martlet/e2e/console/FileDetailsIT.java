@@ -112,6 +112,7 @@ class FileDetailsIT extends AdminCase {
     client.put("/file-locks/deed", new byte[30]);
     asTester("#/files/file-locks/?o=deed");
     keyboard.press("Change retention");
+    browser.await("document.activeElement.matches('dialog :checked')");
     confirm("Save retention");
     keyboard.press("Change legal hold");
     confirm("Place the hold");

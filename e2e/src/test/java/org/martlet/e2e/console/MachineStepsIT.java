@@ -165,6 +165,8 @@ class MachineStepsIT extends AdminCase {
     confirm("Drain and remove machine " + second.name());
     awaitResponse("machines", "all.record.machines[1].disks[0].share === 0");
     browser.awaitText("Step 1 of");
+    keyboard.press(second.name());
+    keyboard.press("Follow or undo its removal");
     keyboard.press("Keep it after all");
     browser.awaitText("Keep machine " + second.name());
     confirmWith("Keep it", "Keep " + second.name());
@@ -185,9 +187,9 @@ class MachineStepsIT extends AdminCase {
     Pasted.line(browser, "systemctl disable");
     browser.go(first.console() + "#/cluster/machines/");
     browser.awaitText("2 machines");
-    second.close();
     assertThat(machines().valueStream().map(machine -> machine.path("name").asString()))
         .containsExactly(first.name(), third.name());
+    second.close();
   }
 
   private void removeTheThirdMachine() {
@@ -245,9 +247,10 @@ class MachineStepsIT extends AdminCase {
         .readTree((String) browser.await(API + asked.formatted(path, condition)));
   }
 
-  /// Waits until nothing is pending.
+  /// Waits until the last change is done.
   private JsonNode machines() {
-    return awaitResponse("machines", "!all.record.pending.length").at("/record/machines");
+    return awaitResponse("machines", "!all.record.pending.length && all.progress.state === 'DONE'")
+        .at("/record/machines");
   }
 
   private List<String> disks() {

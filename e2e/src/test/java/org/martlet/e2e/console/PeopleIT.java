@@ -258,7 +258,7 @@ class PeopleIT extends AdminCase {
     Keyboard section = keyboard.within("main section:last-of-type");
     String says = "document.querySelector(arguments[0])?.innerText.includes(arguments[1])";
     keyboard.press("Identity providers");
-    browser.await(says, section.scope(), "keystone (Keystone)");
+    browser.await(says, section.scope(), "Keystone");
     browser.await(says, section.scope(), "Works: ");
     section.fill("Token to try", keystone.token(kim));
     section.press("Try");
