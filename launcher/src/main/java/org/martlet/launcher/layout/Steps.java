@@ -77,7 +77,8 @@ public final class Steps {
       throw new IllegalArgumentException(
           "no disk would be left in the ring "
               + ring.name()
-              + ". Add one first, or put an empty disk in the place of a dead one with martlet disk replace");
+              + ". If the last one works, add another first. If it is dead, put an empty one in its"
+              + " place: martlet disk replace");
     }
     RingBuilder builder = ring.builder();
     try {
