@@ -15,6 +15,7 @@ import org.rocksdb.WriteBufferManager;
 
 /// The tuning of a database, with the reasons.
 final class RocksOptions {
+  static final int RECYCLED_LOGS = 2;
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
   private static final double BLOOM_BITS_PER_KEY = 10; // 1 % of absent keys cost a read
@@ -41,7 +42,7 @@ final class RocksOptions {
         // logs.
         .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
         // RocksDB refuses writes without a log if the log is recycled.
-        .setRecycleLogFileNum(log == LogUse.ALWAYS ? 2 : 0)
+        .setRecycleLogFileNum(log == LogUse.ALWAYS ? RECYCLED_LOGS : 0)
         .setMaxTotalWalSize(64 * MIB)
         .setBytesPerSync(MIB)
         .setMaxManifestFileSize(16 * MIB)

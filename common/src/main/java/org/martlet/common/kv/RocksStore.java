@@ -1,14 +1,11 @@
 package org.martlet.common.kv;
 
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
@@ -53,9 +50,6 @@ final class RocksStore implements KeyValueStore {
 
   /// Guarded by [#everyFile].
   private boolean isClosing;
-
-  /// Shared by writes, which may begin a new log; exclusive while old logs are emptied.
-  private final ReadWriteLock logs = new ReentrantReadWriteLock();
 
   private final KeyValueBatch.FamilyIds ids = this::idOf;
   private final List<AbstractNativeReference> owned;
@@ -124,7 +118,7 @@ final class RocksStore implements KeyValueStore {
   public void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
     batch.requireMadeFor(ids);
     mode.requireAllowedBy(log);
-    logging(
+    inside(
         "write",
         () -> {
           try (WriteBatch encoded = new WriteBatch(batch.encoded())) {
@@ -148,7 +142,7 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public void flush() throws KeyValueFault {
-    logging("flush", () -> db.flush(flush, List.copyOf(handles.values())));
+    inside("flush", () -> db.flush(flush, List.copyOf(handles.values())));
   }
 
   @Override
@@ -205,46 +199,28 @@ final class RocksStore implements KeyValueStore {
   @Override
   public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
     ColumnFamilyHandle handle = reader.handle(family);
-    logging("compaction", () -> db.compactRange(handle, range.lower(), range.upper()));
+    inside("compaction", () -> db.compactRange(handle, range.lower(), range.upper()));
   }
 
   @Override
-  public synchronized void compactFully() throws KeyValueFault {
+  public void compactFully() throws KeyValueFault {
     flush();
     if (log == LogUse.ALWAYS) {
-      // The first round may go on in a recycled log that it has not emptied yet.
-      emptyOldLogs();
-      emptyOldLogs();
+      overwriteLogs();
     }
     for (ColumnFamilyHandle handle : handles.values()) {
       inside("compaction", () -> db.compactRange(handle, null, null, everyFile));
     }
   }
 
-  /// Begins a new log, and empties the others: they wait to be recycled, with their old content.
-  /// Writes wait meanwhile, so the tables have everything, and no log is in use but the newest.
-  private void emptyOldLogs() throws KeyValueFault {
-    gate.enter();
-    logs.writeLock().lock();
-    try {
+  /// A recycled log keeps its old content until it has had its next turn: RocksDB then cuts it to
+  /// what was written. So this gives each a turn.
+  private void overwriteLogs() throws KeyValueFault {
+    ColumnFamilyHandle any = handles.values().iterator().next();
+    for (int turn = 0; turn < 2 * (RocksOptions.RECYCLED_LOGS + 1); turn++) {
       // A flush without any change would keep its log.
-      db.delete(handles.values().iterator().next(), logged, PAST_THE_LAST_KEY);
-      db.flush(flush, List.copyOf(handles.values()));
-      RocksLogs.emptyAllButNewest(Path.of(db.getName()));
-    } catch (RocksDBException e) {
-      throw RocksFaults.of("beginning a log", e);
-    } finally {
-      logs.writeLock().unlock();
-      gate.exit();
-    }
-  }
-
-  private void logging(String what, NativeCall call) throws KeyValueFault {
-    logs.readLock().lock();
-    try {
-      inside(what, call);
-    } finally {
-      logs.readLock().unlock();
+      inside("write", () -> db.delete(any, logged, PAST_THE_LAST_KEY));
+      flush();
     }
   }
 

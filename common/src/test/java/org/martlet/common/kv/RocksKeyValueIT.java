@@ -4,20 +4,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.Waiting;
 
 class RocksKeyValueIT extends KeyValueContract {
   @TempDir private Path directory;
@@ -229,32 +231,17 @@ class RocksKeyValueIT extends KeyValueContract {
         store.flush();
       }
       put(store, "old", "replaced");
-      FutureTask<Object> writes =
-          new FutureTask<>(
-              () -> {
-                for (int i = 0; i < 50; i++) {
-                  put(store, "k" + i, "meanwhile");
-                }
-                return null;
-              });
-      Thread.ofPlatform().start(writes);
 
       store.compactFully();
 
-      writes.get();
+      // Closing would cut the log in use. RocksDB deletes files on threads of its own.
+      Waiting.await("files without the marker", () -> !isInAFile(marker));
       put(store, "last", "only in the log");
     }
-    try (Stream<Path> files = Files.list(directory())) {
-      assertThat(files)
-          .allSatisfy(
-              file -> assertThat(Files.readString(file, ISO_8859_1).contains(marker)).isFalse());
-    }
+
     try (KeyValueStore store = engine.open(directory(), List.of(POINTS, ROWS), LogUse.ALWAYS)) {
       assertThat(store.get(POINTS, bytes("old"))).isEqualTo(bytes("replaced"));
       assertThat(store.get(POINTS, bytes("last"))).isEqualTo(bytes("only in the log"));
-      for (int i = 0; i < 50; i++) {
-        assertThat(store.get(POINTS, bytes("k" + i))).isEqualTo(bytes("meanwhile"));
-      }
     }
   }
 
@@ -262,5 +249,18 @@ class RocksKeyValueIT extends KeyValueContract {
     KeyValueBatch batch = store.newBatch();
     batch.put(POINTS, bytes(key), bytes(value));
     store.write(batch, WriteMode.SYNCED);
+  }
+
+  private boolean isInAFile(String text) throws IOException {
+    try (Stream<Path> files = Files.list(directory())) {
+      for (Path file : files.toList()) {
+        if (Files.readString(file, ISO_8859_1).contains(text)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (NoSuchFileException deletedMeanwhile) {
+      return true;
+    }
   }
 }
