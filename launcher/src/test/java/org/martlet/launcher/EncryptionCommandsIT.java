@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,11 @@ class EncryptionCommandsIT {
       user = "root"
       key = "testing"
       groups = [".admin", ".reseller_admin"]
+      [[tempauth.user]]
+      account = "ops"
+      user = "owner"
+      key = "testing"
+      groups = [".admin"]
       [encryption]
       key = "file/default"
       objects = "all"
@@ -184,5 +190,25 @@ class EncryptionCommandsIT {
     // The second proxy may have told the first that it has no key.
     assertThat(send("GET", "/api/v1/encryption", "", "X-Auth-Token", token).body())
         .contains("\"problems\":[]");
+  }
+
+  @Test
+  void onlyAnOperatorWhoNamesWhatExistsEncryptsStoredObjects() throws Exception {
+    assertThat(run(1, "encryption encrypt --account AUTH_nobody"))
+        .contains("no account AUTH_nobody");
+    assertThat(run(1, "encryption encrypt --account .encryption")).contains("a tenant's account");
+    assertThat(run(1, "encryption encrypt --account=")).contains("account is empty");
+    assertThat(run(1, "encryption encrypt --all --bytes-per-second 1KiB")).contains("1 MiB");
+    assertThat(run(2, "encryption encrypt --all --bucket b")).contains("needs --account");
+    String owner =
+        send("GET", "/auth/v1.0", "", "X-Auth-User", "ops:owner", "X-Auth-Key", "testing")
+            .headers()
+            .firstValue("X-Auth-Token")
+            .orElseThrow();
+    for (String method : List.of("GET", "PUT", "DELETE")) {
+      assertThat(send(method, "/api/v1/encrypt-stored", "", "X-Auth-Token", owner).statusCode())
+          .isEqualTo(403);
+    }
+    assertThat(run(0, "encryption encrypt")).contains("no job");
   }
 }

@@ -51,7 +51,8 @@ record EncryptJob(JsonNode fields) {
     if (pass() > 0 && !is("done")) {
       rows.put("left", left());
     }
-    rows.put("encrypted", amount("encrypted"));
+    // A stop or a kill loses the count of the last seconds.
+    rows.put("rewritten", "at least " + amount("encrypted"));
     rows.put("failed", Words.count(failed()));
     sheet.rows(rows);
     fields.path("failures").forEach(failure -> sheet.line(failure.asString("")));

@@ -16,6 +16,7 @@ record Progress(
   static final Progress START =
       new Progress(0, Position.START, Amount.ZERO, Amount.ZERO, Tally.ZERO, "");
   private static final int LAST_PASS = 3;
+  private static final long SAMPLE_MILLIS = 4000;
   private static final int NAMED_FAILURES = 10;
 
   /// For the estimate: an object takes as long as this many bytes.
@@ -101,7 +102,7 @@ record Progress(
 
   /// The seconds until this pass ends; empty while nothing is known.
   OptionalLong secondsLeft() {
-    return pass == 0 || tally.seen.objects == 0 || tally.millis == 0
+    return pass == 0 || tally.seen.objects == 0 || tally.millis < SAMPLE_MILLIS
         ? OptionalLong.empty()
         : OptionalLong.of(Math.round(tally.millis / 1000.0 * effort(left()) / effort(tally.seen)));
   }
