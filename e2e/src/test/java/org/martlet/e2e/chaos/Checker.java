@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.runtime.Waiting;
 
@@ -36,6 +37,7 @@ final class Checker {
   private final World world = new World(OWNERS, NAMES_OF_EACH);
   private final Registers registers;
   private final Verification verification;
+  private final Rewrites rewrites;
   private final ReentrantReadWriteLock running = new ReentrantReadWriteLock(true);
   private volatile @Nullable Contest contest;
   private volatile boolean ended;
@@ -47,6 +49,7 @@ final class Checker {
     this.seed = seed;
     this.random = new Random(seed);
     this.registers = new Registers(first.s3(), shared.findings());
+    this.rewrites = new Rewrites(shared);
     this.verification = new Verification(first.swift(), world, shared.findings(), rings);
   }
 
@@ -73,6 +76,9 @@ final class Checker {
       create("c" + i);
     }
     create(Registers.BUCKET);
+    for (String bucket : List.of("c0", "c1")) {
+      Encrypting.byDefault(shared.gateways().getFirst(), bucket);
+    }
     running.writeLock().lock();
     for (int number = 0; number < OWNERS; number++) {
       Client client = new Client(number, shared, world, registers, seed);
@@ -120,6 +126,16 @@ final class Checker {
       contest().clear();
     }
     contest = new Contest(shared, round, seed);
+    // By now there is something to encrypt. The bucket c3 stays as it is.
+    if (round == 1) {
+      start(
+          "operator",
+          beat ->
+              rewrites.act(
+                  Stream.concat(
+                          Stream.of("c2", "c2", Registers.BUCKET), contest().buckets().stream())
+                      .toList()));
+    }
     running.writeLock().unlock();
   }
 
@@ -136,7 +152,10 @@ final class Checker {
           pace.next();
           Waiting.pause(Duration.ofMillis(random.nextInt(BUSY_MILLIS)));
         }
-        case "verify-newest" -> verification.readsAreNewest();
+        case "verify-newest" -> {
+          verification.readsAreNewest();
+          rewrites.awaitEnd();
+        }
         case "read-copies" -> verification.readCopies();
         case "verify-copies" -> {
           verification.copiesAreEqualAndInPlace();
@@ -148,6 +167,7 @@ final class Checker {
           shared.findings().say("report " + shared.tally().sums());
         }
         case "figures" -> {
+          shared.findings().say("report " + rewrites.figures());
           shared.findings().say("report operations of owners: " + shared.findings().figures());
           shared.findings().say("report requests of rivals:\n" + shared.tally().table());
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.RingBuilding;
+import org.martlet.keymanager.KeyFile;
 
 /// Everything that is written for a cluster before it starts, and its rings.
 ///
@@ -185,6 +186,7 @@ final class ClusterFiles {
                   .formatted(HASH_SUFFIX, SECRET)
               + policyTables());
     }
+    KeyFile.create(root.resolve("master-keys"));
     for (int member : shape.proxyMembers()) {
       Files.writeString(member(member).resolve("proxy-server.toml"), proxy(member));
     }
@@ -229,6 +231,11 @@ final class ClusterFiles {
         node_timeout = "%4$d s"
         post_quorum_timeout = "%5$d ms"
         error_suppression_interval = "5 s"
+        [encryption]
+        key = "file/default"
+        [encryption.managers.file]
+        type = "file"
+        path = "../master-keys"
         [tempauth]
         [[tempauth.user]]
         account = "test"

@@ -16,6 +16,7 @@ final class Contest {
   private final Recording recording;
   private final String prefix;
   private final Caller referee;
+  private final List<String> buckets;
   private final List<Workload> workloads;
 
   Contest(Environment to, int round, long seed) {
@@ -24,6 +25,7 @@ final class Contest {
     this.referee = new Caller(recording, new Random(seed + round));
     String plain = prefix + "plain";
     String versioned = prefix + "versioned";
+    this.buckets = List.of(plain, versioned);
     referee.makeBucket(plain);
     referee.makeBucket(versioned, "X-Versions-Enabled", "true");
     this.workloads =
@@ -37,6 +39,10 @@ final class Contest {
             new Attributes(referee, plain),
             new PlainWrites(plain, "c"),
             new Buckets(prefix + "passing"));
+  }
+
+  List<String> buckets() {
+    return buckets;
   }
 
   /// One client's turn.

@@ -28,7 +28,7 @@ record Keys(String bucket, List<String> names) {
     List<History.Change> changes = new ArrayList<>(more);
     changes.add(call.write(path(key), etag));
     changes.add(call.write(row(key), etag));
-    return call.end(call.send("PUT", path(key), body, headers), changes);
+    return call.end(call.send("PUT", path(key), body, Encrypting.often(call, headers)), changes);
   }
 
   void put(Caller caller, String key) {

@@ -60,6 +60,16 @@ final class ProxyClient {
   /// @param path below the account, with its leading slash and any query
   HttpResponse<byte[]> send(String method, String path, byte[] body, String... headers)
       throws IOException {
+    return call(method, "/v1/" + account + path, body, headers);
+  }
+
+  ProxyClient asOperator() {
+    return new ProxyClient(url, account, "admin:admin", "admin");
+  }
+
+  /// The same for any path of the proxy.
+  HttpResponse<byte[]> call(String method, String path, byte[] body, String... headers)
+      throws IOException {
     if (token.isEmpty()) {
       login();
     }
@@ -83,7 +93,7 @@ final class ProxyClient {
   private HttpResponse<byte[]> attempt(String method, String path, byte[] body, String... headers)
       throws IOException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + "/v1/" + account + path))
+        HttpRequest.newBuilder(URI.create(url + path))
             .method(
                 method,
                 method.equals("PUT") ? BodyPublishers.ofByteArray(body) : BodyPublishers.noBody())

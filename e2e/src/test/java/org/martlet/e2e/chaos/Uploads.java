@@ -55,7 +55,7 @@ final class Uploads implements Workload {
   private Optional<Upload> begin(Caller caller) {
     Call call = caller.s3("begin upload");
     String path = "/" + bucket + "/upload-" + call.number();
-    Answer answer = call.send("POST", path + "?uploads");
+    Answer answer = call.send("POST", path + "?uploads", Encrypting.often(call));
     if (!call.succeeded(answer)) {
       return Optional.empty();
     }

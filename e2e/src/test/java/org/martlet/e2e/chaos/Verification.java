@@ -1,5 +1,8 @@
 package org.martlet.e2e.chaos;
 
+import static org.martlet.common.protocol.Attributes.CRYPTO;
+import static org.martlet.common.protocol.Attributes.CRYPTO_META;
+
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.Set;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -50,11 +54,15 @@ final class Verification {
     world.all().parallelStream().forEach(this::isNewest);
   }
 
-  private void isNewest(ObjectTruth truth) {
+  private Optional<State> newest(ObjectTruth truth) {
     List<State> answers = new ArrayList<>();
     // What matters is what the answer says: on a busy machine it may take more than one request.
     Waiting.until(READS, () -> get(truth, "X-Newest", "true").map(answers::add).orElse(false));
-    Optional<State> found = answers.stream().findFirst();
+    return answers.stream().findFirst();
+  }
+
+  private void isNewest(ObjectTruth truth) {
+    Optional<State> found = newest(truth);
     if (found.isEmpty()) {
       findings.add("UNREADABLE", truth.container() + "/" + truth.name() + " cannot be read");
     } else if (!truth.possible().contains(found.get())) {
@@ -103,14 +111,33 @@ final class Verification {
     PartitionId partition = partition(ring, truth);
     for (RingDevice device : ring.primaries(partition)) {
       try {
-        HttpResponse<byte[]> answer =
-            backend.get(device.address(), target(device, partition, truth));
+        HttpResponse<byte[]> answer = copy(device, partition, truth);
         findings.count("copy " + answer.statusCode());
       } catch (IOException e) {
         // A damaged block cuts the connection.
         findings.count("copy cut");
       }
     }
+  }
+
+  private HttpResponse<byte[]> copy(RingDevice device, PartitionId partition, ObjectTruth truth)
+      throws IOException {
+    return backend.get(
+        device.address(),
+        target(device, partition, truth),
+        BackendHeaders.KNOWS_ENCRYPTION,
+        "true");
+  }
+
+  /// Only a proxy can tell what an encrypted copy holds. That speaks for all copies if their bytes
+  /// are equal.
+  private Optional<State> state(RingDevice device, ObjectTruth truth, HttpResponse<byte[]> copy) {
+    if (ObjectReads.header(copy, CRYPTO).isEmpty()
+        && ObjectReads.header(copy, CRYPTO_META).isEmpty()) {
+      return reads.state(device.label(), truth, copy, true);
+    }
+    findings.count("copy encrypted");
+    return newest(truth);
   }
 
   private PartitionId partition(Ring ring, ObjectTruth truth) {
@@ -141,12 +168,18 @@ final class Verification {
     Set<String> clocks = new HashSet<>();
     for (RingDevice device : ring.devices()) {
       try {
-        HttpResponse<byte[]> answer =
-            backend.get(device.address(), target(device, partition, truth));
+        HttpResponse<byte[]> answer = copy(device, partition, truth);
         String clock = ObjectReads.header(answer, "X-Backend-Timestamp");
         if (primaries.contains(device)) {
-          reads.state(device.label(), truth, answer, true).ifPresent(states::add);
-          clocks.add(answer.statusCode() + " " + clock);
+          state(device, truth, answer).ifPresent(states::add);
+          clocks.add(
+              answer.statusCode()
+                  + " "
+                  + clock
+                  + " "
+                  + Content.etag(answer.body())
+                  + " "
+                  + ObjectReads.header(answer, CRYPTO_META));
         } else if (answer.statusCode() != 404 || !clock.isEmpty()) {
           findings.add(
               "MISPLACED", truth.name() + " is on " + device.label() + ": " + answer.statusCode());
