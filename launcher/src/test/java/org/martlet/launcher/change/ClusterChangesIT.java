@@ -195,6 +195,8 @@ class ClusterChangesIT {
   @Test
   void aRunningPlanThatIsConfirmedAgainGoesOnReporting() throws Exception {
     TestMachine only = started(TestMachine.first(root, 4));
+    // New disks vote only after their first pass.
+    assertThat(only.run(new ApplyCommand(), "--yes")).endsWith(DONE);
     String cluster = only.home.clusterFile().toString();
     assertThat(new CommandLine(new ReplicationCommand()).execute("PAUSE", "--cluster", cluster))
         .isZero();
