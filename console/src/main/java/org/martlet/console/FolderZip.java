@@ -17,6 +17,7 @@ import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.ProducedBody;
 import org.martlet.common.http.Response;
 
@@ -132,7 +133,12 @@ final class FolderZip implements ProducedBody.Source {
     }
     if (answer.status() != 200) {
       answer.body().close();
-      throw new IOException("a file for a ZIP cannot be read: status " + answer.status());
+      String key = answer.headers().get("X-Encryption-Problem");
+      throw new IOException(
+          PercentCoding.encodePath(name)
+              + " cannot be read: status "
+              + answer.status()
+              + (key == null ? "" : ", " + key));
     }
     ZipEntry entry = new ZipEntry(unused(name));
     HttpDate.parse(answer.headers().getOr("Last-Modified", ""))

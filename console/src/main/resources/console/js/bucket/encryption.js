@@ -12,7 +12,7 @@ import { getDocument, putDocument, textsOf } from './stored.js';
  * @property {string} keyId
  * @property {string} bucketKey only kept, for the programs that have set it
  * @property {boolean} blocks SSE-C
- * @property {{hasKey: boolean, encryptsAll: boolean}} cluster
+ * @property {{hasKey: boolean, encryptsAll: boolean, hasDisks: boolean}} cluster
  */
 
 const KMS = 'aws:kms';
@@ -21,7 +21,19 @@ const MODES = [['', 'None'], ['AES256', 'SSE-S3: with the account’s key'], [KM
 // The operator may hide `/info`. Then the server refuses what it cannot do.
 async function ofCluster() {
   const info = await ask('GET', '/info').then(response => response.json()).catch(() => ({ encryption: {} }));
-  return { hasKey: Boolean(info.encryption), encryptsAll: Boolean(info.encryption?.enabled) };
+  return {
+    hasKey: Boolean(info.encryption),
+    encryptsAll: Boolean(info.encryption?.enabled),
+    hasDisks: Boolean(info.s3api?.encrypted_disks),
+  };
+}
+
+/** @param {Encryption['cluster']} cluster */
+function hintOf({ hasKey, encryptsAll, hasDisks }) {
+  if (encryptsAll) return 'This cluster encrypts every new file.';
+  if (hasDisks) return 'All disks of this cluster are encrypted, which counts as SSE-S3 for every file.';
+  return hasKey ? undefined
+    : 'The cluster has no master key. An operator can set one in [encryption] of proxy-server.toml.';
 }
 
 /** @param {Encryption} value */
@@ -49,11 +61,11 @@ export const encryption = {
   },
   summary: value => modeOf(value) + (value.blocks ? '; SSE-C is blocked' : ''),
   Form({ draft, stored, set }) {
-    const bind = binder(draft, set), { hasKey, encryptsAll } = stored.cluster, disabled = !hasKey && !stored.algorithm;
-    const hint = hasKey ? encryptsAll && 'This cluster encrypts every new file.'
-      : 'The cluster has no master key. An operator can set one in [encryption] of proxy-server.toml.';
+    const bind = binder(draft, set), { hasKey, encryptsAll, hasDisks } = stored.cluster;
+    const disabled = !hasKey && !stored.algorithm;
+    const modes = hasDisks ? [['AES256', 'SSE-S3'], ...(hasKey ? MODES.slice(2) : [])] : MODES.slice(encryptsAll ? 1 : 0);
     return html`<div class="side-by-side">
-      <${Select} label="Default encryption" options=${MODES.slice(encryptsAll ? 1 : 0)} hint=${hint || undefined}
+      <${Select} label="Default encryption" options=${modes} hint=${hintOf(stored.cluster)}
         disabled=${disabled} ...${bind('algorithm')} />
       ${draft.algorithm === KMS && html`<${Field} label="KMS key ID" ...${bind('keyId')}
         hint="An operator gives your account its key IDs. Empty means the account’s key." />`}</div>

@@ -154,6 +154,6 @@ class FolderZipTest {
     status = 503;
     Assertions.assertThatThrownBy(() -> Bodies.readAll(response.body(), 1 << 26).get())
         .isInstanceOf(ExecutionException.class)
-        .hasMessageContaining("503");
+        .hasMessageContaining("f/b cannot be read: status 503");
   }
 }

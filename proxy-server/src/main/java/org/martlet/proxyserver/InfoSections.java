@@ -58,12 +58,12 @@ final class InfoSections {
       sections.put("encryption", Map.of("enabled", keys.encryptsAll()));
     }
     if (config.s3().enabled()) {
-      sections.put("s3api", s3());
+      sections.put("s3api", s3(config.s3().encryptedDisks()));
     }
     return sections;
   }
 
-  private static Map<String, Object> s3() {
+  private static Map<String, Object> s3(boolean hasEncryptedDisks) {
     Map<String, Object> shown = new LinkedHashMap<>();
     shown.put("max_bucket_listing", S3Limits.LISTED_KEYS);
     shown.put("max_parts_listing", S3Limits.LISTED_PARTS);
@@ -72,6 +72,9 @@ final class InfoSections {
     shown.put("allow_multipart_uploads", true);
     shown.put("min_segment_size", S3Limits.LEAST_PART);
     shown.put("s3_acl", true);
+    if (hasEncryptedDisks) {
+      shown.put("encrypted_disks", true);
+    }
     return shown;
   }
 
