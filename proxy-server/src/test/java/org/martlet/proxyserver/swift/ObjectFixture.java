@@ -48,8 +48,7 @@ final class ObjectFixture {
   final FakeCluster fake;
   final Controller controller;
 
-  /// `-Dencrypt.all=true` runs any test with encrypted objects.
-  final MemoryScopeKeys keys = new MemoryScopeKeys().encryptAll(Boolean.getBoolean("encrypt.all"));
+  final MemoryScopeKeys keys = new MemoryScopeKeys();
 
   /// Attributes of containers.
   final Map<String, SortedMap<String, String>> containers = new ConcurrentHashMap<>();
