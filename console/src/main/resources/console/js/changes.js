@@ -130,10 +130,11 @@ export async function copy(account, from, to, { same, publishes }) {
     if (same?.hash === rows[0].hash && same.bytes === rows[0].bytes && !head.headers.get('X-Object-Manifest')) return;
     throw new Refusal(409, `There is a file ${shown(to.name)}. Choose another name.`);
   }
-  // For a large object, this copies only the list of its segments.
+  // For a large object, this copies only the list of its segments, unless the server wants its content encrypted.
   const large = Boolean(head.headers.get('X-Static-Large-Object'));
   const headers = { 'X-Copy-From': field(from), 'X-If-Not-More-Public': String(!publishes) };
-  await ask('PUT', target + (large ? '?multipart-manifest=get' : ''), { headers }).catch(ifForbidden(`store a copy as ${shown(to.name)}`));
+  const store = (query, expect) => ask('PUT', target + query, { headers, expect }).catch(ifForbidden(`store a copy as ${shown(to.name)}`));
+  if (!large || !(await store('?multipart-manifest=get', [409])).ok) await store('');
 }
 
 // The server keeps everything of the file, or refuses and says why.

@@ -46,7 +46,8 @@ function Facts({ file, seen: { path, headers, own, version, locks, isReadable },
   const isLarge = headers.has('x-static-large-object') || headers.has('x-object-manifest');
   const where = link({ page: 'cluster', container: 'where', path: `/${file.account}/${file.container}/${file.name}` });
   return html`<dl><dt>Size</dt>
-    <dd>${sizeText(bytes)}${bytes > 999 && html` <span class="soft">(${bytes.toLocaleString()} bytes)</span>`}</dd>
+    <dd>${headers.has('content-length') ? sizeText(bytes) : 'not known'}${bytes > 999
+      && html` <span class="soft">(${bytes.toLocaleString()} bytes)</span>`}</dd>
     <dt>Changed</dt><dd title=${exactly(written)}>${when(written)}</dd>
     <dt>Type</dt><dd>${headers.get('content-type')}</dd>
     ${isReadable && html`<dt>${isLarge ? 'ETag' : 'MD5'}</dt>

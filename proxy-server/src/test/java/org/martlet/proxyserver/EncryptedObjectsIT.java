@@ -102,7 +102,7 @@ class EncryptedObjectsIT {
       HttpResponse<String> back = s3("PUT", copy, "", from.headers, to.asSource(copy));
       boolean namesNoChange = from == Mode.NONE && to != Mode.C;
       expect(namesNoChange ? 400 : 200, "", back);
-      has(namesNoChange ? to : from, copy);
+      has(namesNoChange ? to : from == Mode.NONE ? Mode.S3 : from, copy);
     }
   }
 
@@ -130,6 +130,79 @@ class EncryptedObjectsIT {
     expect(400, "illegal", s3("PUT", "/late/a", "", Mode.S3.headers, ofS3cmd));
     shows(Mode.KMS, s3("PUT", "/late/a", "", Map.of(), COPY, "/late/a"));
     expect(400, "illegal", s3("PUT", "/late/a", "", Mode.KMS.headers, ofS3cmd));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x-amz-metadata-directive, REPLACE", "x-amz-storage-class, STANDARD_IA"})
+  void aCopyOntoItselfDoesNotDecrypt(String header, String value) throws Exception {
+    String path = "/plain/" + value;
+    s3("PUT", path, TEXT, Map.of());
+    shows(Mode.NONE, s3("PUT", path, "", Map.of(), COPY, path, header, value));
+    shows(Mode.KMS, s3("PUT", path, "", Mode.KMS.headers, COPY, path, header, value));
+    s3("PUT", path, "", Map.of(), COPY, path, header, value);
+    has(Mode.S3, path);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "S3", "KMS"})
+  void aPartCanOnlyRepeatTheEncryptionOfItsUpload(Mode mode) throws Exception {
+    String begun = s3("POST", "/plain/m?uploads", "", mode.headers).body();
+    String part =
+        "/plain/m?partNumber=1&uploadId=" + begun.replaceAll("(?s).*<UploadId>|</UploadId>.*", "");
+    for (Mode named : List.of(Mode.S3, Mode.KMS)) {
+      expect(named == mode ? 200 : 400, "", s3("PUT", part, TEXT, named.headers));
+      expect(named == mode ? 200 : 400, "", s3("PUT", part, "", named.headers, COPY, "/plain/S3"));
+    }
+    expect(400, "InvalidArgument", s3("PUT", part, TEXT, Map.of(SSE, "aws:kms", KEY_ID, "wages")));
+  }
+
+  @Test
+  void aDefaultDoesNotStandForTheHeaderThatAPolicyRequires() throws Exception {
+    bucket("/named");
+    setDefault("/named", "payroll");
+    String policy =
+        """
+        {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+         "Resource": "arn:aws:s3:::named/*", "Condition": {"Null": {"s3:%s": "true"}}}}""";
+    expect(204, "", s3("PUT", "/named?policy", policy.formatted(SSE), Map.of()));
+
+    expect(403, "", s3("PUT", "/named/a", TEXT, Map.of()));
+    expect(403, "", s3("POST", "/named/a?uploads", "", Map.of()));
+    expect(403, "", swift("PUT", "/named/a", TEXT));
+    expect(200, "", s3("PUT", "/named/a", TEXT, Mode.S3.headers));
+  }
+
+  @Test
+  void swiftDeletesAnObjectWithACustomerKeyButDoesNotChangeIt() throws Exception {
+    s3("PUT", "/plain/own", TEXT, Mode.C.headers, "x-amz-meta-a", "b");
+    expect(400, "SSE-C", swift("POST", "/plain/own", "", "X-Object-Manifest", "plain/NONE"));
+    has(Mode.C, "/plain/own");
+    expect(400, "", swift("GET", "/plain/own?symlink=get", ""));
+
+    // The requests of `swift delete`.
+    HttpResponse<String> look = swift("HEAD", "/plain/own?symlink=get", "");
+    expect(200, "", look);
+    assertThat(look.headers().map()).doesNotContainKeys("ETag", "X-Object-Meta-A");
+    expect(204, "", swift("DELETE", "/plain/own", ""));
+  }
+
+  @Test
+  void clearSegmentsDoNotComeUnderADefaultByTheirManifest() throws Exception {
+    bucket("/safe");
+    setDefault("/safe", "payroll");
+    swift("PUT", "/plain/slo?multipart-manifest=put", "[{\"path\": \"/plain/NONE\"}]");
+    swift("PUT", "/plain/dlo", "", "X-Object-Manifest", "plain/NONE");
+    for (String large : List.of("/plain/slo", "/plain/dlo")) {
+      String manifest = large + "?multipart-manifest=get";
+      expect(409, "not encrypted", swift("COPY", manifest, "", "Destination", "/safe/a"));
+      expect(409, "not encrypted", swift("COPY", large, "", "X-Rename-To", "/safe/a"));
+    }
+    expect(201, "", swift("COPY", "/plain/slo", "", "Destination", "/safe/a"));
+    has(Mode.KMS, "/safe/a");
+
+    swift("PUT", "/safe_segments", "");
+    swift("PUT", "/safe_segments/inner?multipart-manifest=put", "[{\"path\": \"/safe/a\"}]");
+    has(Mode.KMS, "/safe_segments/inner");
   }
 
   @Test
@@ -320,6 +393,7 @@ class EncryptedObjectsIT {
       before.storage.forEach(server -> server.format = 2);
       S3Asker tester = tester(before);
       tester.ask("PUT", "/old", "");
+      expect(200, "\"encrypted_disks\"", before.ask("GET", "/info", ""));
       expect(501, "finalize", tester.ask("PUT", "/old?encryption", document("aws:kms", "")));
       expect(200, "", tester.ask("PUT", "/old?encryption", document("AES256", "")));
       shows(Mode.S3, tester.ask("PUT", "/old/a", TEXT, SSE, "AES256"));

@@ -73,6 +73,7 @@ class S3EncryptionIT {
     expectEncrypted(200, part);
     String ownKey = FIELD + "-customer-algorithm";
     String second = "/photos/m?partNumber=2&uploadId=" + id;
+    expectEncrypted(200, tester.ask("PUT", second, "hello", FIELD, "AES256"));
     expect(400, "secure connection", tester.ask("PUT", second, "hello", ownKey, "AES256"));
     String etag = part.headers().firstValue("ETag").orElseThrow();
     String parts =

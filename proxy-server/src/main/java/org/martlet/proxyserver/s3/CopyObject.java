@@ -20,6 +20,7 @@ import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.container.BucketEncryption;
+import org.martlet.proxyserver.service.object.Found;
 import org.martlet.proxyserver.service.object.ObjectCopy;
 import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
 import org.martlet.proxyserver.service.object.ObjectTags;
@@ -60,7 +61,7 @@ final class CopyObject {
 
   Response copy(S3Request request) throws InterruptedException {
     ObjectPath to = writes.target(request);
-    Encryption encryption = writes.encryption(request);
+    Encryption asked = writes.encryption(request);
     CopiedObject from = source(request);
     boolean replaces = replaces(request.headers(), "x-amz-metadata-directive");
     Set<Carried> carried = EnumSet.allOf(Carried.class);
@@ -79,7 +80,7 @@ final class CopyObject {
     try (ObjectCopy copy =
         from.open(objects, request.caller(), conditions(request), Optional.empty())) {
 
-      if (keepsAllElse && !hasNewEncryption(request, copy.source().encryption(), encryption)) {
+      if (keepsAllElse && !hasNewEncryption(request, copy.source().encryption(), asked)) {
         throw new S3Exception(
             ErrorCode.INVALID_REQUEST,
             "This copy request is illegal because it is trying to copy an object to itself without"
@@ -102,7 +103,7 @@ final class CopyObject {
         Objects.NewObject summed =
             wanted
                 .withLater(body::attributes)
-                .encrypted(encryption)
+                .encrypted(from.path().equals(to) ? inPlace(request, copy.source(), asked) : asked)
                 .onlyIf(ConditionalWrites.in(request.headers()));
         Objects.Stored stored = copy.store(to, summed, body);
         Response answer = answer(stored, body.checksums().getFirst());
@@ -144,8 +145,19 @@ final class CopyObject {
     }
     return !(wanted instanceof Encryption.ByDefault)
         || now instanceof Encryption.Customer
-        || (now instanceof Encryption.None
-            && BucketEncryption.of(request.buckets().apply(request.bucket())).alwaysEncrypts());
+        || (now instanceof Encryption.None && hasDefault(request));
+  }
+
+  /// Clients change metadata by a copy onto itself, which must not decrypt the object. At Amazon,
+  /// it gets at least SSE-S3.
+  private static Encryption inPlace(S3Request request, Found source, Encryption asked) {
+    return asked instanceof Encryption.ByDefault && source.isEncrypted() && !hasDefault(request)
+        ? Encryption.SERVER_KEY
+        : asked;
+  }
+
+  private static boolean hasDefault(S3Request request) {
+    return BucketEncryption.of(request.buckets().apply(request.bucket())).alwaysEncrypts();
   }
 
   /// The algorithm of an object's checksum, or the default if it has none.

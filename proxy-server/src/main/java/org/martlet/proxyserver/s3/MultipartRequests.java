@@ -7,6 +7,7 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.answer.SlowAnswers;
+import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.multipart.MultipartUploads;
 import org.martlet.proxyserver.s3.multipart.NamedUpload;
@@ -28,12 +29,14 @@ final class MultipartRequests {
   private final UploadCompletion completion;
   private final UploadLists lists;
   private final ObjectWrites writes;
+  private final EncryptionOffer offer;
   private final AclRequests acls;
   private final SlowAnswers answers;
 
   MultipartRequests(
       S3Api.Services services,
       ObjectWrites writes,
+      EncryptionOffer offer,
       AclRequests acls,
       SlowAnswers answers,
       LifecycleHeaders lifecycle) {
@@ -42,6 +45,7 @@ final class MultipartRequests {
         new UploadCompletion(services.uploads(), answers, S3Limits.LEAST_PART, lifecycle);
     this.lists = new UploadLists(services.uploads(), lifecycle);
     this.writes = writes;
+    this.offer = offer;
     this.acls = acls;
     this.answers = answers;
   }
@@ -61,7 +65,7 @@ final class MultipartRequests {
   Response part(S3Request request) throws InterruptedException {
     ObjectWrites.mustTellLength(request);
     return uploads.uploadPart(
-        request.caller(), request.object(), named(request), partNumber(request), request::body);
+        request.caller(), request.object(), ofPart(request), partNumber(request), request::body);
   }
 
   Response copyPart(S3Request request) throws InterruptedException {
@@ -72,7 +76,7 @@ final class MultipartRequests {
     return uploads.copyPart(
         request.caller(),
         request.object(),
-        named(request),
+        ofPart(request),
         partNumber(request),
         CopyObject.source(request),
         CopyObject.conditions(request),
@@ -108,7 +112,12 @@ final class MultipartRequests {
   }
 
   private static NamedUpload named(S3Request request) {
-    return new NamedUpload(uploadId(request), request.customerKey());
+    return new NamedUpload(uploadId(request), request.customerKey(), Encryption.BY_DEFAULT);
+  }
+
+  private NamedUpload ofPart(S3Request request) {
+    return new NamedUpload(
+        uploadId(request), request.customerKey(), offer.forPart(request.headers()));
   }
 
   private static String uploadId(S3Request request) {

@@ -85,7 +85,7 @@ final class OperationTable {
     this.reads =
         new ObjectReads(layers.objects(), layers.joined()::parts, layers.versions()::of, lifecycle);
     this.deleteObjects = new DeleteObjects(writes, buckets, rules);
-    this.multipart = new MultipartRequests(services, writes, acls, answers, lifecycle);
+    this.multipart = new MultipartRequests(services, writes, encryption, acls, answers, lifecycle);
     this.tags = new TagRequests(services);
     this.set =
         new SettingRequests(

@@ -6,9 +6,7 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
-import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Containers;
@@ -31,7 +29,6 @@ import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
 import org.martlet.proxyserver.service.object.WriteCondition;
 import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Renames objects within an account: stores the same object under the new name, with all its
 /// attributes, tags, ACL and encryption, and then deletes the old name. Links and manifests stay
@@ -114,27 +111,13 @@ public final class ObjectRenames {
     }
     if (!stays) {
       ObjectAcls.in(attributes).ifPresent(there::mayHave);
-      mustNotStayPlain(source, there);
+      ObjectCopy.mustNotStayClear(source, there);
     }
     if (Audience.of(there, to, attributes).exceeds(Audience.of(here, from, attributes))) {
       throw conflict(
           "As "
               + name(to)
               + ", the object would be more public than it is now. To publish it, copy it.");
-    }
-  }
-
-  /// A rename does not touch parts, so the new container's default would not reach them.
-  private static void mustNotStayPlain(Found source, ContainerInfo there) {
-    if (Attributes.isMadeOfParts(source.attributes())
-        && source.encryption().equals(Encryption.NONE)) {
-      BucketEncryption.Mode mode = BucketEncryption.of(there).mode();
-      if (mode == BucketEncryption.Mode.SERVER_KEY || mode == BucketEncryption.Mode.KMS) {
-        throw conflict(
-            name(source.path())
-                + " has parts that are not encrypted, but the other container has a default"
-                + " encryption. Copy it, and delete it.");
-      }
     }
   }
 

@@ -13,7 +13,6 @@ import org.martlet.proxyserver.service.object.ObjectLayer;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
-import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Follows symlinks when objects are read, and checks the right to read at each step.
 ///
@@ -49,22 +48,18 @@ final class SymlinkObjects extends ObjectLayer {
         throw SymlinkFailure.tooLong();
       }
       boolean isStatic = link.get().bytes().isPresent();
-      boolean isPlain = isPlain(found);
+      boolean isEncrypted = found.isEncrypted();
       ObjectPath target = link.get().from(found.path());
       Optional<String> etag = link.get().etag();
       found = step(caller, target, how);
       link = Symlink.of(found.attributes());
-      if (isStatic && !how.usesKeys() && !(isPlain && isPlain(found))) {
+      if (isStatic && !how.usesKeys() && (isEncrypted || found.isEncrypted())) {
         checkWithKeys(caller, first.path(), asked, found);
       } else if (etag.isPresent()) {
         check(found, link, etag.get());
       }
     }
     return found;
-  }
-
-  private static boolean isPlain(Found found) {
-    return found.encryption().equals(Encryption.NONE);
   }
 
   /// Only the keys can tell whether a static link still leads to its content. What they open is not

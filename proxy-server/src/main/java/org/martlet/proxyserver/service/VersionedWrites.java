@@ -98,7 +98,7 @@ final class VersionedWrites extends ObjectLayer {
     try (ObjectCopy copy = open(inner, path)) {
       Timestamp at = Timestamp.parse(copy.source().attributes().getOr("X-Timestamp", "0"));
       // Erasing the container's key must erase its archived versions, too.
-      boolean isPlain = copy.source().encryption().equals(Encryption.NONE);
+      boolean isPlain = !copy.source().isEncrypted();
       NewObject version = isPlain ? copy.sameObject() : copy.sameObject().inScopeOf(path);
       store(copy, archive.version(path, at), version);
       return at;

@@ -71,7 +71,13 @@ public final class ObjectController implements Controller {
     try {
       return read(request, reading(request));
     } catch (KeyFailure | CustomerKeyFailure locked) {
-      if (!DetailHeaders.areWanted(request)) {
+      // `swift delete` looks for segments so. A key that may come back stays an error: a client
+      // could take the metadata for empty, and POST that.
+      boolean precedesDeletion =
+          locked instanceof CustomerKeyFailure
+              && request.method().equals("HEAD")
+              && SymlinkHeaders.wantsLink(request);
+      if (!DetailHeaders.areWanted(request) && !precedesDeletion) {
         throw locked;
       }
       // What is stored in the clear is enough to tag, lock or delete the object.

@@ -104,6 +104,10 @@ final class ObjectCopier {
       mustNotPublish(request, source, to, wanted.attributes());
     }
     mustAllowEncryption(request, to, wanted);
+    if (!from.account().equals(to.account())
+        || !String.valueOf(from.container()).equals(to.container())) {
+      ObjectCopy.mustNotStayClear(source, access.writable(new SwiftCaller(request), to));
+    }
     Headers told = answerHeaders(from, source.attributes(), wanted.attributes());
     return copy.isManifest()
         ? manifests.copy(request, to, wanted, source, told)

@@ -11,18 +11,18 @@ import org.martlet.proxyserver.service.seal.Encryption;
 /// commonly do must not store a protected file in the clear.
 ///
 /// - Threads: any; blocks.
-final class SwiftEncryption {
+public final class SwiftEncryption {
   /// `swift`, rclone and the console keep the content of large files in a container of this name.
   private static final String SEGMENTS = "_segments";
 
   private final ObjectAccess access;
 
-  SwiftEncryption(ObjectAccess access) {
+  public SwiftEncryption(ObjectAccess access) {
     this.access = access;
   }
 
   /// An upload gets its container's default. Without one, `NAME_segments` has that of `NAME`.
-  NewObject ofUpload(ObjectPath to, NewObject wanted) {
+  public NewObject ofUpload(ObjectPath to, NewObject wanted) {
     String name = String.valueOf(to.container());
     if (!name.endsWith(SEGMENTS) || name.equals(SEGMENTS) || hasDefault(to)) {
       return wanted;
@@ -37,8 +37,7 @@ final class SwiftEncryption {
   NewObject ofCopy(Found source, ObjectPath to, NewObject wanted) {
     NewObject copy = ofUpload(to, wanted);
     boolean hasDefault = copy.bucket().isPresent() || hasDefault(to);
-    if (source.encryption() instanceof Encryption.None
-        || (hasDefault && !source.path().equals(to))) {
+    if (!source.isEncrypted() || (hasDefault && !source.path().equals(to))) {
       return copy;
     }
     // The id of a KMS key has a meaning only in its account.

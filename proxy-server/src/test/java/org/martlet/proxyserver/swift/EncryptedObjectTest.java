@@ -26,6 +26,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.seal.Frames;
 
 /// Encrypted objects on devices that fail, or whose bytes were changed with their checksums.
@@ -162,6 +163,18 @@ class EncryptedObjectTest {
 
     assertThat(fixture.call("POST", "c/link", Body.empty()).headers().get(etag))
         .isEqualTo(Md5.hex(BODY));
+  }
+
+  @Test
+  void withoutItsKeyADynamicLargeObjectHasNoSize() throws Exception {
+    fixture.call("PUT", "d/large", Body.empty(), "X-Object-Manifest", "c/o");
+    fixture.keys.fail(KeyFailure.Reason.UNAVAILABLE);
+
+    Response details = fixture.call("HEAD", "d/large?details", Body.empty());
+    assertThat(details.status()).isEqualTo(200);
+    assertThat(details.headers().get("Content-Length")).isNull();
+    assertThat(fixture.call("HEAD", "d/large?symlink=get", Body.empty()).status()).isEqualTo(503);
+    assertThat(fixture.call("GET", "d/large?details", Body.empty()).status()).isEqualTo(503);
   }
 
   private void assertBreaksOffAfter(int frames) throws Exception {

@@ -2,7 +2,9 @@ package org.martlet.proxyserver.s3.encryption;
 
 import java.util.Optional;
 import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.object.Found;
@@ -34,6 +36,21 @@ public final class EncryptionErrors {
             "The object was stored using a form of Server Side Encryption. The correct parameters"
                 + " must be provided to retrieve the object: send its key of SSE-C.")
         : new S3Exception(ErrorCode.ACCESS_DENIED, String.valueOf(failure.text()));
+  }
+
+  /// Refuses a part that names an encryption which it would not get. Amazon refuses the header in
+  /// any case, but some clients repeat those of CreateMultipartUpload.
+  public static void refuseOtherMode(Encryption ofPart, Encryption ofUpload) {
+    boolean fits =
+        (ofPart instanceof Encryption.Kms named && ofUpload instanceof Encryption.Kms own)
+            ? named.keyId().isEmpty() || named.keyId().equals(own.keyId())
+            : ofPart instanceof Encryption.ByDefault || ofPart.equals(ofUpload);
+    if (!fits) {
+      throw S3Errors.invalidArgument(
+          EncryptionHeaders.ALGORITHM,
+          ofPart instanceof Encryption.Kms ? BucketEncryption.AWS_KMS : BucketEncryption.AES256,
+          "The upload has another encryption, or none. Name it in CreateMultipartUpload.");
+    }
   }
 
   /// Refuses a key for an object without SSE-C, which the client would believe to be protected by

@@ -41,6 +41,14 @@ public final class EncryptionOffer {
     return asked;
   }
 
+  /// SSE-S3 or SSE-KMS, if a part names one that its upload must have; else the default.
+  public Encryption forPart(Headers headers) {
+    Encryption asked = EncryptionHeaders.parse(headers, Optional.empty(), false);
+    return asked instanceof Encryption.ServerKey && hasEncryptedDisks
+        ? Encryption.BY_DEFAULT
+        : asked;
+  }
+
   /// The mode to store for the default that a bucket asks for. Its key is tried, so that a wrong
   /// setting fails now, and not each upload later.
   public BucketEncryption.Mode forBucket(

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.body.Checksum;
+import org.martlet.proxyserver.s3.encryption.EncryptionErrors;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.service.OpenUpload;
@@ -15,10 +16,12 @@ import org.martlet.proxyserver.service.seal.CustomerKey;
 import org.martlet.proxyserver.service.seal.Encryption;
 
 /// The upload that a request names, with the request's key of SSE-C. The encryption was decided
-/// when the upload began, so a later request can only repeat the key.
+/// when the upload began, so a later request can only repeat it.
 ///
 /// - Errors: `InvalidRequest` if the upload has another key, or none.
-public record NamedUpload(String id, Optional<CustomerKey> key) {
+///
+/// @param repeated what the headers of SSE-S3 and SSE-KMS name in a part
+public record NamedUpload(String id, Optional<CustomerKey> key, Encryption repeated) {
 
   /// The upload, with the request's key if there is one; empty if it is not open.
   Optional<OpenUpload> find(Uploads uploads, Caller caller, Action action, ObjectPath path)
@@ -39,6 +42,7 @@ public record NamedUpload(String id, Optional<CustomerKey> key) {
           "The multipart upload initiate requested encryption. Subsequent part requests must"
               + " include the appropriate encryption parameters.");
     }
+    EncryptionErrors.refuseOtherMode(repeated, upload.encryption());
     return upload;
   }
 

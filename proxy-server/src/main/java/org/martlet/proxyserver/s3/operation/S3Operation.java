@@ -236,7 +236,7 @@ public enum S3Operation {
       case METADATA, TAGS, LOCK -> makesObject;
       case ACL -> makesObject || isIn(CREATE_BUCKET, PUT_BUCKET_ACL, PUT_OBJECT_ACL);
       case BYPASS -> isIn(DELETE_OBJECT, DELETE_OBJECTS, PUT_OBJECT_RETENTION);
-      case ENCRYPTION -> makesObject;
+      case ENCRYPTION -> makesObject || storesPart;
       case CUSTOMER_KEY -> isOnContent() || isIn(GET_OBJECT_ATTRIBUTES, LIST_PARTS);
       case NEW_BUCKET -> this == CREATE_BUCKET;
       case CONTENT_RANGE, UNSUPPORTED -> false;

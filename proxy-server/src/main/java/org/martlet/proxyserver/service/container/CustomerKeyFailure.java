@@ -14,7 +14,7 @@ public final class CustomerKeyFailure extends Failure {
   public static CustomerKeyFailure missing() {
     return new CustomerKeyFailure(
         Kind.INVALID,
-        "The object is encrypted with a customer-provided key (SSE-C). Read it through the S3 API,"
+        "The object is encrypted with a customer-provided key (SSE-C). Use it through the S3 API,"
             + " with that key.");
   }
 

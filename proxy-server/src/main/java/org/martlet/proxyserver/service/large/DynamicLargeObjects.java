@@ -69,13 +69,18 @@ public final class DynamicLargeObjects extends ObjectLayer {
 
   @Override
   public Found read(Caller caller, ObjectPath path, Reading how) throws InterruptedException {
-    if (!how.resolves(Reference.MANIFEST) || !how.usesKeys()) {
+    if (!how.resolves(Reference.MANIFEST)) {
       return below.read(caller, path, how);
     }
     Found found = below.read(caller, path, how.ignoringRangeOf(Attributes.DLO_MANIFEST));
     boolean isManifest =
         !found.attributes().getOr(Attributes.DLO_MANIFEST, "").isEmpty()
             && !StaticLargeObjects.isManifest(found);
+    if (isManifest && !how.usesKeys()) {
+      // The segments are not listed, so the size is unknown.
+      found.attributes().remove("Content-Length");
+      return found;
+    }
     return isManifest ? joined(caller, found, how) : found;
   }
 

@@ -29,7 +29,6 @@ import org.martlet.proxyserver.service.object.ObjectVersions;
 import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.Reading.Reference;
-import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Deletes one static large object with all objects that its manifest, and the manifests of its
 /// segments, name. Without the key of an encrypted manifest, it goes by its [ManifestAppendix].
@@ -150,9 +149,7 @@ final class LargeObjectDeletion {
       return Optional.empty();
     }
     boolean isAppendix =
-        !isOpened
-            && !found.encryption().equals(Encryption.NONE)
-            && !Attributes.isMadeOfParts(found.attributes());
+        !isOpened && found.isEncrypted() && !Attributes.isMadeOfParts(found.attributes());
     long length = found.body().length() - (isAppendix ? ManifestAppendix.FOOTER_BYTES : 0);
     List<Named> names = new ArrayList<>();
     try (InputStream text = new BlockingBody(found.body()).stream()) {

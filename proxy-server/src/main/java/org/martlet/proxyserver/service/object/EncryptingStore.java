@@ -8,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
@@ -119,16 +120,22 @@ public final class EncryptingStore implements BodyStore {
 
   private Headers postOnto(ObjectTarget target, Headers metadata, Optional<Found> stored)
       throws InterruptedException {
-    Headers sent =
-        isEncrypted(stored)
-            ? seals.head(target.path(), stored.orElseThrow().attributes()).sealPost(metadata)
-            : metadata;
+    Headers sent = isEncrypted(stored) ? sealed(target, metadata, stored.orElseThrow()) : metadata;
     Headers kept = below.post(target, sent, stored);
     if (!Seals.areIn(kept)) {
       return kept;
     }
     SealedHead head = seals.head(target.path(), kept);
     return isEncrypted(stored) ? head.open() : head.clear();
+  }
+
+  /// With `X-Object-Manifest`, a POST could give other content to the owner of a customer's key.
+  private Headers sealed(ObjectTarget target, Headers metadata, Found stored) {
+    SealedHead head = seals.head(target.path(), stored.attributes());
+    if (head.encryption() instanceof Encryption.Customer) {
+      throw CustomerKeyFailure.missing();
+    }
+    return head.sealPost(metadata);
   }
 
   private static boolean isEncrypted(Optional<Found> stored) {

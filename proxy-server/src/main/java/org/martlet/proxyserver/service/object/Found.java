@@ -51,6 +51,10 @@ public record Found(
     }
   }
 
+  public boolean isEncrypted() {
+    return !(encryption instanceof Encryption.None);
+  }
+
   /// Another view of the same object.
   public Found showing(Result other, Headers others, Body content) {
     return new Found(other, others, content, path, isJoined, encryption);

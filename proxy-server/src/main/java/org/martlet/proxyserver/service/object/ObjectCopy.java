@@ -8,7 +8,9 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.proxyserver.service.container.BucketEncryption;
 import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Objects.Stored;
@@ -122,10 +124,28 @@ public final class ObjectCopy implements AutoCloseable {
   public NewObject sameObject() {
     Headers attributes = attributes(name -> Attributes.kind(name).isStored());
     ObjectRegisters.keep(source.attributes(), attributes);
-    boolean keeps =
-        !source.encryption().equals(Encryption.NONE) || Attributes.isMadeOfParts(attributes);
+    boolean keeps = source.isEncrypted() || Attributes.isMadeOfParts(attributes);
     return new NewObject(attributes, etag(), false)
         .encrypted(keeps ? source.encryption() : Encryption.BY_DEFAULT);
+  }
+
+  /// Refuses to bring only the manifest of a clear large object into another container with a
+  /// default encryption. The object would look encrypted there, while its content is not.
+  public static void mustNotStayClear(Found source, ContainerInfo there) {
+    Headers attributes = source.attributes();
+    boolean isLarge =
+        attributes.contains(Attributes.SLO_FLAG)
+            || !attributes.getOr(Attributes.DLO_MANIFEST, "").isEmpty();
+    if (isLarge
+        && !source.isJoined()
+        && !source.isEncrypted()
+        && BucketEncryption.of(there).alwaysEncrypts()) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          source.path().object()
+              + " is not encrypted, and the other container's default encryption would not reach"
+              + " its parts or segments. Copy its content, or upload it again.");
+    }
   }
 
   /// The source's content type, and those of its attributes whose names match.

@@ -28,6 +28,7 @@ import org.martlet.proxyserver.swift.Controller;
 import org.martlet.proxyserver.swift.Failures;
 import org.martlet.proxyserver.swift.ObjectUpload;
 import org.martlet.proxyserver.swift.SwiftCaller;
+import org.martlet.proxyserver.swift.SwiftEncryption;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer.Failed;
 import org.martlet.proxyserver.swift.bulk.BulkForm;
@@ -85,7 +86,9 @@ public final class LargeObjectController implements Controller {
     access.writable(new SwiftCaller(request), request.path());
     // The header says no more than the parameter does.
     request.headers().remove(LARGE);
-    Objects.NewObject wanted = ObjectUpload.wanted(request, constraints);
+    Objects.NewObject wanted =
+        new SwiftEncryption(access)
+            .ofUpload(request.path(), ObjectUpload.wanted(request, constraints));
     HeldManifest held = upload.read(request);
     AskedManifest asked = held.asked();
     if (!request.query().isTrue("heartbeat")) {

@@ -349,7 +349,7 @@ class MultipartUploadsTest {
   }
 
   private static NamedUpload named(String id) {
-    return new NamedUpload(id, Optional.empty());
+    return new NamedUpload(id, Optional.empty(), Encryption.BY_DEFAULT);
   }
 
   private Response uploadUnread(String id) throws InterruptedException {
