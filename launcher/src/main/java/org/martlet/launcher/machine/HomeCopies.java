@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// back.
 ///
 /// Master keys must not lie beside what they encrypt, so they are copied only from a home that is
-/// on a disk itself, and would be lost with it.
+/// on a disk itself, and would be lost with it. An update removes none.
 public final class HomeCopies {
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
   private static final String MARK = "copy-of";
@@ -107,7 +107,7 @@ public final class HomeCopies {
     copy.write(copy.root().resolve(MARK), home.root() + "\n");
     List<Path> files = copyFiles(home, copy, Optional.of(disk));
     for (Path file : files(copy)) {
-      boolean mayBeLastKey = isOnDisk(home) && file.equals(Path.of(Home.KEY_FILE));
+      boolean mayBeLastKey = copy.root().resolve(file).startsWith(copy.keys());
       if (!files.contains(file) && !mayBeLastKey) {
         Files.delete(copy.root().resolve(file));
       }
@@ -157,8 +157,10 @@ public final class HomeCopies {
         to.own(Files.createDirectories(target.resolveSibling("")));
         // Again after the directory is made: if the disk leaves later, the write finds none.
         checkMounted(disk);
-        AtomicFile.writeSecret(target, out -> Files.copy(source, out));
-        to.own(target);
+        if (!target.equals(to.keyFile()) || new KeyCopy(to).makeWayFor(source)) {
+          AtomicFile.writeSecret(target, out -> Files.copy(source, out));
+          to.own(target);
+        }
       }
     }
     return files;

@@ -260,4 +260,44 @@ class HomesIT {
     Files.move(first, system.resolve("away"));
     assertThat(start(homes.of(disks)).keyFile()).hasContent(keys);
   }
+
+  @Test
+  void aHomeThatHasLeftTheDisksDoesNotTakeTheLastKeysFromThem() throws IOException {
+    String keys = Files.readString(found().keyFile());
+    Home passing = start(new Homes(Optional.of(system.resolve("container")), system).of(disks));
+    Files.move(passing.root(), system.resolve("lost"));
+    assertThat(start(homes.of(disks)).keyFile()).hasContent(keys);
+  }
+
+  @Test
+  void aKeyFileThatIsDamagedOrMadeAnewDoesNotSpoilItsCopies() throws IOException {
+    Home home = found();
+    Home copy = HomeCopies.on(second);
+    KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
+    String keys = Files.readString(start(home).keyFile());
+    for (String damaged :
+        List.of("", keys.substring(0, 20), keys.substring(0, keys.length() - 9))) {
+      Files.writeString(home.keyFile(), damaged);
+      start(home);
+      assertThat(copy.keyFile()).hasContent(keys);
+    }
+    Files.delete(home.keyFile());
+    KeyFile.create(home.keyFile());
+    start(start(home));
+    assertThat(copy.keys().toFile().listFiles())
+        .extracting(file -> Files.readString(file.toPath()))
+        .containsExactlyInAnyOrder(keys, Files.readString(home.keyFile()));
+  }
+
+  @Test
+  void aRetiredVersionOfAKeyLeavesTheCopies() throws IOException {
+    Home home = found();
+    KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
+    String rest = Files.readString(start(home).keyFile()).replaceAll("(?m)^default 1 .*", "");
+    Files.writeString(home.keyFile(), rest);
+    start(home);
+    assertThat(HomeCopies.on(second).keys().toFile().listFiles())
+        .extracting(file -> Files.readString(file.toPath()))
+        .containsExactly(rest);
+  }
 }
