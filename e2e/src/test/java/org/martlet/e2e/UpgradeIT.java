@@ -61,7 +61,6 @@ class UpgradeIT {
     assertThat(must(501, client.put("/c/secret", BODY)))
         .asString(UTF_8)
         .contains("martlet finalize");
-    assertThat(martlet("status")).contains("martlet finalize");
     assertThat(martlet("finalize")).contains("its server is of an older", "nothing was changed");
     cluster.restartFrom(NEW, "node3");
     assertThat(martlet("finalize"))
@@ -123,8 +122,6 @@ class UpgradeIT {
     assertThat(volumes(device)).doesNotContain("Sysmeta-Crypto");
 
     cluster.restartFrom(NEW, "node3");
-    assertThat(martlet("status")).contains("an older disk format");
-    martlet("finalize");
     replicateUntil(device, "later-small");
     assertThat(volumes(device)).contains("Sysmeta-Crypto");
   }

@@ -517,6 +517,20 @@ class VersionsIT {
     }
   }
 
+  @Test
+  void aNewDiskGetsItsFormatWithTheFirstEncryptedReplica() throws Exception {
+    put(1, "ciphertext", Attributes.CRYPTO, "key");
+    ObjectHash hash = new PathHasher("", "test").hash(ObjectPath.object("a", "c", "o"));
+    Answer page =
+        ask(node, "GET", "records?policy=0&limit=2&from=" + hash + "&to=" + hash, new byte[0]);
+    byte[] names = NameList.encode(List.of(RecordList.decode(page.body()).getFirst().name()));
+    try (ObjectNode other = new ObjectNode(Files.createDirectory(root.resolve("two")))) {
+      assertThat(merge(other, ask(node, "POST", "fetch?policy=0", names).body()))
+          .containsExactly(MergeResult.Outcome.MERGED);
+      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":3");
+    }
+  }
+
   private ByteBuffer digests(ObjectNode of) throws Exception {
     return ByteBuffer.wrap(ask(of, "GET", "roots?policy=0&part_power=4", new byte[0]).body());
   }

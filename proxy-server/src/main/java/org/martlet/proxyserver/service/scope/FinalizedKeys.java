@@ -14,7 +14,7 @@ import org.martlet.proxyserver.service.container.Failure;
 /// answers has a disk format below 3.
 ///
 /// A cluster that has begun stays ready. A disk that is added later with an older format refuses
-/// its own replicas, and must not stop all writes.
+/// its own replicas until replication raises it, and must not stop all writes.
 ///
 /// - Threads: any; blocks until the cluster has been found ready.
 public final class FinalizedKeys implements ScopeKeys {
