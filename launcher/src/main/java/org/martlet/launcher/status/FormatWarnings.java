@@ -3,6 +3,7 @@ package org.martlet.launcher.status;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 
 /// Tells of object devices whose disk format has no place for encrypted objects.
 final class FormatWarnings {
@@ -10,15 +11,16 @@ final class FormatWarnings {
 
   private FormatWarnings() {}
 
-  /// @param formats by `address device`
-  static void find(Map<String, Long> formats, Findings found) {
+  static void find(Clues clues, Findings found) {
+    Map<String, Long> formats = clues.formats();
     List<String> older =
         formats.entrySet().stream()
             .filter(device -> device.getValue() < DeviceIdentity.ENCRYPTION_FORMAT)
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    if (older.isEmpty()) {
+    boolean hasMasterKey = !clues.keys().values().stream().allMatch(KeyWatch.Report.OFF::equals);
+    if (older.isEmpty() || (older.size() == formats.size() && !hasMasterKey)) {
       return;
     }
     if (older.size() == formats.size()) {
@@ -32,7 +34,7 @@ final class FormatWarnings {
       found.add(
           ClusterStatus.Level.WARNING,
           Findings.some(older),
-          "an older disk format than the other devices: encrypted objects get no replica there",
+          "an older disk format than the other devices: it refuses encrypted writes",
           Remedy.anywhere(
               "set format = 3 in cluster.toml for new devices, and raise it", FINALIZE));
     }

@@ -25,7 +25,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
     machines.find();
     new DiskWarnings(status, clues, health, found).find();
     machines.findUnready();
-    FormatWarnings.find(clues.formats(), found);
+    FormatWarnings.find(clues, found);
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     lostObjects(found);

@@ -25,6 +25,7 @@ import org.martlet.launcher.status.ClusterStatus.Pass;
 import org.martlet.launcher.status.ClusterStatus.RingState;
 import org.martlet.launcher.status.ClusterStatus.Warning;
 import org.martlet.launcher.terminal.Paint;
+import org.martlet.proxyserver.service.keystore.KeyWatch;
 
 /// Each cause shows in many figures, and is one problem.
 class OneCauseTest {
@@ -38,6 +39,7 @@ class OneCauseTest {
   private final Map<String, Clues.Barrier> barriers = new HashMap<>();
   private final Map<String, Clues.Directory> directories = new HashMap<>();
   private final Map<String, Long> formats = new HashMap<>();
+  private final Map<String, KeyWatch.Report> keys = new HashMap<>();
   private final Set<String> withoutVote = new HashSet<>();
   private final List<Pass> passes = new ArrayList<>();
   private final List<Lag> lagging = new ArrayList<>();
@@ -145,19 +147,22 @@ class OneCauseTest {
                 null,
                 List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))));
     Clues clues =
-        new Clues(
-            List.of(), barriers, directories, withoutVote, formats, Map.of(), pending, remedies);
+        new Clues(List.of(), barriers, directories, withoutVote, formats, keys, pending, remedies);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 
   @Test
   void anOlderDiskFormatIsANoteUntilOtherDevicesHaveTheNewOne() {
     formats.putAll(Map.of("m1:6200 d1", 2L, "m2:6200 d1", 1L));
+    keys.put("m1:8080", KeyWatch.Report.OFF);
+    assertThat(judged().warnings()).as("without a master key").isEmpty();
+
+    keys.put("m1:8080", new KeyWatch.Report("on", "", List.of()));
     assertThat(theOne(Level.NOTE, "disk format", "encrypted writes are refused").command())
         .isEqualTo("martlet finalize");
 
     formats.put("m1:6200 d1", 3L);
-    theOne(Level.WARNING, "m2:6200 d1", "encrypted objects get no replica");
+    theOne(Level.WARNING, "m2:6200 d1", "refuses encrypted writes");
 
     formats.put("m2:6200 d1", 3L);
     assertThat(judged().warnings()).isEmpty();
