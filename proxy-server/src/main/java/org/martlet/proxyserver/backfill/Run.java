@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.container.KeyFailure;
@@ -90,15 +91,14 @@ final class Run implements Runnable {
       progress.set(next.orElse(progress().waitingFor("")));
       isDone = next.isEmpty();
     } catch (RuntimeException e) {
-      waitOut(e);
+      waitOut(e, inWords(e));
     }
   }
 
-  private void waitOut(RuntimeException problem) throws InterruptedException {
+  private void waitOut(RuntimeException problem, String reason) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    String reason = inWords(problem);
     if (!progress.getAndUpdate(now -> now.waitingFor(reason)).waiting().equals(reason)) {
       LOG.warn(
           "the encryption of stored objects waits: {}",
@@ -149,7 +149,7 @@ final class Run implements Runnable {
             : Progress.Tally.of(entry, result == Encrypter.Result.ENCRYPTED_NOW);
       } catch (RuntimeException problem) {
         if (concernsAll(problem)) {
-          waitOut(problem);
+          waitOut(problem, UploadNames.bucketOf(entry.path()) + ": " + inWords(problem));
         } else if (mayPass(problem) && attempt++ < ATTEMPTS) {
           Thread.sleep(tools.beat());
         } else {

@@ -142,6 +142,7 @@ class BackfillTest {
     Backfill proxy = proxy();
     proxy.start(ALL);
     Waiting.await("the wait", () -> job().progress().waiting().contains("key"));
+    assertThat(job().progress().waiting()).contains(object.substring(0, object.lastIndexOf('/')));
     return proxy;
   }
 
