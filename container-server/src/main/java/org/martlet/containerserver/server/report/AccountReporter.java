@@ -179,7 +179,11 @@ public final class AccountReporter {
         pass(device, online.store());
         sweeps.put(device.name(), Duration.ofNanos(ticker.read() - began));
       } catch (ListingFault e) {
-        LOG.warn("device {}: cannot read which reports accounts are waiting for", device.name(), e);
+        // A device that closes does not wait for its pass. The marks stay.
+        if (device.state() instanceof DeviceState.Online) {
+          LOG.warn(
+              "device {}: cannot read which reports accounts are waiting for", device.name(), e);
+        }
       }
     }
   }

@@ -2,6 +2,9 @@ package org.martlet.containerserver.server.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -49,6 +52,7 @@ import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.MetadataUpdate;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
+import org.slf4j.LoggerFactory;
 
 /// Containers are reported to accounts until the account has exactly what they are.
 class AccountReporterTest {
@@ -316,5 +320,28 @@ class AccountReporterTest {
   void soDoesARowWhileServersOfAnEarlierReleaseWrite() throws Exception {
     late.unchecked();
     assertThat(existsAfterAPass(deletedWithARow("c", 0), LateRows.GRACE)).isTrue();
+  }
+
+  @Test
+  void aDeviceThatClosesDuringAPassIsNoFault() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      create("c" + i);
+    }
+    account =
+        update -> {
+          close();
+          return CompletableFuture.completedFuture(201);
+        };
+    Logger logger = (Logger) LoggerFactory.getLogger(AccountReporter.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try {
+      reporter.pass(device);
+    } finally {
+      logger.detachAppender(log);
+    }
+    assertThat(batchSizes).containsExactly(2);
+    assertThat(log.list).noneMatch(line -> line.getMessage().contains("cannot read"));
   }
 }
