@@ -346,10 +346,18 @@ class KeylessNodeIT {
   }
 
   @Test
-  void theReaperDeletes() throws Exception {
+  void theReaperDeletesAndTheKeysStay() throws Exception {
     Place object = store("AUTH_reaped");
+    assertThat(request("DELETE", "/v1/.encryption", "").statusCode()).isIn(400, 403);
     send("DELETE", "/AUTH_reaped", "");
     Waiting.await("a tombstone", () -> !head(object).isLive());
+
+    String erasure = "{\"account\":\"AUTH_reaped\",\"ids\":[]}";
+    assertThat(request("POST", "/api/v1/encryption/erase", erasure).body())
+        .contains("may still have locked versions");
+    assertThat(request("GET", "/api/v1/encryption/check", "").body())
+        .contains("AUTH_reaped")
+        .doesNotContain("problem", "\"erased\":true");
   }
 
   @Test
