@@ -63,7 +63,8 @@ export const encryption = {
   Form({ draft, stored, set }) {
     const bind = binder(draft, set), { hasKey, encryptsAll, hasDisks } = stored.cluster;
     const disabled = !hasKey && !stored.algorithm;
-    const modes = hasDisks ? [['AES256', 'SSE-S3'], ...(hasKey ? MODES.slice(2) : [])] : MODES.slice(encryptsAll ? 1 : 0);
+    const modes = hasDisks ? [['AES256', 'SSE-S3'], ...(hasKey ? MODES.slice(2) : [])]
+      : MODES.slice(encryptsAll ? 1 : 0);
     return html`<div class="side-by-side">
       <${Select} label="Default encryption" options=${modes} hint=${hintOf(stored.cluster)}
         disabled=${disabled} ...${bind('algorithm')} />

@@ -1,5 +1,6 @@
 package org.martlet.e2e.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -104,6 +106,34 @@ class FileDetailsIT extends AdminCase {
     var renamed = s3.headObject(of -> of.bucket("file-sealed").key("paid.txt"));
     assertThat(renamed.serverSideEncryptionAsString()).isEqualTo("aws:kms");
     assertThat(renamed.metadata()).containsEntry("team", "blue");
+  }
+
+  @Test
+  void theCopyOfALargeFileGetsItsContentEncrypted() throws IOException {
+    client.createContainer("file-clear");
+    client.createContainer("file-safe");
+    s3.putBucketEncryption(
+        to ->
+            to.bucket("file-safe")
+                .serverSideEncryptionConfiguration(
+                    all ->
+                        all.rules(
+                            rule ->
+                                rule.applyServerSideEncryptionByDefault(
+                                    by -> by.sseAlgorithm("AES256")))));
+    client.put("/file-clear/segment", new byte[77]);
+    client.put(
+        "/file-clear/film?multipart-manifest=put",
+        "[{\"path\": \"file-clear/segment\"}]".getBytes(UTF_8));
+    asTester("#/files/file-clear/?o=film");
+    keyboard.press("Copy");
+    keyboard.fill("Container and name", "file-safe/film");
+    browser.keys(Keys.ENTER);
+    Waiting.await("the copy", () -> client.list("file-safe").contains("film"));
+    assertThat(client.get("/file-safe/film?multipart-manifest=get").body()).isEqualTo(new byte[77]);
+    browser.run("location.hash = '#/files/file-safe/?o=film'");
+    browser.awaitText("SSE-S3");
+    browser.awaitText("1 file, 77 bytes");
   }
 
   @Test
