@@ -1,12 +1,13 @@
 // @ts-check
 // Chooses the page for #/cluster/machines/<address>/<disk>?p=<task>.
+import { useRef } from 'preact/hooks';
 import { action } from '../api.js';
 import { html } from '../html.js';
 import { Loaded } from '../page/loaded.js';
 import { shown } from '../words.js';
 import { AddDisk, AddMachine } from './add.js';
 import { DiskPage, MachineList, MachinePage } from './details.js';
-import { bareMachine, hasLeft, hostOf, machinesOf, nameOf } from './model.js';
+import { bareMachine, bayOf, hasLeft, hostOf, machinesOf, nameOf } from './model.js';
 import { Blind, capital, linkTo, NotKnown, OutOfDate, Say } from './parts.js';
 import { Move } from './plan.js';
 import { Keep, Remove, Swap } from './remove.js';
@@ -41,11 +42,15 @@ function OfMachine({ cluster, place }) {
   const disk = name ? machine.disks.find(one => one.name === name) ?? { name, devices: [] } : undefined;
   const state = usePolled(async () => (known ? action('GET', 'cluster/disks?machine=' + encodeURIComponent(address))
     : { answers: false, disks: [] }), 2, [!known]);
+  // Tells what has left from what has never been there.
+  const seen = useRef(new Set()).current;
   /** @param {Subject['local']} local */
   const page = local => {
     const subject = { cluster, place, machine, disk, local };
+    if (!hasLeft(subject) || bayOf(subject)) seen.add(name);
     const Page = disk ? OF_DISK.get(task) ?? DiskPage : OF_MACHINE.get(task) ?? MachinePage;
-    return html`<${hasLeft(subject) && Page !== Remove ? Unknown : Page} key=${name} ...${subject} />`;
+    return html`<${hasLeft(subject) && Page !== Remove ? Unknown : Page} key=${name} ...${subject}
+      wasSeen=${seen.has(name)} />`;
   };
   return html`<${Trail}>${known && (disk || task) && html`<a href=${linkTo({ machine })}>${machine.name}</a>`}
       ${disk && task && machine.disks.includes(disk) && html`<a href=${linkTo({ machine, disk })}>${shown(name)}</a>`}

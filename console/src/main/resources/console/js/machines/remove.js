@@ -60,7 +60,7 @@ function takingOut(subject) {
   };
 }
 
-/** @param {Subject} subject */
+/** @param {Subject & {wasSeen: boolean}} subject */
 export function Remove(subject) {
   const { cluster, machine, disk } = subject, title = `Remove ${nameOf(subject)}`;
   if (!hasLeft(subject) && (disk ? machine.disks : cluster.machines).length === 1) {
@@ -69,8 +69,12 @@ export function Remove(subject) {
         cluster.machines.length > 1 && html`, or <a href=${linkTo({ machine }, 'remove')}>remove the machine</a>`}.`
       : html`It is the only one. <a href=${linkTo({}, 'add')}>Add a machine</a> first.`}<//>`;
   }
-  return html`<${Say} title=${title} />
-    <${Steps} steps=${cluster.record ? [leaving(subject), takingOut(subject)] : removingByHand(subject)} />`;
+  const steps = cluster.record ? [leaving(subject), takingOut(subject)] : removingByHand(subject);
+  if (subject.wasSeen) return html`<${Say} title=${title} /><${Steps} steps=${steps} />`;
+  // The cluster forgets a machine that has left. After a reload, its operator still needs the last step.
+  return html`<${Say} title=${`The cluster has no ${nameOf(subject)}.`}>
+      Check the name. ${disk ? 'It may have been removed already.' : 'If you have just removed it, this is left to do.'}
+    <//>${!disk && html`<${Steps} steps=${steps.filter(step => !step.done)} />`}`;
 }
 
 /** One plan adds the new one and removes the old one. @param {Subject} subject */

@@ -25,6 +25,13 @@ class RingStepsIT extends AdminCase {
       keyboard.press("Remove this disk");
       assertThat(Pasted.block(browser, "remove --yes"))
           .contains("object.builder", "account.builder", "container.builder");
+      String removal = (String) browser.await("location.href");
+      browser.go(removal.replace("/d4", "/d9"));
+      browser.awaitText("The cluster has no disk d9");
+      browser.go(removal.replaceFirst("machines/.*/d4", "machines/nowhere"));
+      browser.awaitText("The cluster has no machine nowhere.");
+      assertThat((String) browser.await("document.querySelector('main').innerText"))
+          .doesNotContain("Take it out of all rings");
 
       keyboard.press("Rings");
       browser.awaitText("no disk has data that belongs elsewhere");
