@@ -75,7 +75,8 @@ function Editor({ setting, bucket, stored, reload }) {
     <div class="end left">
       <button class="main" ref=${button} aria-disabled=${action.busy}>
         ${theirs === null ? 'Save' : 'Replace it'}</button>
-      ${isChanged && html`<button type="button" onClick=${discard}>Discard changes</button>`}
+      ${isChanged && html`<button type="button" aria-disabled=${action.busy} onClick=${discard}>
+        Discard changes</button>`}
       <span role="status" class=${action.busy ? 'soft' : 'good'}>${action.busy ? 'Working' : status}</span></div>
   </form>`;
 }

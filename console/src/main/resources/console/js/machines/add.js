@@ -36,7 +36,8 @@ const Invitation = ({ cluster }) => html`
 
 /** @param {Context} context */
 const Preparation = ({ place }) => html`<${Field} label="Address of the new machine" place=${place} usual="ADDRESS" />
-  <p>Install it like the others, with their cluster.toml and, with TLS, a certificate. Mount its disks. Then, there:</p>
+  <p>Install it like the others, with their cluster.toml and, with TLS, a certificate. Mount its disks. Then,
+    ${' '}as root there:</p>
   <${Terminal} lines=${['runuser -u martlet -- martlet ring pull',
     'runuser -u martlet -- martlet init-device /srv/martlet/*',
     'systemctl enable --now martlet-node martlet-proxy']} />`;

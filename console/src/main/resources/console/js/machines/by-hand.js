@@ -24,7 +24,7 @@ function Commands({ cluster, rings, edits }) {
   /** @param {(ring: RingPlan) => string[]} words */
   const each = words =>
     changed.flatMap(ring => words(ring).map(rest => `martlet ring-builder ${ring.ring}.builder ${rest}`));
-  return html`<p>This cluster has no record of its machines. Change the builder files, in their directory:</p>
+  return html`<p>The rings of this cluster are made by hand. Change the builder files, in their directory:</p>
     <${Terminal} lines=${[...(cluster.builders ? [`cd ${quoted(cluster.builders)}`] : []), ...each(edits)]} />
     <p>Then make the new rings, and send them. The data moves from then on.</p>
     <${Terminal} lines=${[...each(() => ['rebalance']),
@@ -46,7 +46,7 @@ function Adding({ cluster, like, names, host }) {
     const node = host ? host + model.node.slice(hostOf(model.node).length) : model.node;
     return [...names.map(device => `add ${spelled({ ...model, zone, node, device })} ${model.weight}`), 'plan'];
   };
-  return html`<p>${`These lines assume disks like those of ${like.name}. For others, change the names and weights.`}</p>
+  return html`<p>${`The next lines assume disks as on ${like.name}. For others, change the names and weights.`}</p>
     <${Loaded} state=${useRings(cluster.status)} what="the rings">
       ${(/** @type {RingPlan[]} */ rings) => html`<${Commands} cluster=${cluster} rings=${rings} edits=${edits} />`}
     <//>`;
@@ -57,7 +57,7 @@ export const addingByHand = (addition, inRings, preparation) => [
   {
     title: 'Put it into all rings',
     done: inRings,
-    body: html`${preparation}${addition.host === '' ? html`<p>Enter its address to get the next lines.</p>`
+    body: html`${preparation}${addition.host === '' ? html`<p>Enter its address above to get the next lines.</p>`
       : html`<${Adding} ...${addition} />`}`,
   },
   settling(addition.cluster),
