@@ -531,6 +531,18 @@ class VersionsIT {
     }
   }
 
+  @Test
+  void aRewriteKeepsTheAgeAndQueuesNoEvent() throws Exception {
+    put(1, "plain", "X-Backend-Event", "created");
+    String queue = ask(node, "GET", "queue", new byte[0]).text();
+    String state = node.send("HEAD", "/a/c/o").headers().get("X-Backend-State");
+    put(2, "other", "X-Backend-Rewrite", state, VERSION, "null", "X-Backend-Event", "created");
+    Answer read = node.send("GET", "/a/c/o");
+    assertThat(read.text()).isEqualTo("other");
+    assertThat(read.headers().get("X-Timestamp")).isEqualTo(at(1));
+    assertThat(ask(node, "GET", "queue", new byte[0]).text()).contains("created").isEqualTo(queue);
+  }
+
   private ByteBuffer digests(ObjectNode of) throws Exception {
     return ByteBuffer.wrap(ask(of, "GET", "roots?policy=0&part_power=4", new byte[0]).body());
   }
