@@ -195,7 +195,7 @@ class ClusterChangesIT {
   @Test
   void aRunningPlanThatIsConfirmedAgainGoesOnReporting() throws Exception {
     TestMachine only = started(TestMachine.first(root, 4));
-    // New disks vote only after their first pass.
+    only.awaitVotes();
     assertThat(only.run(new ApplyCommand(), "--yes")).endsWith(DONE);
     String cluster = only.home.clusterFile().toString();
     assertThat(new CommandLine(new ReplicationCommand()).execute("PAUSE", "--cluster", cluster))

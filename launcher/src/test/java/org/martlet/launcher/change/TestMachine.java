@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.launcher.audit.AuditConfig;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.LayoutStore;
@@ -30,6 +31,7 @@ import org.martlet.launcher.log.ProcessLog;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.ManagedToml;
 import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.RingKind;
 import org.martlet.launcher.role.ProxyService;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.role.SharedRuntime;
@@ -40,6 +42,8 @@ import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.proxyserver.service.SmallObjects;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A machine with a proxy and a storage node in this process, at a loopback address of its own.
 public final class TestMachine implements AutoCloseable {
@@ -187,6 +191,30 @@ public final class TestMachine implements AutoCloseable {
             client,
             Installation.of(cluster, false, Optional.empty()),
             new MachineDisks(cluster, client)::json));
+  }
+
+  /// New disks vote only after their first pass of replication.
+  void awaitVotes() {
+    for (RingKind kind : RingKind.values()) {
+      Waiting.await(
+          "votes in " + kind,
+          () -> {
+            String report =
+                NodeClient.await(
+                        client.send(
+                            home.machine().network().storage(kind),
+                            "GET",
+                            "/recon/martlet/devices"))
+                    .body();
+            List<JsonNode> disks =
+                JsonMapper.shared()
+                    .readTree(report)
+                    .findValues(kind == RingKind.OBJECT ? "votes_in" : "filling");
+            return disks.size() == home.machine().disks().size()
+                && disks.stream()
+                    .noneMatch(disk -> disk.isArray() ? disk.isEmpty() : disk.asBoolean());
+          });
+    }
   }
 
   /// Objects through its proxy.
