@@ -73,10 +73,10 @@ final class Checker {
 
   private void begin() {
     for (int i = 0; i < World.SHARED; i++) {
-      create("c" + i);
+      create(World.shared(i));
     }
     create(Registers.BUCKET);
-    for (String bucket : List.of("c0", "c1")) {
+    for (String bucket : List.of(World.shared(0), World.shared(1))) {
       Encrypting.byDefault(shared.gateways().getFirst(), bucket);
     }
     running.writeLock().lock();
@@ -126,14 +126,15 @@ final class Checker {
       contest().clear();
     }
     contest = new Contest(shared, round, seed);
-    // By now there is something to encrypt. The bucket c3 stays as it is.
+    // By now there is something to encrypt. One shared container stays as it is.
     if (round == 1) {
       start(
           "operator",
           beat ->
               rewrites.act(
                   Stream.concat(
-                          Stream.of("c2", "c2", Registers.BUCKET), contest().buckets().stream())
+                          Stream.of(World.shared(2), Registers.BUCKET),
+                          contest().buckets().stream())
                       .toList()));
     }
     running.writeLock().unlock();

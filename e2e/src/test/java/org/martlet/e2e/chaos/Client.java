@@ -58,7 +58,7 @@ final class Client {
       List<ObjectTruth> all = world.all();
       readOfAnother(all.get(random.nextInt(all.size())));
     } else if (dice < 92) {
-      list("c" + random.nextInt(World.SHARED));
+      list(World.shared(random.nextInt(World.SHARED)));
     } else if (dice < 95) {
       registers.act(random);
     } else {

@@ -22,7 +22,7 @@ final class World {
     for (int client = 0; client < clients; client++) {
       List<ObjectTruth> own = new ArrayList<>();
       for (int i = 0; i < names; i++) {
-        own.add(add("c" + i % SHARED, client + "-" + i));
+        own.add(add(shared(i % SHARED), client + "-" + i));
       }
       ofClient.add(List.copyOf(own));
       String name = "e" + client;
@@ -32,6 +32,11 @@ final class World {
       }
       passing.add(new Passing(new ContainerTruth(name), List.copyOf(within)));
     }
+  }
+
+  /// A name that S3 allows, too.
+  static String shared(int number) {
+    return "shared" + number;
   }
 
   private ObjectTruth add(String container, String name) {
@@ -64,7 +69,7 @@ final class World {
   List<ContainerTruth> containers() {
     List<ContainerTruth> all = new ArrayList<>();
     for (int i = 0; i < SHARED; i++) {
-      ContainerTruth stays = new ContainerTruth("c" + i);
+      ContainerTruth stays = new ContainerTruth(shared(i));
       stays.end(true, ObjectTruth.Outcome.DONE);
       all.add(stays);
     }
