@@ -1,6 +1,5 @@
 package org.martlet.common.protocol;
 
-
 /// Names of the header fields between servers. Clients never see them: the proxy strips them in
 /// both directions.
 public final class BackendHeaders {

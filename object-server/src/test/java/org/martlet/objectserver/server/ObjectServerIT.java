@@ -308,14 +308,14 @@ class ObjectServerIT {
         node.send(
             "PUT",
             "/a/c/o",
-            streamed(body, 1000, checksums(body).add("X-Object-Sysmeta-Crypto", "late")),
+            streamed(body, 1000, checksums(body).add("X-Object-Sysmeta-Note", "late")),
             at(1)
                 .add("X-Backend-Commit", "trailers")
-                .add("X-Object-Sysmeta-Crypto", "early")
+                .add("X-Object-Sysmeta-Note", "early")
                 .add("X-Backend-Obj-Content-Length", "5000"));
 
     assertThat(answer.status()).isEqualTo(201);
-    assertThat(get("/a/c/o").headers().get("X-Object-Sysmeta-Crypto")).isEqualTo("late");
+    assertThat(get("/a/c/o").headers().get("X-Object-Sysmeta-Note")).isEqualTo("late");
   }
 
   @Test
