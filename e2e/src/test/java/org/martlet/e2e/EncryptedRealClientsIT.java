@@ -1,7 +1,0 @@
-package org.martlet.e2e;
-
-import org.junit.jupiter.api.Tag;
-
-@Encrypted
-@Tag("long")
-class EncryptedRealClientsIT extends RealClientsIT {}
