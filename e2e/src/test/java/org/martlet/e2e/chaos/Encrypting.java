@@ -1,8 +1,6 @@
 package org.martlet.e2e.chaos;
 
 import com.google.common.collect.ObjectArrays;
-import java.util.Base64;
-import java.util.HexFormat;
 import org.martlet.common.runtime.Waiting;
 
 /// Mixes encrypted objects with the others.
@@ -17,15 +15,9 @@ final class Encrypting {
   /// Lets a bucket encrypt all new objects.
   static void byDefault(Gateway gateway, String bucket) {
     byte[] body = Content.bytes(SETTING);
-    String md5 = Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Content.etag(body)));
     Waiting.await(
         "encryption of " + bucket,
-        () ->
-            gateway
-                    .s3()
-                    .send("PUT", "/" + bucket + "?encryption", body, "content-md5", md5)
-                    .statusCode()
-                == 200);
+        () -> gateway.s3().send("PUT", "/" + bucket + "?encryption", body).statusCode() == 200);
   }
 
   /// The headers of a write. Two of three writes of the S3 API ask for encryption.

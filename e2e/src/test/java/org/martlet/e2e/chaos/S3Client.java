@@ -31,7 +31,7 @@ final class S3Client {
   private static final String KEY_ID = "test:tester";
   private static final String SECRET = "testing";
   private static final String MD5 = "Content-MD5";
-  private static final Set<String> UNSIGNED = Set.of("list-type", "prefix");
+  private static final Set<String> UNSIGNED = Set.of("encryption", "list-type", "prefix");
 
   private final HttpClient http =
       HttpClient.newBuilder()
