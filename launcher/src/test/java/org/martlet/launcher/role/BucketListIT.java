@@ -40,7 +40,6 @@ import org.martlet.proxyserver.s3.listing.Listings;
 import org.martlet.proxyserver.s3.listing.ObjectsQuery;
 import org.martlet.proxyserver.s3.listing.Owner;
 import org.martlet.proxyserver.s3.listing.VersionsQuery;
-import org.martlet.proxyserver.service.container.AccountInfo;
 import org.martlet.proxyserver.service.container.AccountLimits;
 import org.martlet.proxyserver.service.container.Accounts;
 import org.martlet.proxyserver.service.container.Caller;
@@ -396,7 +395,7 @@ class BucketListIT {
   private static Listings listings(ListingServers servers) {
     StoragePolicies policies =
         new StoragePolicies(List.of(new StoragePolicy(0, "gold", true, false)));
-    InfoCache cache = new Present();
+    InfoCache cache = new AllExist();
     TimestampSource clock = new TimestampSource(() -> Instant.EPOCH);
     Accounts accounts = new Accounts(servers, cache, clock, policies, false);
     return new Listings(
@@ -428,25 +427,6 @@ class BucketListIT {
     public Response change(Ask ask) {
       throw new AssertionError("a list changes nothing");
     }
-  }
-
-  /// All is there.
-  private static final class Present implements InfoCache {
-    @Override
-    public AccountInfo accountInfo(String account) {
-      return new AccountInfo(AccountInfo.State.PRESENT, 0, 0, 0, new TreeMap<>());
-    }
-
-    @Override
-    public ContainerInfo containerInfo(String account, String container) {
-      return new ContainerInfo(true, 0, 0, 0, new TreeMap<>());
-    }
-
-    @Override
-    public void forgetAccount(String account) {}
-
-    @Override
-    public void forgetContainer(String account, String container) {}
   }
 
   /// May do everything.

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -50,12 +49,9 @@ import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.container.AccountInfo;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
@@ -88,9 +84,8 @@ class EncryptingStoreIT {
   private ObjectPath path;
 
   /// One container, and one key.
-  private static final class World implements InfoCache, ScopeKeys {
+  private static final class World extends AllExist implements ScopeKeys {
     final ScopeKey key = new ScopeKey(new ScopeKeyId("000000000000"), new byte[32]);
-    final SortedMap<String, String> settings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     boolean isAway;
 
     /// Happens once, between a read's head and what follows.
@@ -121,22 +116,6 @@ class EncryptingStoreIT {
     public boolean encryptsAll() {
       return true;
     }
-
-    @Override
-    public AccountInfo accountInfo(String account) {
-      return AccountInfo.absent(AccountInfo.State.PRESENT);
-    }
-
-    @Override
-    public ContainerInfo containerInfo(String account, String container) {
-      return new ContainerInfo(true, 0, 0, 0, settings);
-    }
-
-    @Override
-    public void forgetAccount(String account) {}
-
-    @Override
-    public void forgetContainer(String account, String container) {}
   }
 
   @BeforeAll

@@ -3,46 +3,23 @@ package org.martlet.launcher.role;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Place;
-import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
-import org.martlet.common.http.Timeouts;
-import org.martlet.common.kv.KeyValueConfig;
-import org.martlet.common.model.ByteSize;
-import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.peer.Budget;
-import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
@@ -52,227 +29,15 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingFile;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.keymanager.KeyFile;
-import org.martlet.launcher.audit.AuditConfig;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.log.ProcessLog;
 import org.martlet.launcher.where.WhereCommand;
 import picocli.CommandLine;
 
-/// A proxy that encrypts everything, before a storage node that has no key.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class KeylessNodeIT {
-  private static final String BODY = "content";
-  private static final String MD5 = Md5.hex(BODY.getBytes(UTF_8));
-  private static final Duration LONG = Duration.ofMinutes(1);
-  private static final Map<String, String> FILES =
-      Map.of(
-          "cluster.toml",
-          """
-          [cluster]
-          hash_suffix = "of the test"
-          secret = "a secret of the test that is long"
-          ring_directory = "."
-          [[storage_policy]]
-          index = 0
-          name = "gold"
-          default = true
-          [[storage_policy]]
-          index = 1
-          name = "silver"
-          """,
-          "object-server.toml",
-          """
-          server = { host = "%1$s", port = %2$d, drain_grace = "0 s" }
-          devices = { root = "%5$s/devices", mount_check = false }
-          store = { reserve_percent = 0, reserve_hard_percent = 0 }
-          """,
-          "container-server.toml",
-          """
-          server = { host = "%1$s", container_port = %3$d, account_port = %4$d, drain_grace = "0 s" }
-          devices = { root = "%5$s/devices", mount_check = false }
-          requests = { reserve_percent = 0, reserve_hard_percent = 0 }
-          """,
-          "replicator.toml",
-          """
-          replication = { interval = "1 s", requests_per_second = 0, percent_beside_clients = 100 }
-          expirer = { interval = "1 s", grace = "0 s" }
-          account_reaper.interval = "1 s"
-          reconciler.interval = "1 s"
-          lifecycle.interval = "1 s"
-          inventory.interval = "1 s"
-          """,
-          "proxy-server.toml",
-          """
-          listen = { bind_ip = "%1$s", bind_port = 0, drain_grace = "0 s" }
-          backend = { node_timeout = "60 s", post_quorum_timeout = "160 s" }
-          client_api.allow_account_management = true
-          [encryption]
-          key = "file/default"
-          objects = "all"
-          managers.file = { type = "file", path = "keys" }
-          [[tempauth.user]]
-          account = "test"
-          user = "admin"
-          key = "a key of the test"
-          groups = [".admin", ".reseller_admin"]
-          """);
-
-  /// No other test takes ports at this address.
-  private static final String HOST = "127.0.36.1";
-
-  private final Running running = new Running();
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private Path root;
-  private Backends devices;
-  private String url;
-  private String token = "";
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws Exception {
-    root = directory;
-    writeFiles();
-    Cluster cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
-    for (String name : List.of("d0", "d1")) {
-      Path device = Files.createDirectories(root.resolve("devices").resolve(name));
-      DeviceIdentity.create(new RealDisk(), device, cluster.id(), UUID.randomUUID(), 3);
-    }
-    KeyValueConfig memory = new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
-    SharedRuntime runtime =
-        running.add(
-            "runtime",
-            new SharedRuntime(
-                memory,
-                cluster,
-                ProcessLog.quiet(),
-                AuditConfig.DEFAULT.orIn(root.resolve("audit"))));
-    StorageNode.start(root, cluster, runtime, running);
-    url =
-        "http://"
-            + HOST
-            + ":"
-            + ProxyService.start(root.resolve("proxy-server.toml"), cluster, runtime, running)
-                .proxy()
-                .port();
-    InstantSource clock = runtime.clock();
-    Budget unlimited = new Budget(0, 0, () -> 1, clock, Thread::sleep);
-    devices =
-        Backends.over(
-            cluster.view(clock),
-            new CallEnvironment(
-                runtime.client(),
-                cluster.signature(clock),
-                new Timeouts(LONG, LONG, LONG),
-                unlimited),
-            clock);
-    runtime.readiness().started();
-    runtime.readiness().await(LONG);
-    token =
-        request(
-                "GET",
-                "/auth/v1.0",
-                "",
-                "X-Auth-User",
-                "test:admin",
-                "X-Auth-Key",
-                "a key of the test")
-            .headers()
-            .firstValue("X-Auth-Token")
-            .orElseThrow();
-  }
-
-  private void writeFiles() throws IOException {
-    InetAddress host = InetAddress.getByName(HOST);
-    try (ServerSocket objects = new ServerSocket(0, 1, host);
-        ServerSocket containers = new ServerSocket(0, 1, host);
-        ServerSocket accounts = new ServerSocket(0, 1, host)) {
-      for (Map.Entry<String, String> file : FILES.entrySet()) {
-        Files.writeString(
-            root.resolve(file.getKey()),
-            file.getValue()
-                .formatted(
-                    HOST,
-                    objects.getLocalPort(),
-                    containers.getLocalPort(),
-                    accounts.getLocalPort(),
-                    root));
-      }
-      writeRing("object", objects);
-      writeRing("object-1", objects);
-      writeRing("container", containers);
-      writeRing("account", accounts);
-    }
-    KeyFile.create(root.resolve("keys"));
-  }
-
-  /// One replica, and one handoff.
-  private void writeRing(String name, ServerSocket port) throws IOException {
-    List<RingDevice> both =
-        Stream.of(0, 1)
-            .map(
-                id ->
-                    RingDevice.of(new DeviceId(id), 1, id, HOST, port.getLocalPort(), "d" + id, 1))
-            .toList();
-    RingFile.write(
-        root.resolve(name + ".ring.gz"), Ring.of(2, both, new int[][] {{0, 1, 0, 1}}, 1));
-  }
-
-  @AfterAll
-  void stop() {
-    http.close();
-    running.close();
-  }
-
-  private HttpResponse<String> request(
-      String method, String target, String body, String... fields) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + target))
-            .method(method, HttpRequest.BodyPublishers.ofString(body));
-    Headers.of(fields).set("X-Auth-Token", token).forEach(request::header);
-    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
-  }
-
-  private HttpResponse<String> send(String method, Object path, String body, String... fields) {
-    HttpResponse<String> response = request(method, "/v1" + path, body, fields);
-    assertThat(response.statusCode())
-        .as("%s %s: %s", method, path, response.body())
-        .isBetween(200, 204);
-    return response;
-  }
-
-  private String get(Object path) {
-    return send("GET", path, "").body();
-  }
-
-  /// An encrypted object `c/o` in a new account.
-  private Place store(String account, String... fields) throws Exception {
-    send("PUT", "/" + account + "/c", "");
-    Place object = devices.place(ObjectPath.object(account, "c", "o"), 0);
-    send("PUT", object.path(), BODY, fields);
-    assertThat(head(object).attributes().get(Attributes.CRYPTO)).isNotNull();
-    return object;
-  }
-
-  private ObjectHead head(Place object) throws ReplicaFault {
-    return devices.head(object.primaries().getFirst(), object);
-  }
-
-  private static Timestamp now() {
-    return Timestamp.of(Instant.now());
-  }
-
-  /// Stores a setting of the container `c`, as the S3 API would.
-  private void set(String account, String name, String value) throws ReplicaFault {
-    Place container = devices.place(ObjectPath.container(account, "c"));
-    Headers fields = Headers.of("X-Timestamp", now().internal(), name, value);
-    assertThat(devices.ask(container.primaries().getFirst(), container, "POST", fields).status())
-        .isEqualTo(204);
+/// The storage node has no key.
+class KeylessNodeIT extends NodeCase {
+  KeylessNodeIT() {
+    super("");
   }
 
   /// Writes the stored bytes once more, later, to a place where they do not belong.

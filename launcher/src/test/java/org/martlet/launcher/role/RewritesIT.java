@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CyclicBarrier;
@@ -51,12 +50,9 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.container.AccountInfo;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.container.Tags;
 import org.martlet.proxyserver.service.object.Encrypter;
@@ -112,24 +108,6 @@ class RewritesIT {
     public ScopeKey forReading(ScopeKeyId id) {
       return key;
     }
-  }
-
-  private static final class AllExist implements InfoCache {
-    @Override
-    public AccountInfo accountInfo(String account) {
-      return new AccountInfo(AccountInfo.State.PRESENT, 0, 0, 0, new TreeMap<>());
-    }
-
-    @Override
-    public ContainerInfo containerInfo(String account, String container) {
-      return ContainerInfo.of(new Headers());
-    }
-
-    @Override
-    public void forgetAccount(String account) {}
-
-    @Override
-    public void forgetContainer(String account, String container) {}
   }
 
   @BeforeAll
