@@ -76,6 +76,13 @@ public final class ContainerObjects implements SmallObjects {
   }
 
   @Override
+  public void create() throws InterruptedException {
+    if (!containers.info(container).exists()) {
+      containers.putOwn(itself(), container, new Headers(), OptionalInt.empty());
+    }
+  }
+
+  @Override
   public Optional<byte[]> read(String name) throws InterruptedException {
     Found found;
     try {
@@ -128,9 +135,7 @@ public final class ContainerObjects implements SmallObjects {
     if (content.length > maxBytes) {
       throw new Failure(Failure.Kind.TOO_LARGE);
     }
-    if (!containers.info(container).exists()) {
-      containers.putOwn(caller, container, new Headers(), OptionalInt.empty());
-    }
+    create();
     Headers attributes = Headers.of("Content-Type", TYPE);
     until.ifPresent(
         end ->

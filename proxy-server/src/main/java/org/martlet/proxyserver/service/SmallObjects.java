@@ -13,6 +13,9 @@ public interface SmallObjects extends ChangeMarks {
   /// The largest size of one object, unless its container was opened for more.
   int MAX_BYTES = 64 << 10;
 
+  /// Makes the place of the objects, unless it exists. Writes do that by themselves.
+  default void create() throws InterruptedException {}
+
   /// The newest content under a name. It includes all writes and deletions that ended before this
   /// call, through any proxy.
   Optional<byte[]> read(String name) throws InterruptedException;

@@ -6,13 +6,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.martlet.proxyserver.service.container.Failure;
 
 /// Small objects in memory, whose names are ASCII.
 public final class MemorySmallObjects implements SmallObjects {
   public final NavigableMap<String, byte[]> all = new ConcurrentSkipListMap<>();
+
+  /// Names whose rows the listing has lost.
+  public final Set<String> unlisted = new ConcurrentSkipListSet<>();
 
   /// Whether nobody answers.
   public volatile boolean isDown;
@@ -79,6 +84,7 @@ public final class MemorySmallObjects implements SmallObjects {
     check();
     return all.keySet().stream()
         .filter(name -> name.startsWith(prefix) && name.compareTo(after) > 0)
+        .filter(name -> !unlisted.contains(name))
         .limit(limit)
         .toList();
   }

@@ -168,7 +168,7 @@ public final class KeyMaintenance {
       KeyDocument key = stored.document();
       prove(key);
       if (!(key.isErased() && evenIfErased)) {
-        // Without its row, a rewrap would miss it.
+        // Without its row, the watch would miss it.
         return objects.isListed(key.id()) ? Optional.empty() : Optional.of(key);
       }
     } catch (KeyProblem problem) {

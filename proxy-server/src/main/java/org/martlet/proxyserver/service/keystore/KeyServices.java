@@ -63,7 +63,7 @@ public final class KeyServices implements AutoCloseable {
       Environment process) {
     this.config = config;
     this.managers = new Managers(clients, new KeyMeters(process.meters));
-    KeyObjects objects = new KeyObjects(places.keys, places.anyKeys);
+    KeyObjects objects = new KeyObjects(places.keys, places.anyKeys, new KeyIndex(places.state));
     this.roster = new ProxyRoster(places.state, config, process.name, process.clock);
     MasterKeys masters = new MasterKeys(places.state, managers, roster);
     CurrentKeys current =

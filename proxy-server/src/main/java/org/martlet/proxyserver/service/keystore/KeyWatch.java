@@ -106,7 +106,7 @@ public final class KeyWatch {
       isInUse = isInUse || masters.areInUse();
       if (isInUse) {
         FewAtOnce.each(suspects.all(), AT_ONCE, round::unwrap);
-        List<ScopeKeyId> next = objects.ids(after, KEYS_IN_ROUND);
+        List<ScopeKeyId> next = objects.listed(after, KEYS_IN_ROUND);
         after = next.size() < KEYS_IN_ROUND ? "" : next.getLast().text();
         FewAtOnce.each(next, AT_ONCE, round::unwrap);
         masters.roster().announce();

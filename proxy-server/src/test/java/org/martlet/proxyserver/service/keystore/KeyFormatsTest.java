@@ -36,6 +36,8 @@ class KeyFormatsTest extends KeyCase {
         .isEqualTo("078a872f0513b6809cecfce01040c9384f2b6bcb6986d2360a449e0f8899afe9");
     assertThat(Documents.bytes(stored(key).json())).isEqualTo(keys.all.get("aspp1riykuo5"));
     assertThat(KeyDocument.parse("it", keys.all.get("lqpmcmnf9orq")).isErased()).isTrue();
+    keys.unlisted.add("aspp1riykuo5");
+    assertThat(proxy.operator.list("")).hasSize(2);
 
     proxy.one.has(FOREIGN);
     assertFails(KeyFailure.Reason.LOST, () -> proxy.write("AUTH_new"));

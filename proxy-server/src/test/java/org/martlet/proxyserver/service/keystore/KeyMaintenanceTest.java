@@ -7,6 +7,7 @@ import static org.martlet.proxyserver.service.container.KeyFailure.Reason.LOST;
 import static org.martlet.proxyserver.service.container.KeyFailure.Reason.UNAVAILABLE;
 
 import java.net.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,34 @@ class KeyMaintenanceTest extends KeyCase {
     b.reads(ann);
     b.reads(bob);
     assertThat(b.look()).isEmpty();
+  }
+
+  @Test
+  void aRewrapFindsKeysWhoseRowsAreLost() throws Exception {
+    List<ScopeKey> all = new ArrayList<>(List.of(ann, bob));
+    for (int i = 0; i < 2 * KeyMaintenance.PAGE; i++) {
+      all.add(a.write("tenant" + i));
+    }
+    all.stream().skip(10).forEach(key -> keys.unlisted.add(key.id().text()));
+    a.one.has(V1 + V2);
+    a.operator.beginRewrap();
+    var page = a.operator.rewrap("");
+    while (page.size() == KeyMaintenance.PAGE) {
+      page = a.operator.rewrap(page.getLast().id().text());
+    }
+    b.one.has(V2);
+    all.forEach(b::reads);
+  }
+
+  @Test
+  void aKeyThatHasVanishedWithItsRowIsAProblem() throws Exception {
+    keys.all.remove(ann.id().text());
+    for (var results : List.of(b.operator.list(""), b.operator.check(""), b.operator.rewrap(""))) {
+      assertThat(results.stream().flatMap(result -> result.problem().stream()))
+          .singleElement()
+          .asString()
+          .contains(ann.id() + " is missing");
+    }
   }
 
   @Test
@@ -78,7 +107,8 @@ class KeyMaintenanceTest extends KeyCase {
 
   @Test
   void aKeyThatIsStoredAfterTheRewrapHasListedIsNotUsed() throws Exception {
-    keys.all.clear();
+    a.operator.erase("ann", List.of(ann.id()));
+    a.operator.erase("bob", List.of(bob.id()));
     a.one.has(V1 + V2);
     beforeNextKey(() -> assertThat(a.rewrap()).isEmpty());
     assertFails(UNAVAILABLE, () -> b.write("eve"));
@@ -99,7 +129,7 @@ class KeyMaintenanceTest extends KeyCase {
   @Test
   void aRewrapDoesNotUndoAnErasure() throws Exception {
     a.one.has(V1 + V2);
-    keys.all.remove(bob.id().text());
+    a.operator.erase("bob", List.of(bob.id()));
     beforeNextKey(
         () -> keys.all.put(ann.id().text(), Documents.bytes(stored(ann).erased().json())));
     assertThat(a.rewrap()).singleElement().asString().contains("at the same time");
