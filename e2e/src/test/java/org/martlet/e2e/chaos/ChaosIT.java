@@ -10,11 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.e2e.ClassOrder;
 
 /// One round of what `e2e/chaos` does for hours. `mvn verify -Pchaos` for a long one,
 /// `-Dchaos.seed=` for another.
 @Order(3)
+@ResourceLock(ClassOrder.INTERFACES)
 @Tag("long")
 @Tag("chaos")
 class ChaosIT {

@@ -14,14 +14,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.martlet.e2e.ClassOrder;
 import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.openqa.selenium.Keys;
 
 /// A browser at the console of a cluster. All subclasses share both, so each test uses names of its
-/// own. They run alone, for the reason in [ConsoleCase].
-@Isolated
+/// own.
+@ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
+@ResourceLock("the shared browser")
 abstract class AdminCase {
   LocalCluster cluster;
 

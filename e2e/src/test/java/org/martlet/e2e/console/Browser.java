@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.martlet.common.runtime.Waiting;
-import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
@@ -108,7 +107,7 @@ final class Browser implements AutoCloseable {
       return found.get();
     }
     throw new AssertionError(
-        "never true: " + expression + "\n" + driver.findElement(By.tagName("body")).getText());
+        "never true: " + expression + "\n" + run("return document.body.innerText"));
   }
 
   void awaitText(String text) {

@@ -14,15 +14,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.martlet.e2e.ClassOrder;
 import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 
 /// A browser that is signed in at the console of a cluster. Each test uses a container of its own.
-///
-/// Chromium gives up its requests whenever a network interface of the machine comes or goes, as in
-/// `ChaosIT` and `docker/test`. So these classes run alone, after all others.
-@Isolated
+@ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ConsoleCase {
   static final Pattern CONSOLE = Pattern.compile("console +(http://127\\.0\\.0\\.1:\\d+)");

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.martlet.e2e.ClassOrder;
 import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
@@ -27,9 +29,9 @@ import org.martlet.identity.oidc.RealIssuer;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/// Single sign-on with a real OpenID provider. It runs alone, as [ConsoleCase] does.
+/// Single sign-on with a real OpenID provider.
 @Tag("long")
-@Isolated
+@ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SignOnIT {
   private static final String CONFIG =
