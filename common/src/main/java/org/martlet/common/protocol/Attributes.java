@@ -84,6 +84,12 @@ public final class Attributes {
   /// The sealed metadata of an encrypted object.
   public static final String CRYPTO_META = TRANSIENT + "Crypto-Meta";
 
+  /// Marks a record whose body lies in fragments, and describes that body.
+  public static final String CODED = SYSTEM + "Coded";
+
+  /// The storage class of an object, unless it is `STANDARD`.
+  public static final String STORAGE_CLASS = SYSTEM + "Storage-Class";
+
   /// What a POST and a copy do with an attribute.
   public enum Kind {
     /// A POST replaces it. A copy takes it, unless the client replaces the metadata.
