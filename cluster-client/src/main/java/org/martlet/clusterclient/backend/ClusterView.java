@@ -8,6 +8,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 
 /// What any client of the storage servers knows about its cluster.
@@ -22,7 +23,18 @@ public record ClusterView(
     StoragePolicies policies,
     PathHasher hasher,
     BackendSignature signature,
-    Duration reclaimAge) {
+    Duration reclaimAge,
+    ErasureTimes erasureTimes) {
+  /// With the default times for erasure coding.
+  public ClusterView(
+      ClusterRings rings,
+      StoragePolicies policies,
+      PathHasher hasher,
+      BackendSignature signature,
+      Duration reclaimAge) {
+    this(rings, policies, hasher, signature, reclaimAge, ErasureTimes.DEFAULT);
+  }
+
   /// Makes a client that waits in real time.
   ///
   /// @param missed learns about changes of objects that devices missed

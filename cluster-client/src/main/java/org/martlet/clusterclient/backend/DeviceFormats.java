@@ -33,7 +33,7 @@ public final class DeviceFormats {
   /// The oldest format of those that answer in time; empty if none does.
   public OptionalInt oldest() {
     Map<String, RingDevice> devices = new HashMap<>();
-    for (RingHolder ring : rings.objects().values()) {
+    for (RingHolder ring : rings.ofObjectServers().values()) {
       ring.current().devices().forEach(device -> devices.put(BackendNode.key(device), device));
     }
     List<CompletableFuture<Integer>> formats = devices.values().stream().map(this::ask).toList();

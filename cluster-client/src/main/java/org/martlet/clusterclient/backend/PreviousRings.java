@@ -52,7 +52,7 @@ public final class PreviousRings implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_ANSWER = 8 << 20;
 
-  private final Map<String, RingHolder> rings;
+  private final ClusterRings rings;
   private final HttpClient http;
   private final Timeouts timeouts;
   private final InstantSource clock;
@@ -61,7 +61,7 @@ public final class PreviousRings implements AutoCloseable {
   private final JsonMapper json = new JsonMapper();
 
   PreviousRings(ClusterRings rings, HttpClient http, BackendConfig config, InstantSource clock) {
-    this.rings = byName(rings);
+    this.rings = rings;
     this.http = http;
     this.timeouts =
         new Timeouts(config.connectTimeout(), config.nodeTimeout(), config.nodeTimeout());
@@ -78,13 +78,10 @@ public final class PreviousRings implements AutoCloseable {
   }
 
   /// The names under which servers report.
-  private static Map<String, RingHolder> byName(ClusterRings rings) {
-    Map<String, RingHolder> named = new HashMap<>();
+  private Map<String, RingHolder> byName() {
+    Map<String, RingHolder> named = new HashMap<>(rings.ofObjectServers());
     named.put("account", rings.account());
     named.put("container", rings.container());
-    rings
-        .objects()
-        .forEach((policy, ring) -> named.put(policy == 0 ? "object" : "object-" + policy, ring));
     return named;
   }
 
@@ -104,15 +101,16 @@ public final class PreviousRings implements AutoCloseable {
 
   /// Asks the servers once, for every ring that has a previous one.
   void check() {
-    rings.forEach(
-        (name, holder) -> {
-          List<Ring> previous = holder.previous();
-          if (!previous.isEmpty() && hasSettled(name, holder.current(), previous)) {
-            LOG.info("all data of ring {} is in its place", name);
-            holder.settled(previous);
-          }
-        });
-    if (rings.values().stream().allMatch(holder -> holder.previous().isEmpty())) {
+    byName()
+        .forEach(
+            (name, holder) -> {
+              List<Ring> previous = holder.previous();
+              if (!previous.isEmpty() && hasSettled(name, holder.current(), previous)) {
+                LOG.info("all data of ring {} is in its place", name);
+                holder.settled(previous);
+              }
+            });
+    if (byName().values().stream().allMatch(holder -> holder.previous().isEmpty())) {
       silentSince.clear();
     }
   }

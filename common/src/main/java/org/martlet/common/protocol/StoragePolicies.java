@@ -3,12 +3,17 @@ package org.martlet.common.protocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster's storage policies. There is always one with index 0, and exactly one default.
+///
+/// While a process runs, the cluster's record can add policies and change the default: look them
+/// up when they are needed. No policy is ever taken away, or gets another scheme.
+///
+/// - Threads: any.
 public final class StoragePolicies {
-  private final List<StoragePolicy> policies;
-  private final StoragePolicy byDefault;
+  private volatile List<StoragePolicy> policies;
 
   /// @throws IllegalArgumentException if two share an index or a name, or index 0 or the default is
   ///     missing
@@ -27,7 +32,15 @@ public final class StoragePolicies {
     if (policies.stream().filter(StoragePolicy::isDefault).count() != 1) {
       throw new IllegalArgumentException("exactly one storage policy is the default");
     }
-    this.byDefault = policies.stream().filter(StoragePolicy::isDefault).findFirst().orElseThrow();
+    List<String> classes = policies.stream().flatMap(p -> p.storageClass().stream()).toList();
+    if (Set.copyOf(classes).size() != classes.size()) {
+      throw new IllegalArgumentException("two storage policies have the same storage class");
+    }
+  }
+
+  /// Puts other policies in force, for all who share this object. Their rings must be there.
+  public void change(StoragePolicies next) {
+    policies = next.policies;
   }
 
   /// The only policy of a cluster that defines none.
@@ -53,7 +66,12 @@ public final class StoragePolicies {
   }
 
   public StoragePolicy byDefault() {
-    return byDefault;
+    return policies.stream().filter(StoragePolicy::isDefault).findFirst().orElseThrow();
+  }
+
+  /// The policy that a storage class names; none for `STANDARD`.
+  public Optional<StoragePolicy> ofClass(String name) {
+    return policies.stream().filter(p -> p.storageClass().equals(Optional.of(name))).findFirst();
   }
 
   @Override

@@ -38,6 +38,7 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Sha256;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
@@ -110,7 +111,7 @@ public final class Cluster {
     Path directory =
         clusterFile.toAbsolutePath().resolveSibling(config.common().ringDirectory()).normalize();
     List<String> names = new ArrayList<>(List.of(ACCOUNT, CONTAINER));
-    config.policies().all().stream().map(StoragePolicy::ringName).forEach(names::add);
+    config.policies().all().forEach(policy -> names.addAll(policy.ringNames()));
     Map<String, Path> files = new TreeMap<>();
     names.forEach(name -> files.put(name, directory.resolve(name + ".ring.gz")));
     return files;
@@ -290,16 +291,36 @@ public final class Cluster {
     return ring(policy.ringName());
   }
 
+  /// The ring of the bodies that lie apart from their records: the policy's fragment ring, or its
+  /// object ring if it is replicated.
+  public RingHolder bodyRing(StoragePolicy policy) {
+    return ring(policy.bodyRingName());
+  }
+
+  /// The object rings and fragment rings of all policies.
+  public List<RingHolder> objectServerRings() {
+    return policies().all().stream().flatMap(p -> p.ringNames().stream()).map(this::ring).toList();
+  }
+
+  public ErasureTimes erasureTimes() {
+    return config.erasure();
+  }
+
   /// The cluster as the clients of its storage servers see it: proxies and background services.
   public ClusterView view(InstantSource clock) {
     Map<Integer, RingHolder> objects = new HashMap<>();
     policies().all().forEach(policy -> objects.put(policy.index(), objectRing(policy)));
+    Map<Integer, RingHolder> fragments = new HashMap<>();
+    policies().all().stream()
+        .filter(policy -> policy.erasure().isPresent())
+        .forEach(policy -> fragments.put(policy.index(), bodyRing(policy)));
     return new ClusterView(
-        new ClusterRings(accountRing(), containerRing(), objects),
+        new ClusterRings(accountRing(), containerRing(), objects, fragments),
         policies(),
         hasher(),
         signature(clock),
-        reclaimAge());
+        reclaimAge(),
+        erasureTimes());
   }
 
   private RingHolder ring(String name) {

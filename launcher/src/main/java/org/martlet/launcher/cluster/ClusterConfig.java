@@ -9,10 +9,13 @@ import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.HostKeys;
 import org.martlet.common.config.Secret;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.tls.ClientTlsConfig;
@@ -24,6 +27,7 @@ import org.martlet.launcher.log.LogConfig;
 /// @param common the values that must be the same everywhere
 /// @param tls how to connect to servers
 /// @param policies at least one
+/// @param erasure when fragments may be removed
 /// @param log the log settings of each process
 /// @param audit the audit log of each process
 /// @param health when servers and devices count as well
@@ -33,6 +37,7 @@ public record ClusterConfig(
     Common common,
     ClientTlsConfig tls,
     StoragePolicies policies,
+    ErasureTimes erasure,
     LogConfig log,
     AuditConfig audit,
     HealthConfig health,
@@ -40,7 +45,8 @@ public record ClusterConfig(
     List<EventReceiver> eventReceivers) {
 
   ClusterConfig with(Common other) {
-    return new ClusterConfig(other, tls, policies, log, audit, health, reclaimAge, eventReceivers);
+    return new ClusterConfig(
+        other, tls, policies, erasure, log, audit, health, reclaimAge, eventReceivers);
   }
 
   /// Reads the root of the file.
@@ -54,6 +60,7 @@ public record ClusterConfig(
         policies.isEmpty()
             ? StoragePolicies.single(common.consistency())
             : new StoragePolicies(policies),
+        root.table("erasure", ClusterConfig::erasure),
         root.table("log", LogConfig::read),
         root.table("audit", AuditConfig::read),
         root.table("health", HealthConfig::read),
@@ -62,12 +69,25 @@ public record ClusterConfig(
   }
 
   private static StoragePolicy policy(ConfigTable table, Consistency otherwise) {
+    Optional<Scheme> scheme = table.optionalText("erasure").map(Scheme::parse);
+    ByteSize usual = new ByteSize(StoragePolicy.usualReplicateBelow(scheme));
     return new StoragePolicy(
         table.integer("index", 0, 0, 9999),
         table.text("name", "Policy-0"),
         table.bool("default", false),
         table.bool("deprecated", false),
-        table.choice("consistency", otherwise));
+        table.choice("consistency", otherwise),
+        scheme,
+        table.optionalText("storage_class"),
+        table.size("replicate_below", usual).bytes());
+  }
+
+  private static ErasureTimes erasure(ConfigTable table) {
+    ErasureTimes usual = ErasureTimes.DEFAULT;
+    return new ErasureTimes(
+        table.duration("commit_window", usual.commitWindow()),
+        table.duration("grace", usual.grace()),
+        table.duration("sweep_interval", usual.sweepInterval()));
   }
 
   /// The table `[cluster]`.

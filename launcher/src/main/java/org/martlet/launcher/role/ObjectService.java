@@ -63,8 +63,7 @@ final class ObjectService implements AutoCloseable {
       throws IOException {
     DeviceDirectories.check(config.devices());
     LocalDevices here = new LocalDevices(config.http().host(), config.http().port());
-    Addressee addressee =
-        new Addressee(here, cluster.policies().all().stream().map(cluster::objectRing).toList());
+    Addressee addressee = new Addressee(here, cluster.objectServerRings());
     addressee.follow(runtime.lookups());
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
     ObjectServer server =
@@ -135,7 +134,8 @@ final class ObjectService implements AutoCloseable {
         cluster.policies(),
         cluster.signature(runtime.clock()),
         container -> containerReplicas(cluster.containerRing().current(), hasher, container),
-        new LocalRings(cluster, local));
+        new LocalRings(cluster, local),
+        cluster.erasureTimes());
   }
 
   /// The roles of the local devices, by the cluster's rings.
@@ -146,6 +146,16 @@ final class ObjectService implements AutoCloseable {
           .policies()
           .find(policy)
           .map(found -> cluster.objectRing(found).current())
+          .map(ring -> ObjectService.replica(ring, hash, device, local))
+          .orElse(OptionalInt.empty());
+    }
+
+    @Override
+    public OptionalInt fragment(int policy, ObjectHash hash, String device) {
+      return cluster
+          .policies()
+          .find(policy)
+          .map(found -> cluster.bodyRing(found).current())
           .map(ring -> ObjectService.replica(ring, hash, device, local))
           .orElse(OptionalInt.empty());
     }
@@ -210,8 +220,8 @@ final class ObjectService implements AutoCloseable {
 
   /// The largest part power of all object rings.
   static int partPower(Cluster cluster) {
-    return cluster.policies().all().stream()
-        .mapToInt(policy -> cluster.objectRing(policy).current().partPower())
+    return cluster.objectServerRings().stream()
+        .mapToInt(ring -> ring.current().partPower())
         .max()
         .orElse(0);
   }

@@ -2,6 +2,7 @@ package org.martlet.objectserver.server;
 
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.objectserver.outbox.ContainerRing;
 import org.martlet.objectserver.server.device.ObjectRings;
@@ -14,4 +15,15 @@ public record ObjectClusterView(
     StoragePolicies policies,
     BackendSignature signature,
     ContainerRing containers,
-    ObjectRings objects) {}
+    ObjectRings objects,
+    ErasureTimes erasureTimes) {
+  /// With the default times for erasure coding.
+  public ObjectClusterView(
+      PathHasher hasher,
+      StoragePolicies policies,
+      BackendSignature signature,
+      ContainerRing containers,
+      ObjectRings objects) {
+    this(hasher, policies, signature, containers, objects, ErasureTimes.DEFAULT);
+  }
+}

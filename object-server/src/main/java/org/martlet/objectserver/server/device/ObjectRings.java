@@ -11,6 +11,12 @@ public interface ObjectRings {
   /// primary of the object, or if the policy has no ring. Quick; any thread.
   OptionalInt replica(int policy, ObjectHash hash, String device);
 
+  /// The index of the fragment that a device of this server should have, by the policy's body ring;
+  /// empty if it is not a primary there. Quick; any thread.
+  default OptionalInt fragment(int policy, ObjectHash hash, String device) {
+    return replica(policy, hash, device);
+  }
+
   /// The targets of a replica's listing updates. Quick; any thread.
   default DueTargets targets(int policy, int replica) {
     return DueTargets.of(replica);

@@ -1,0 +1,25 @@
+package org.martlet.common.protocol;
+
+import java.time.Duration;
+
+/// The table `[erasure]` of `cluster.toml`: when fragments that no record names may be removed.
+///
+/// @param commitWindow how long after the end of an upload its record can be written
+/// @param grace the time between the two denials after which a fragment goes
+/// @param sweepInterval how often a device looks at all its fragments
+public record ErasureTimes(Duration commitWindow, Duration grace, Duration sweepInterval) {
+  public static final ErasureTimes DEFAULT =
+      new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofDays(1));
+
+  public ErasureTimes {
+    check("commit_window", commitWindow);
+    check("grace", grace);
+    check("sweep_interval", sweepInterval);
+  }
+
+  private static void check(String key, Duration time) {
+    if (!time.isPositive() || time.compareTo(Duration.ofDays(365)) > 0) {
+      throw new IllegalArgumentException(key + " must be more than 0, and at most 365 d");
+    }
+  }
+}
