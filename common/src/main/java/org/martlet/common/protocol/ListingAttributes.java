@@ -20,6 +20,10 @@ public final class ListingAttributes {
   /// Which of these two headers set it.
   public static final String ARCHIVE_MODE = CONTAINER + "Versions-Mode";
 
+  /// The index of the storage policy to which a container was changed in place. Its records stay in
+  /// the policy with which it was created.
+  public static final String BODY_POLICY = CONTAINER + "Body-Policy";
+
   public static final String OBJECT_LOCK = CONTAINER + "Object-Lock";
   public static final String LIFECYCLE = CONTAINER + "Lifecycle";
   public static final String EVENT_RULES = CONTAINER + "Event-Rules";

@@ -79,6 +79,13 @@ public record ContainerInfo(
         new ListingHead(204, answer).deleted());
   }
 
+  /// The index of the storage policy for bodies without a storage class. It differs from [#policy]
+  /// after a change in place.
+  public int bodyPolicy() {
+    String changed = header(ListingAttributes.BODY_POLICY);
+    return changed == null ? policy : (int) number(changed);
+  }
+
   /// Whether the container with those earlier facts has been deleted since.
   public boolean isAfterDeletionOf(ContainerInfo earlier) {
     return !exists || life.isAfter(earlier.life);
