@@ -27,8 +27,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /// With variables for the start script, for this start only.
-  public static LocalCluster up(Path data, Map<String, String> environment) {
-    return new LocalCluster(data, launch(data, environment));
+  public static LocalCluster up(Path data, Map<String, String> environment, String... options) {
+    return new LocalCluster(data, launch(data, environment, options));
   }
 
   /// Without [MartletProcess#UNHURRIED].

@@ -4,6 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.model.ByteSize;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.launcher.machine.KeyFileAdvice;
 import org.martlet.proxyserver.auth.TempAuthUser;
 
@@ -57,6 +60,7 @@ final class Banner {
           log       %5$s%14$s%7$s
         """;
     return (head
+            + identity.erasure().map(Banner::policies).orElse("")
             + (users.stream().anyMatch(Banner::isSample) ? samples : own)
             + "\nCtrl-C drains and stops; the data stays.\n")
         .formatted(
@@ -80,6 +84,14 @@ final class Banner {
             keyFile
                 .map(file -> "\n  key file  " + KeyFileAdvice.about(file, List.of()))
                 .orElse(""));
+  }
+
+  private static String policies(Scheme scheme) {
+    return """
+      policies  erasure (the default): %s erasure coding from %s on; storage class STANDARD_IA
+                replicated: whole replicas; storage class REPLICATED
+    """
+        .formatted(scheme, new ByteSize(StoragePolicy.usualReplicateBelow(Optional.of(scheme))));
   }
 
   private static boolean isSample(TempAuthUser user) {

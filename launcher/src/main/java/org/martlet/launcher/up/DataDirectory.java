@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
 import org.martlet.launcher.terminal.UserMistake;
@@ -46,8 +48,10 @@ final class DataDirectory implements AutoCloseable {
   /// @param clusterId made once
   /// @param devices the number of storage devices at its creation
   /// @param replicas the number of copies at its creation
+  /// @param erasure the scheme of policy 0
   /// @param guarded false if an older release made it, which let other machines use sample keys
-  record Identity(UUID clusterId, int devices, int replicas, boolean guarded) {}
+  record Identity(
+      UUID clusterId, int devices, int replicas, Optional<Scheme> erasure, boolean guarded) {}
 
   /// Opens the directory, or creates one with the devices and replicas in the options.
   ///
@@ -76,7 +80,15 @@ final class DataDirectory implements AutoCloseable {
     Identity identity =
         exists
             ? read(file)
-            : new Identity(UUID.randomUUID(), options.devices(), options.replicas(), true);
+            : new Identity(
+                UUID.randomUUID(), options.devices(), options.replicas(), options.erasure(), true);
+    if (options.erasure().isPresent() && !options.erasure().equals(identity.erasure())) {
+      throw new UserMistake(
+          "--erasure only applies to a new cluster, and the one in %s has %s. Leave the option out, or use another --data directory"
+              .formatted(
+                  options.data(),
+                  identity.erasure().map(Scheme::toString).orElse("no erasure coding")));
+    }
     DataDirectory directory = new DataDirectory(root, identity, !exists, lock);
     for (Path part : List.of(directory.etc(), directory.rings(), directory.logs())) {
       Files.createDirectories(part);
@@ -135,6 +147,7 @@ final class DataDirectory implements AutoCloseable {
           UUID.fromString(json.path("cluster_id").asString("")),
           json.path("devices").asInt(0),
           json.path("replicas").asInt(0),
+          Optional.ofNullable(json.get("erasure")).map(text -> Scheme.parse(text.asString(""))),
           json.path("guarded").asBoolean(false));
     } catch (IllegalArgumentException e) {
       throw new UserMistake(file + " is damaged: " + e.getMessage(), e);
@@ -149,6 +162,7 @@ final class DataDirectory implements AutoCloseable {
     json.put("cluster_id", identity.clusterId().toString());
     json.put("devices", identity.devices());
     json.put("replicas", identity.replicas());
+    identity.erasure().ifPresent(scheme -> json.put("erasure", scheme.toString()));
     json.put("guarded", identity.guarded());
     byte[] text = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
     AtomicFile.write(root.resolve("martlet.json"), out -> out.write(text));

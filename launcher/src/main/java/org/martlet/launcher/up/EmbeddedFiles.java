@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.cluster.NewSecret;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// depend on the rings, and are written at every start.
 final class EmbeddedFiles {
   private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final String POLICIES = "\n# The policies of --erasure. Never change a scheme.\n";
 
   private final DataDirectory directory;
 
@@ -31,6 +33,9 @@ final class EmbeddedFiles {
   /// Writes the missing files.
   void write(EmbeddedRings rings) throws IOException {
     writeOnce("cluster.toml", cluster());
+    if (directory.created()) {
+      writePolicies();
+    }
     Path keys = directory.root().resolve(Home.KEY_FILE);
     if (!Files.exists(proxyFile()) && !Files.exists(keys)) {
       Files.createDirectories(keys.resolveSibling(""));
@@ -39,6 +44,34 @@ final class EmbeddedFiles {
     writeOnce("proxy-server.toml", PROXY + "\n" + HomeEncryption.FIRST_SETTINGS);
     write(directory.etc().resolve("object-server.toml"), objects(rings));
     write(directory.etc().resolve("container-server.toml"), listings(rings));
+  }
+
+  /// A first start that failed may have written others.
+  private void writePolicies() throws IOException {
+    String text = Files.readString(clusterFile());
+    int begin = text.indexOf(POLICIES);
+    write(
+        clusterFile(),
+        (begin < 0 ? text : text.substring(0, begin))
+            + directory.identity().erasure().map(EmbeddedFiles::policies).orElse(""));
+  }
+
+  private static String policies(Scheme scheme) {
+    return POLICIES
+        + """
+    [[storage_policy]]
+    index = 0
+    name = "erasure"
+    default = true
+    erasure = "%s"
+    storage_class = "STANDARD_IA"
+
+    [[storage_policy]]
+    index = 1
+    name = "replicated"
+    storage_class = "REPLICATED"
+    """
+            .formatted(scheme);
   }
 
   private String objects(EmbeddedRings rings) {

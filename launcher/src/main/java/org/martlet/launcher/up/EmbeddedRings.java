@@ -6,6 +6,8 @@ import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.terminal.UserMistake;
@@ -55,41 +57,51 @@ final class EmbeddedRings {
   void prepare(InstantSource clock) throws IOException {
     try {
       for (Kind kind : Kind.values()) {
-        try (BuilderFile file =
-            BuilderFile.open(directory.rings().resolve(kind.ring + ".builder"))) {
-          prepare(kind, file, clock);
-        }
+        prepare(kind, kind.ring, directory.identity().replicas(), clock);
+      }
+      Optional<Scheme> erasure = directory.identity().erasure();
+      if (erasure.isPresent()) {
+        prepare(Kind.OBJECT, "fragments", erasure.get().fragments(), clock);
+        prepare(Kind.OBJECT, "object-1", directory.identity().replicas(), clock);
       }
     } catch (RingBuilderException e) {
       throw new UserMistake("the rings in " + directory.rings() + ": " + e.getMessage(), e);
     }
   }
 
-  private void prepare(Kind kind, BuilderFile file, InstantSource clock)
+  private void prepare(Kind kind, String ring, int replicas, InstantSource clock)
       throws IOException, RingBuilderException {
-    // The rings of a failed first start may have been made for other options.
-    boolean exists = file.exists() && !directory.created();
-    RingBuilder builder = exists ? file.load() : create(kind, clock);
-    int port = exists ? claims.claim(portOf(builder)) : portOf(builder);
-    boolean move = port != portOf(builder);
-    if (move) {
-      movePort(builder, port);
+    try (BuilderFile file = BuilderFile.open(directory.rings().resolve(ring + ".builder"))) {
+      // The rings of a failed first start may have been made for other options.
+      boolean exists = file.exists() && !directory.created();
+      RingBuilder builder = exists ? file.load() : create(kind, replicas, clock);
+      int port = claim(kind, portOf(builder));
+      boolean move = port != portOf(builder);
+      if (move) {
+        movePort(builder, port);
+      }
+      if (!exists || move || !Files.exists(file.ringPath())) {
+        file.saveWithRing(builder);
+      }
     }
-    if (!exists || move || !Files.exists(file.ringPath())) {
-      file.saveWithRing(builder);
+  }
+
+  /// All rings of a kind have the same port.
+  private int claim(Kind kind, int preferred) throws IOException {
+    if (!ports.containsKey(kind)) {
+      ports.put(kind, claims.claim(preferred));
     }
-    ports.put(kind, port);
+    return port(kind);
   }
 
   int port(Kind kind) {
     return ports.getOrDefault(kind, kind.usualPort);
   }
 
-  private RingBuilder create(Kind kind, InstantSource clock)
+  private RingBuilder create(Kind kind, int replicas, InstantSource clock)
       throws IOException, RingBuilderException {
-    RingBuilder builder =
-        RingBuilder.create(UpOptions.PART_POWER, directory.identity().replicas(), MIN_PART_HOURS);
-    int port = claims.claim(usualPorts ? kind.usualPort : 0);
+    RingBuilder builder = RingBuilder.create(UpOptions.PART_POWER, replicas, MIN_PART_HOURS);
+    int port = claim(kind, usualPorts ? kind.usualPort : 0);
     List<String> names = directory.deviceNames();
     for (int i = 0; i < names.size(); i++) {
       builder.add(RingDevice.of(new DeviceId(i), REGION, i + 1, HOST, port, names.get(i), WEIGHT));

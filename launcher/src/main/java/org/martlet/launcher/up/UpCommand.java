@@ -2,10 +2,13 @@ package org.martlet.launcher.up;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.terminal.SchemeOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -66,6 +69,16 @@ public final class UpCommand implements Callable<Integer> {
   private @Nullable Integer wantedReplicas;
 
   @Option(
+      names = "--erasure",
+      paramLabel = "K+M",
+      converter = SchemeOption.class,
+      description = {
+        "Erasure coding in a new cluster, such as 4+2: K data and M parity fragments.",
+        "It gets at least K+M devices, and a replicated policy beside this one."
+      })
+  private @Nullable Scheme erasure;
+
+  @Option(
       names = "--tls",
       description = {
         "Clients connect over HTTPS. The command makes a certificate and prints the file that they"
@@ -90,15 +103,38 @@ public final class UpCommand implements Callable<Integer> {
   public Integer call() {
     check(port >= 0 && port <= 65_535, "--port is not in 0..65535: " + port);
     check(devices >= 1 && devices <= MAX_DEVICES, "--devices is not in 1.." + MAX_DEVICES);
-    int replicas = wantedReplicas == null ? Math.min(USUAL_REPLICAS, devices) : wantedReplicas;
-    check(replicas >= 1 && replicas <= devices, "--replicas is not in 1.." + devices);
     ParseResult given = spec.commandLine().getParseResult();
+    int fragments = erasure == null ? 1 : erasure.fragments();
+    int least = erasure == null ? 1 : erasure.parity() + 1;
+    if (!given.hasMatchedOption("--devices")) {
+      devices = Math.max(devices, fragments);
+    }
+    check(
+        devices >= fragments,
+        "--erasure %s needs --devices %d or more: one for each fragment"
+            .formatted(erasure, fragments));
+    int replicas =
+        wantedReplicas == null ? Math.clamp(USUAL_REPLICAS, least, devices) : wantedReplicas;
+    check(replicas >= 1 && replicas <= devices, "--replicas is not in 1.." + devices);
+    check(
+        replicas >= least,
+        "--erasure %s needs --replicas %d or more, so that records last as long as their bodies"
+            .formatted(erasure, least));
     List<String> chosen =
         Stream.of("--devices", "--replicas").filter(given::hasMatchedOption).toList();
     Logging.quiet();
     new EmbeddedCluster(
             new UpOptions(
-                data, address, port, devices, replicas, tls, chosen, stopWhenReady, train),
+                data,
+                address,
+                port,
+                devices,
+                replicas,
+                Optional.ofNullable(erasure),
+                tls,
+                chosen,
+                stopWhenReady,
+                train),
             spec.commandLine().getOut())
         .run();
     return 0;

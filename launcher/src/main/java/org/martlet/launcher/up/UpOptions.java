@@ -2,6 +2,8 @@ package org.martlet.launcher.up;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.martlet.common.erasure.Scheme;
 
 /// The user's options for an embedded cluster.
 ///
@@ -10,6 +12,7 @@ import java.util.List;
 /// @param port the proxy's port; 0 for any free one
 /// @param devices the number of storage devices in a new cluster
 /// @param replicas the number of copies in a new cluster
+/// @param erasure the scheme of the default policy in a new cluster
 /// @param tls whether clients connect over TLS
 /// @param chosen those of the two options `devices` and `replicas` that the user gave
 /// @param stopWhenReady whether to stop as soon as it serves
@@ -20,6 +23,7 @@ public record UpOptions(
     int port,
     int devices,
     int replicas,
+    Optional<Scheme> erasure,
     boolean tls,
     List<String> chosen,
     boolean stopWhenReady,

@@ -18,7 +18,7 @@ class BannerTest {
             "http://127.0.0.1:8090",
             Optional.empty(),
             List.of(new TempAuthUser("photos", "ann", "her own", List.of(".admin"), "")),
-            new DataDirectory.Identity(UUID.randomUUID(), 1, 1, true),
+            new DataDirectory.Identity(UUID.randomUUID(), 1, 1, Optional.empty(), true),
             Path.of("data"),
             Path.of("log"),
             Optional.of(Path.of("lost")));

@@ -4,16 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class UpOptionsTest {
   private static final DataDirectory.Identity FOUR =
-      new DataDirectory.Identity(UUID.randomUUID(), 4, 3, true);
+      new DataDirectory.Identity(UUID.randomUUID(), 4, 3, Optional.empty(), true);
 
   private static String ignored(int devices, String... chosen) {
     return new UpOptions(
-            Path.of("data"), "127.0.0.1", 0, devices, 3, false, List.of(chosen), false, false)
+            Path.of("data"),
+            "127.0.0.1",
+            0,
+            devices,
+            3,
+            Optional.empty(),
+            false,
+            List.of(chosen),
+            false,
+            false)
         .ignoredBy(FOUR);
   }
 
