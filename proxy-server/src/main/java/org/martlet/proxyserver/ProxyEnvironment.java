@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.audit.AuditSearch;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.server.ServerTls;
@@ -19,6 +20,7 @@ import org.martlet.common.runtime.TimestampSource;
 /// @param client for requests to storage servers
 /// @param clock the present time
 /// @param timestamps the only source of timestamps in this process
+/// @param codecs for erasure coding
 /// @param meters receives the proxy's metrics
 /// @param audit receives changes, log-ins and refusals
 /// @param auditSearch finds them again, with those of other processes
@@ -31,6 +33,7 @@ public record ProxyEnvironment(
     HttpClient client,
     InstantSource clock,
     TimestampSource timestamps,
+    Codecs codecs,
     MeterRegistry meters,
     AuditLog audit,
     AuditSearch auditSearch,
@@ -38,6 +41,6 @@ public record ProxyEnvironment(
     String version,
     UnaryOperator<HttpHandler> front) {
   ServiceEnvironment services() {
-    return new ServiceEnvironment(client, clock, timestamps, meters);
+    return new ServiceEnvironment(client, clock, timestamps, codecs, meters);
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.proxyserver;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.runtime.TimestampSource;
 
@@ -10,6 +11,11 @@ import org.martlet.common.runtime.TimestampSource;
 /// @param client for requests to storage servers
 /// @param clock the present time
 /// @param timestamps the only source of timestamps in this process
+/// @param codecs for erasure coding
 /// @param meters receives the services' metrics
 public record ServiceEnvironment(
-    HttpClient client, InstantSource clock, TimestampSource timestamps, MeterRegistry meters) {}
+    HttpClient client,
+    InstantSource clock,
+    TimestampSource timestamps,
+    Codecs codecs,
+    MeterRegistry meters) {}

@@ -23,6 +23,7 @@ import org.martlet.proxyserver.service.container.BucketNames;
 import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
+import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.hashes.OpenedPages;
 import org.martlet.proxyserver.service.keystore.KeyServices;
@@ -46,6 +47,7 @@ record Services(
     BucketNames names,
     OwnObjects own,
     Backfill backfill,
+    PolicyChanges policyChanges,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
     Set<String> eventReceivers) {
@@ -67,6 +69,7 @@ record Services(
             Thread::sleep);
     CachedInfo cache = config.cache().over(leased);
     ListingServers listingServers = new CurrentListings(leased, cache);
+    PolicyChanges policyChanges = PolicyChanges.NONE;
     Accounts accounts =
         new Accounts(
             listingServers,
@@ -125,6 +128,7 @@ record Services(
         names,
         own,
         backfill(storage, cache, layers, own),
+        policyChanges,
         keys,
         encryption,
         cluster.eventReceivers());

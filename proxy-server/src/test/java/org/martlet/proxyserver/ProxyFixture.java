@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.common.config.ConfigReader;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.client.HttpClientConfig;
 import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.HealthPage;
@@ -128,6 +129,7 @@ final class ProxyFixture implements AutoCloseable {
                 backend,
                 clock,
                 new TimestampSource(clock),
+                Codecs.scalar(),
                 new SimpleMeterRegistry(),
                 entry -> audited.add(entry.fields()),
                 query -> Optional.of(Map.of("entries", List.copyOf(audited))),

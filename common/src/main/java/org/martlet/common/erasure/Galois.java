@@ -28,6 +28,11 @@ final class Galois {
     return PRODUCTS[a][b] & 0xff;
   }
 
+  /// a·b for every b. The caller must not change it.
+  static byte[] multiples(int a) {
+    return PRODUCTS[a];
+  }
+
   /// @param a not zero
   static int inverse(int a) {
     return INVERSES[a];

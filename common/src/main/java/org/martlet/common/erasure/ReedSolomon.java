@@ -2,6 +2,7 @@ package org.martlet.common.erasure;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// The Reed-Solomon code of one scheme, with ISA-L's Cauchy matrix. Thread-safe.
@@ -11,9 +12,11 @@ import java.util.stream.IntStream;
 /// fragments, so any range of the fragments can be coded, in pieces of any length.
 public final class ReedSolomon {
   private final Scheme scheme;
+  private final Supplier<Kernel> kernels;
   private final Decoder encoder;
 
-  ReedSolomon(Scheme scheme) {
+  ReedSolomon(Scheme scheme, Supplier<Kernel> kernels) {
+    this.kernels = kernels;
     this.scheme = scheme;
     this.encoder =
         new Decoder(generator(IntStream.range(scheme.data(), scheme.fragments()).toArray()));
@@ -61,26 +64,55 @@ public final class ReedSolomon {
   }
 
   /// Computes certain fragments from certain others. Thread-safe.
-  public static final class Decoder {
+  public final class Decoder {
+    /// A column of zeros makes the number of columns even.
     private final Matrix matrix;
 
     private Decoder(Matrix matrix) {
-      this.matrix = matrix;
+      this.matrix =
+          new Matrix(
+              matrix.rows(),
+              Math.ceilDiv(matrix.columns(), 2) * 2,
+              (row, column) -> column < matrix.columns() ? matrix.at(row, column) : 0);
     }
 
     /// Computes `length` bytes of each wanted fragment. Both arrays are in the order of the
     /// indexes that [ReedSolomon#decoder] got.
     public void decode(ByteBuffer[] present, ByteBuffer[] wanted, int length) {
-      check(present, matrix.columns(), length);
+      check(present, scheme.data(), length);
       check(wanted, matrix.rows(), length);
-      for (int row = 0; row < wanted.length; row++) {
-        for (int i = 0; i < length; i++) {
-          int sum = 0;
-          for (int column = 0; column < present.length; column++) {
-            ByteBuffer in = present[column];
-            sum ^= Galois.times(matrix.at(row, column), in.get(in.position() + i) & 0xff);
+      Kernel kernel = kernels.get();
+      byte[] s = new byte[Kernel.TILE];
+      byte[] t = new byte[Kernel.TILE];
+      byte[][] sums = new byte[wanted.length][Kernel.TILE];
+      for (int done = 0; done < length; ) {
+        int count = Math.min(Kernel.TILE, length - done);
+        for (int column = 0; column < present.length; column += 2) {
+          present[column].get(present[column].position() + done, s, 0, count);
+          if (column + 1 < present.length) {
+            present[column + 1].get(present[column + 1].position() + done, t, 0, count);
           }
-          wanted[row].put(wanted[row].position() + i, (byte) sum);
+          add(kernel, column, s, t, sums);
+        }
+        for (int row = 0; row < wanted.length; row++) {
+          wanted[row].put(wanted[row].position() + done, sums[row], 0, count);
+          Arrays.fill(sums[row], (byte) 0);
+        }
+        done += count;
+      }
+    }
+
+    /// Adds what the tiles of this column and the next give to each row.
+    private void add(Kernel kernel, int column, byte[] s, byte[] t, byte[][] sums) {
+      for (int row = 0; row < sums.length; row += 2) {
+        int a = matrix.at(row, column);
+        int b = matrix.at(row, column + 1);
+        if (row + 1 < sums.length) {
+          int c = matrix.at(row + 1, column);
+          int d = matrix.at(row + 1, column + 1);
+          kernel.addToTwo(s, t, a, b, sums[row], c, d, sums[row + 1]);
+        } else {
+          kernel.addToOne(s, t, a, b, sums[row]);
         }
       }
     }

@@ -80,6 +80,7 @@ public final class ProxyService {
                 runtime.client(),
                 runtime.clock(),
                 runtime.timestamps(),
+                runtime.codecs(),
                 runtime.metrics().registry(),
                 runtime.audit(),
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
@@ -105,6 +106,7 @@ public final class ProxyService {
             runtime.client(),
             runtime.clock(),
             runtime.timestamps(),
+            runtime.codecs(),
             // A proxy in the same process has metrics of these names.
             new SimpleMeterRegistry()));
   }

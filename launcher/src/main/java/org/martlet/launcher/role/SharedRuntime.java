@@ -19,6 +19,7 @@ import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
@@ -61,6 +62,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final TimestampSource timestamps = new TimestampSource(clock);
   private final Metrics metrics = new Metrics().withJvm().withVersion(Version.text());
   private final Disk disk = new RealDisk();
+  private final Codecs codecs = Codecs.fastest();
   private final EventLoops loops;
   private final LocalClient client;
   private final KeyValueEngine databases;
@@ -147,6 +149,10 @@ public final class SharedRuntime implements AutoCloseable {
 
   public Metrics metrics() {
     return metrics;
+  }
+
+  public Codecs codecs() {
+    return codecs;
   }
 
   public Disk disk() {
@@ -278,6 +284,7 @@ public final class SharedRuntime implements AutoCloseable {
   public void close() {
     following.close();
     layout.close();
+    codecs.close();
     timer.shutdownNow();
     lookups.shutdownNow();
     files.shutdownNow();

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.martlet.common.runtime.VectorApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +45,7 @@ final class Md5Trial {
   /// Completes with [VectorMd5] when that has passed; otherwise never.
   static CompletableFuture<Md5Kernel> start(Executor threads) {
     CompletableFuture<Md5Kernel> chosen = new CompletableFuture<>();
-    // Without its second compiler, the JVM calls itself so.
-    if (!System.getProperty("java.vm.info", "").contains("emulated-client")) {
+    if (VectorApi.canBeFast()) {
       threads.execute(
           () ->
               vectorKernel()
@@ -55,19 +55,8 @@ final class Md5Trial {
     return chosen;
   }
 
-  /// Loads the module of the Vector API now: as a flag, it would slow down every start of every
-  /// command, and print a warning. The launcher's manifest exports the package for this.
   static Optional<Md5Kernel> vectorKernel() {
-    try {
-      Class.forName("jdk.internal.module.Modules")
-          .getMethod("loadModule", String.class)
-          .invoke(null, "jdk.incubator.vector");
-      return Optional.of(VectorMd5.create());
-    } catch (ReflectiveOperationException | LinkageError e) {
-      LOG.info(
-          "uploads use the JDK's MD5: this Java has no Vector API for them ({})", e.toString());
-      return Optional.empty();
-    }
+    return VectorApi.load("MD5", () -> VectorMd5.create());
   }
 
   private boolean passes() {
