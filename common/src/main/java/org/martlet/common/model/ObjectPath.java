@@ -37,6 +37,17 @@ public record ObjectPath(String account, @Nullable String container, @Nullable S
     return new ObjectPath(account, container, object);
   }
 
+  /// The opposite of [#toString], for an object.
+  ///
+  /// @throws IllegalArgumentException if it is not `/account/container/object`
+  public static ObjectPath parseObject(String text) {
+    String[] names = text.split("/", 4);
+    if (names.length != 4 || !names[0].isEmpty()) {
+      throw new IllegalArgumentException("not /account/container/object");
+    }
+    return object(names[1], names[2], names[3]);
+  }
+
   private static void check(String what, String name, boolean slashAllowed) {
     if (name.isEmpty()) {
       throw new IllegalArgumentException(what + " name is empty");

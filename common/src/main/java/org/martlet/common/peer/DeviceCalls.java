@@ -99,18 +99,28 @@ public final class DeviceCalls {
 
   private Response sendPaid(long bytes, String method, String pathAndQuery, Body body)
       throws ReplicaFault {
+    return send(bytes, new Request(method, "/" + device + pathAndQuery, new Headers(), body));
+  }
+
+  /// The device's name, as in the ring.
+  public String device() {
+    return device;
+  }
+
+  /// Signs and sends a request whose target begins with the device's name.
+  ///
+  /// @param bytes to take from the budget first
+  /// @return an answer with any status
+  public Response send(long bytes, Request request) throws ReplicaFault {
     try {
       wire.budget().takeRequest();
       wire.budget().takeBytes(bytes);
     } catch (ReplicaFault e) {
-      body.close();
+      request.body().close();
       throw e;
     }
-    String target = "/" + device + pathAndQuery;
-    Headers headers = new Headers();
-    headers.set(BackendHeaders.TRANSACTION, ids.next());
-    wire.signature().sign(endpoint, method, target, body.length(), headers);
-    Request request = new Request(method, target, headers, body);
+    request.headers().set(BackendHeaders.TRANSACTION, ids.next());
+    wire.signature().sign(endpoint, request);
     HttpClient.Call call = wire.client().send(endpoint, request, wire.timeouts());
     try {
       return await(call.response());

@@ -6,21 +6,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The form of all lists in this package: a type, a count, and items of equal size.
+/// The form of lists between servers: a type, a count, and items of equal size.
 ///
 /// - Shape: three letters, u8 version (1 unless stated otherwise), u32 count, the items;
 ///   big-endian.
-final class ItemList<T> {
+public final class ItemList<T> {
   static final int HEAD_BYTES = 8;
   private static final int FIRST_VERSION = 1;
 
   /// Writes one item.
-  interface Writer<T> {
+  public interface Writer<T> {
     void write(T item, ByteBuffer to);
   }
 
   /// Reads one item; throws an [IllegalArgumentException] if it is invalid.
-  interface Reader<T> {
+  public interface Reader<T> {
     T read(ByteBuffer from);
   }
 
@@ -31,7 +31,7 @@ final class ItemList<T> {
   private final Reader<T> reader;
 
   /// @param letters three, which distinguish this list from others
-  ItemList(String letters, int itemBytes, Writer<T> writer, Reader<T> reader) {
+  public ItemList(String letters, int itemBytes, Writer<T> writer, Reader<T> reader) {
     this(letters, FIRST_VERSION, itemBytes, writer, reader);
   }
 
@@ -44,11 +44,11 @@ final class ItemList<T> {
   }
 
   /// The size of a list with this many items.
-  long bytes(int items) {
+  public long bytes(int items) {
     return HEAD_BYTES + (long) items * itemBytes;
   }
 
-  byte[] encode(List<T> items) {
+  public byte[] encode(List<T> items) {
     ByteBuffer to = ByteBuffer.allocate(Math.toIntExact(bytes(items.size())));
     to.put(letters).put((byte) version).putInt(items.size());
     items.forEach(item -> writer.write(item, to));
@@ -62,7 +62,7 @@ final class ItemList<T> {
 
   /// @throws IllegalArgumentException with a message for the sender, if this is not a valid list,
   ///     or has more items than the limit
-  List<T> decode(byte[] bytes, int limit) {
+  public List<T> decode(byte[] bytes, int limit) {
     String name = new String(letters, StandardCharsets.US_ASCII);
     ByteBuffer from = ByteBuffer.wrap(bytes);
     if (bytes.length < HEAD_BYTES) {

@@ -1,0 +1,198 @@
+package org.martlet.common.fragment;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.HashRange;
+import org.martlet.common.replication.ItemList;
+
+/// The fragments of a device, over HTTP and within the budget of its calls.
+public final class HttpDeviceFragments implements DeviceFragments {
+  private static final int MAX_ITEMS = FragmentLists.MAX_ITEMS;
+
+  /// In every refusal of a server that knows fragments.
+  public static final String KNOWN = "X-Backend-Fragments";
+
+  private final DeviceCalls calls;
+
+  public HttpDeviceFragments(DeviceCalls calls) {
+    this.calls = calls;
+  }
+
+  private FragmentRequests to(int policy) {
+    return new FragmentRequests(calls.device(), policy);
+  }
+
+  @Override
+  public List<FragmentDigest> digests(int policy, int partPower) throws ReplicaFault {
+    List<FragmentDigest> all = new ArrayList<>();
+    long first = 0;
+    while (first < 1L << partPower) {
+      Request request =
+          to(policy).ask("GET", "digests", "&part_power=" + partPower + "&first=" + first);
+      List<FragmentDigest> page = items(request, FragmentLists.DIGESTS, FragmentLists.MAX_DIGESTS);
+      all.addAll(page);
+      if (page.size() < MAX_ITEMS) {
+        break;
+      }
+      check(page.getLast().partition().value() >= first, "its digests do not advance");
+      first = page.getLast().partition().value() + 1L;
+    }
+    return all;
+  }
+
+  @Override
+  public List<FragmentDigest> digests(int policy, int partPower, Collection<PartitionId> partitions)
+      throws ReplicaFault {
+    List<FragmentDigest> all = new ArrayList<>();
+    for (List<PartitionId> some :
+        Lists.partition(List.copyOf(new TreeSet<>(partitions)), MAX_ITEMS)) {
+      Request request =
+          to(policy)
+              .post("digests", "&part_power=" + partPower, FragmentLists.PARTITIONS.encode(some));
+      all.addAll(items(request, FragmentLists.DIGESTS, FragmentLists.MAX_DIGESTS));
+    }
+    return all;
+  }
+
+  @Override
+  public List<ListedFragment> list(
+      int policy, HashRange range, Optional<FragmentName> after, int limit) throws ReplicaFault {
+    String query =
+        "&from="
+            + range.first()
+            + "&to="
+            + range.last()
+            + "&limit="
+            + limit
+            + after.map(name -> "&after=" + name).orElse("");
+    List<ListedFragment> page =
+        items(to(policy).ask("GET", "list", query), FragmentLists.LISTED, limit);
+    FragmentName before = after.orElse(null);
+    for (ListedFragment listed : page) {
+      FragmentName name = listed.name();
+      check(
+          range.contains(name.body().hash()) && (before == null || before.compareTo(name) < 0),
+          "its fragments are not those of the page asked for");
+      before = name;
+    }
+    return page;
+  }
+
+  @Override
+  public FragmentsHere look(int policy, BodyName body) throws ReplicaFault {
+    Response response = send(to(policy).look(body));
+    return isOfEarlierRelease(response)
+        ? FragmentsHere.in(new Headers())
+        : calls.decoded(response, 0, answer -> FragmentsHere.in(answer.headers()));
+  }
+
+  @Override
+  public Optional<Body> read(int policy, FragmentName name) throws ReplicaFault {
+    Response response = send(to(policy).get(name));
+    if (endsWith(404, response) || isOfEarlierRelease(response)) {
+      return Optional.empty();
+    }
+    return Optional.of(owed(calls.successful(response).body()));
+  }
+
+  @Override
+  public boolean write(ObjectPath owner, CodedBody body, int index, Body bytes)
+      throws ReplicaFault {
+    Response response = calls.send(0, to(body.policy()).put(owner, body, index, owed(bytes)));
+    if (endsWith(422, response)) {
+      return false;
+    }
+    calls.readAll(calls.successful(response), 0);
+    return true;
+  }
+
+  private Body owed(Body bytes) {
+    return Bodies.watching(bytes, chunk -> calls.budget().owe(chunk.size()));
+  }
+
+  @Override
+  public List<DropResult> dropGarbage(int policy, List<BodyName> bodies) throws ReplicaFault {
+    return drop(policy, "garbage", FragmentLists.BODIES, bodies);
+  }
+
+  @Override
+  public List<DropResult> dropHandedOver(int policy, List<FragmentName> names) throws ReplicaFault {
+    return drop(policy, "handed-over", FragmentLists.NAMES, names);
+  }
+
+  private <T> List<DropResult> drop(int policy, String why, ItemList<T> form, List<T> all)
+      throws ReplicaFault {
+    List<DropResult> results = new ArrayList<>();
+    for (List<T> some : Lists.partition(all, MAX_ITEMS)) {
+      List<DropResult> told =
+          items(to(policy).post(why, "", form.encode(some)), FragmentLists.DROPS, some.size());
+      check(told.size() == some.size(), "it has no result for some items to drop");
+      results.addAll(told);
+    }
+    return results;
+  }
+
+  @Override
+  public void hintMissed(int policy, List<FragmentName> names) throws ReplicaFault {
+    for (List<FragmentName> some : Lists.partition(names, MAX_ITEMS)) {
+      calls.readAll(calls.successful(send(to(policy).missed(some))), 0);
+    }
+  }
+
+  @Override
+  public List<FragmentHint> takeHints(int limit) throws ReplicaFault {
+    String target = "/" + calls.device() + FragmentRequests.PREFIX + "hints?limit=" + limit;
+    return items(Request.withoutBody("POST", target, new Headers()), FragmentLists.HINTS, limit);
+  }
+
+  private <T> List<T> items(Request request, ItemList<T> form, int limit) throws ReplicaFault {
+    Response response = send(request);
+    return isOfEarlierRelease(response)
+        ? List.of()
+        : calls.decoded(
+            response,
+            Math.toIntExact(form.bytes(limit)),
+            answer -> form.decode(answer.body(), limit));
+  }
+
+  private Response send(Request request) throws ReplicaFault {
+    return calls.send(request.body().length(), request);
+  }
+
+  private static boolean isOfEarlierRelease(Response response) {
+    return !response.headers().contains(KNOWN) && endsWith(400, response);
+  }
+
+  /// Closes the response if it has this status.
+  private static boolean endsWith(int status, Response response) {
+    if (response.status() == status) {
+      response.body().close();
+    }
+    return response.status() == status;
+  }
+
+  private void check(boolean holds, String otherwise) throws ReplicaFault {
+    if (!holds) {
+      throw calls.fault(ReplicaFault.Kind.PROTOCOL, otherwise);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return calls.toString();
+  }
+}
