@@ -103,6 +103,12 @@ public final class BackendHeaders {
   /// `true`: the reader takes no ciphertext for content. Others get 501 for an encrypted object.
   public static final String KNOWS_ENCRYPTION = "X-Backend-Knows-Encryption";
 
+  /// The stored ETag of a rewritten body, if `ETag` shows that of its content.
+  public static final String FORM_ETAG = "X-Backend-Form-Etag";
+
+  /// `true`: the reader fetches a coded body from its fragments. Others get 501 for its GET.
+  public static final String KNOWS_FRAGMENTS = "X-Backend-Knows-Fragments";
+
   /// Replaces `Range` if the object is encrypted.
   public static final String ENCRYPTED_RANGE = "X-Backend-Encrypted-Range";
 

@@ -12,6 +12,7 @@ package org.martlet.common.protocol;
 /// @param version empty if the listing has no versions
 /// @param isLatest whether this version is the current one
 /// @param isDeletion whether this version is a delete marker
+/// @param storageClass empty for `STANDARD`
 public record S3Row(
     String name,
     boolean isPrefix,
@@ -20,12 +21,27 @@ public record S3Row(
     long modified,
     String version,
     boolean isLatest,
-    boolean isDeletion) {
+    boolean isDeletion,
+    String storageClass) {
+  /// A row without a storage class.
+  public S3Row(
+      String name,
+      boolean isPrefix,
+      long bytes,
+      String etag,
+      long modified,
+      String version,
+      boolean isLatest,
+      boolean isDeletion) {
+    this(name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, "");
+  }
+
   public static S3Row prefix(String name) {
     return new S3Row(name, true, 0, "", 0, "", false, false);
   }
 
   public S3Row withEtag(String other) {
-    return new S3Row(name, isPrefix, bytes, other, modified, version, isLatest, isDeletion);
+    return new S3Row(
+        name, isPrefix, bytes, other, modified, version, isLatest, isDeletion, storageClass);
   }
 }

@@ -17,7 +17,8 @@ import org.martlet.common.model.Timestamp;
 /// them.
 ///
 /// - Shape: groups of rows, each after its length (u32); then the length 0. A row is u8 flags, u64
-///   bytes, u64 modified, then name, ETag and version, each as u16 bytes and UTF-8.
+///   bytes, u64 modified, then name, ETag and version, each as u16 bytes and UTF-8. A storage class
+///   follows in the same way, if a flag says so.
 public final class S3Rows {
   /// The content type of such a listing, and the value of [BackendHeaders#ROW_FORM] that asks for
   /// it.
@@ -27,12 +28,13 @@ public final class S3Rows {
   private static final int MAX_GROUP = 1 << 20;
 
   private static final int MAX_TEXT = 0xffff;
-  private static final int FIXED_BYTES = 1 + 2 * Long.BYTES + 3 * Short.BYTES;
+  private static final int FIXED_BYTES = 1 + 2 * Long.BYTES + 4 * Short.BYTES;
   private static final long LAST_SECOND = Timestamp.ofTicks(Timestamp.MAX_TICKS).secondsRoundedUp();
 
   private static final int PREFIX = 1;
   private static final int LATEST = 2;
   private static final int DELETION = 4;
+  private static final int CLASS = 8;
 
   private S3Rows() {}
 
@@ -47,17 +49,22 @@ public final class S3Rows {
     for (S3Row row : rows) {
       most +=
           FIXED_BYTES + 3 * (row.name().length() + row.etag().length() + row.version().length());
+      most += 3 * row.storageClass().length();
     }
     ByteBuffer out = ByteBuffer.allocate(most).position(Integer.BYTES);
     for (S3Row row : rows) {
       int flags =
           (row.isPrefix() ? PREFIX : 0)
               | (row.isLatest() ? LATEST : 0)
-              | (row.isDeletion() ? DELETION : 0);
+              | (row.isDeletion() ? DELETION : 0)
+              | (row.storageClass().isEmpty() ? 0 : CLASS);
       out.put((byte) flags).putLong(row.bytes()).putLong(row.modified());
       put(out, row.name());
       put(out, row.etag());
       put(out, row.version());
+      if (!row.storageClass().isEmpty()) {
+        put(out, row.storageClass());
+      }
     }
     return Arrays.copyOf(out.putInt(0, out.position() - Integer.BYTES).array(), out.position());
   }
@@ -113,7 +120,7 @@ public final class S3Rows {
       int flags = in.get();
       long bytes = in.getLong();
       long modified = in.getLong();
-      if ((flags & ~(PREFIX | LATEST | DELETION)) != 0
+      if ((flags & ~(PREFIX | LATEST | DELETION | CLASS)) != 0
           || bytes < 0
           || modified < 0
           || modified > LAST_SECOND) {
@@ -127,7 +134,8 @@ public final class S3Rows {
           modified,
           text(in),
           (flags & LATEST) != 0,
-          (flags & DELETION) != 0);
+          (flags & DELETION) != 0,
+          (flags & CLASS) != 0 ? text(in) : "");
     } catch (BufferUnderflowException e) {
       throw new IOException("a row is longer than its group", e);
     }

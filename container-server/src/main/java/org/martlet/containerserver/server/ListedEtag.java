@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.S3Etags;
 import org.martlet.containerserver.listing.row.ListedSize;
 import tools.jackson.core.JsonGenerator;
@@ -14,7 +15,8 @@ import tools.jackson.core.JsonGenerator;
 ///
 /// @param hash the ETag, with parameters that are not known here
 /// @param known the parameters that this class knows
-record ListedEtag(String hash, Map<String, String> known) {
+/// @param storageClass empty for `STANDARD`
+record ListedEtag(String hash, Map<String, String> known, String storageClass) {
   /// The ETag of an empty body.
   static final String OF_NOTHING = "d41d8cd98f00b204e9800998ecf8427e";
 
@@ -25,10 +27,12 @@ record ListedEtag(String hash, Map<String, String> known) {
   private static final String LARGE = "slo_etag";
   private static final String S3 = "s3_etag";
 
-  static ListedEtag of(String etag) {
+  static ListedEtag of(String field) {
+    ListedForm form = ListedForm.parse(field);
+    String etag = form.etag();
     int end = etag.indexOf(';');
     if (end < 0) {
-      return new ListedEtag(etag, Map.of());
+      return new ListedEtag(etag, Map.of(), form.storageClass());
     }
     StringBuilder hash = new StringBuilder(etag.substring(0, end));
     Map<String, String> known = new TreeMap<>();
@@ -40,7 +44,7 @@ record ListedEtag(String hash, Map<String, String> known) {
         hash.append("; ").append(parameter.strip());
       }
     }
-    return new ListedEtag(hash.toString(), known);
+    return new ListedEtag(hash.toString(), known, form.storageClass());
   }
 
   private static boolean isKnown(String name) {
@@ -53,6 +57,7 @@ record ListedEtag(String hash, Map<String, String> known) {
   /// @param account that of the listed container
   void write(JsonGenerator out, String account) {
     out.writeStringProperty("hash", hash);
+    writeClass(out);
     if (known.isEmpty()) {
       return;
     }
@@ -72,8 +77,15 @@ record ListedEtag(String hash, Map<String, String> known) {
   /// addition to the hash.
   void writeCurrent(JsonGenerator out) {
     out.writeStringProperty("hash", hash);
+    writeClass(out);
     if (known.containsKey(S3)) {
       out.writeStringProperty(S3, '"' + known.get(S3) + '"');
+    }
+  }
+
+  private void writeClass(JsonGenerator out) {
+    if (!storageClass.isEmpty()) {
+      out.writeStringProperty("storage_class", storageClass);
     }
   }
 

@@ -64,6 +64,7 @@ final class S3Views {
         row.metadata().secondsRoundedUp(),
         version,
         isLatest,
-        false);
+        false,
+        etag.storageClass());
   }
 }

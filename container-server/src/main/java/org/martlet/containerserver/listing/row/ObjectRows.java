@@ -7,16 +7,17 @@ import java.util.HexFormat;
 import java.util.List;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 
 /// The rows of a container: one for each object, or for each of its versions, live or deleted.
 /// Delete markers count as live.
 ///
-/// - Merging: there are three registers. For the data register (clock, deletion over data, larger
-///   etag, larger size, larger policy index) and the content-type register (clock, larger text),
-///   the greater value wins; for the metadata clock, the later one. The content type and its clock
-///   survive a deletion.
+/// - Merging: there are three registers. For the data register (clock, deletion over data, later
+///   form, larger etag, larger size, larger policy index) and the content-type register (clock,
+///   larger text), the greater value wins; for the metadata clock, the later one. The content type
+///   and its clock survive a deletion.
 /// - Shape: version 1; flags; data clock; content-type clock and metadata clock unless equal to it;
 ///   size; policy index; etag (16 bytes for 32 lower-case hexadecimal digits, otherwise a text);
 ///   content type; for a choice, the moment of the chosen version. The moment of a version is in
@@ -36,6 +37,7 @@ final class ObjectRows implements RowType<ListingRow> {
       Comparator.comparing(ListingRow::data)
           .thenComparing(ListingRow::deleted)
           .thenComparing(row -> row.version().marker())
+          .thenComparing(row -> ListedForm.parse(row.etag()).rank())
           .thenComparing(ListingRow::etag)
           .thenComparingLong(ListingRow::size)
           .thenComparingInt(ListingRow::policy)

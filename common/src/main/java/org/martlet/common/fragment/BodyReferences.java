@@ -1,0 +1,47 @@
+package org.martlet.common.fragment;
+
+import java.time.Instant;
+import java.util.List;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.peer.ReplicaFault;
+
+/// What one device knows about the bodies that its records name.
+///
+/// - Source: `docs/internals/protocol/replication.md`, "References to bodies".
+/// - Threads: any; blocks.
+public interface BodyReferences {
+  /// The most questions or notes in one call.
+  int MAX_BATCH = 1000;
+
+  /// Whether a record of a name has this body.
+  ///
+  /// @param primaries how many the name has in the asker's ring of the record's policy
+  record Question(ObjectHash hash, CodedBody body, int primaries) {}
+
+  enum Verdict {
+    /// A record here names the body, even if clients no longer see that record.
+    NAMED,
+    /// None does, and the device will accept none from a proxy. A replica may still bring one.
+    DENIED,
+    /// Ask again later.
+    UNSURE
+  }
+
+  /// @param verdicts in the order of the questions
+  /// @param deviceSince the device has existed at least since then
+  record Answer(List<Verdict> verdicts, Instant deviceSince) {}
+
+  /// A hint that a record has stopped naming a body. Another record may still name it.
+  ///
+  /// @param sequence its place among the notes of its device
+  record Note(long sequence, ObjectHash hash, CodedBody body) {}
+
+  Answer ask(List<Question> questions) throws ReplicaFault;
+
+  /// The oldest notes after a sequence, which is 0 at first. Empty if there are no more.
+  List<Note> notes(long after, int limit) throws ReplicaFault;
+
+  /// Makes the device forget notes. May be repeated.
+  void take(List<Note> notes) throws ReplicaFault;
+}

@@ -1,0 +1,93 @@
+package org.martlet.common.fragment;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.fragment.BodyReferences.Answer;
+import org.martlet.common.fragment.BodyReferences.Note;
+import org.martlet.common.fragment.BodyReferences.Question;
+import org.martlet.common.fragment.BodyReferences.Verdict;
+import org.martlet.common.model.ObjectHash;
+
+/// The messages of [BodyReferences] on the wire: ASCII, one item per line, blanks between fields.
+///
+/// - Errors: decoding throws [IllegalArgumentException], with a message for the sender.
+public final class ReferenceLines {
+  /// No message is longer.
+  public static final int MAX_BYTES = BodyReferences.MAX_BATCH * (CodedBody.MAX_TEXT + 64);
+
+  private ReferenceLines() {}
+
+  public static byte[] encodeQuestions(List<Question> questions) {
+    return encode(questions.stream().map(one -> line(one.hash(), one.body(), one.primaries())));
+  }
+
+  public static List<Question> decodeQuestions(byte[] bytes) {
+    return decode(
+        bytes,
+        f -> new Question(ObjectHash.parse(f[0]), CodedBody.parse(f[1]), Integer.parseInt(f[2])));
+  }
+
+  public static byte[] encodeNotes(List<Note> notes) {
+    return encode(notes.stream().map(one -> line(one.hash(), one.body(), one.sequence())));
+  }
+
+  public static List<Note> decodeNotes(byte[] bytes) {
+    return decode(
+        bytes, f -> new Note(Long.parseLong(f[2]), ObjectHash.parse(f[0]), CodedBody.parse(f[1])));
+  }
+
+  public static byte[] encodeAnswer(Answer answer) {
+    return encode(
+        Stream.concat(
+            Stream.of(Long.toString(answer.deviceSince().toEpochMilli())),
+            answer.verdicts().stream().map(Verdict::name)));
+  }
+
+  /// @param questions how many were asked
+  public static Answer decodeAnswer(byte[] bytes, int questions) {
+    List<String> lines = lines(bytes, questions + 1);
+    if (lines.size() <= questions) {
+      throw new IllegalArgumentException(lines.size() + " lines for " + questions + " questions");
+    }
+    return new Answer(
+        lines.stream().skip(1).map(Verdict::valueOf).toList(),
+        Instant.ofEpochMilli(Long.parseLong(lines.getFirst())));
+  }
+
+  private static String line(ObjectHash hash, CodedBody body, long number) {
+    return hash + " " + body.text() + " " + number;
+  }
+
+  private static byte[] encode(Stream<String> lines) {
+    return lines.collect(Collectors.joining("\n")).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static <T> List<T> decode(byte[] bytes, Function<String[], T> item) {
+    return lines(bytes, BodyReferences.MAX_BATCH).stream()
+        .map(ReferenceLines::fields)
+        .map(item)
+        .toList();
+  }
+
+  private static String[] fields(String line) {
+    String[] fields = line.split(" ", 4);
+    if (fields.length != 3) {
+      throw new IllegalArgumentException("a line needs a hash, a body and a number");
+    }
+    return fields;
+  }
+
+  private static List<String> lines(byte[] bytes, int most) {
+    List<String> lines =
+        new String(bytes, StandardCharsets.US_ASCII).lines().limit(most + 1L).toList();
+    if (lines.size() > most) {
+      throw new IllegalArgumentException("more than " + most + " lines");
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,40 @@
+package org.martlet.common.protocol;
+
+/// What a row says about the stored form of its object.
+///
+/// - Shape: the end of [ListingRow#etag]: `; storage_class=NAME`, then `; form=RANK`, each only if
+///   it has a value.
+///
+/// @param etag the rest of that field
+/// @param storageClass empty for `STANDARD`
+/// @param rank orders the forms of one write as devices do; empty for the first form
+public record ListedForm(String etag, String storageClass, String rank) {
+  private static final String CLASS = "; storage_class=";
+  private static final String FORM = "; form=";
+
+  /// @param field a [ListingRow#etag]
+  public static ListedForm parse(String field) {
+    String rank = last(field, FORM);
+    String rest = without(field, FORM, rank);
+    String storageClass = last(rest, CLASS);
+    return new ListedForm(without(rest, CLASS, storageClass), storageClass, rank);
+  }
+
+  /// The [ListingRow#etag].
+  public String field() {
+    return with(with(etag, CLASS, storageClass), FORM, rank);
+  }
+
+  private static String last(String text, String parameter) {
+    int at = text.lastIndexOf(';');
+    return text.startsWith(parameter, at) ? text.substring(at + parameter.length()) : "";
+  }
+
+  private static String with(String text, String parameter, String value) {
+    return value.isEmpty() ? text : text + parameter + value;
+  }
+
+  private static String without(String text, String parameter, String value) {
+    return value.isEmpty() ? text : text.substring(0, text.lastIndexOf(parameter));
+  }
+}
