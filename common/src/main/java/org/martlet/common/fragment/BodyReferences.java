@@ -17,7 +17,11 @@ public interface BodyReferences {
   /// Whether a record of a name has this body.
   ///
   /// @param primaries how many the name has in the asker's ring of the record's policy
-  record Question(ObjectHash hash, CodedBody body, int primaries) {}
+  record Question(BodyName body, int recordPolicy, Instant commitBy, int primaries) {
+    public Question(ObjectHash hash, CodedBody body, int primaries) {
+      this(new BodyName(hash, body.id()), body.recordPolicy(), body.commitBy(), primaries);
+    }
+  }
 
   enum Verdict {
     /// A record here names the body, even if clients no longer see that record.

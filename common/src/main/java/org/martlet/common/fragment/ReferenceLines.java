@@ -23,22 +23,38 @@ public final class ReferenceLines {
   private ReferenceLines() {}
 
   public static byte[] encodeQuestions(List<Question> questions) {
-    return encode(questions.stream().map(one -> line(one.hash(), one.body(), one.primaries())));
+    return encode(
+        questions.stream()
+            .map(
+                one ->
+                    line(
+                        one.body(),
+                        one.recordPolicy(),
+                        one.commitBy().toEpochMilli(),
+                        one.primaries())));
   }
 
   public static List<Question> decodeQuestions(byte[] bytes) {
     return decode(
         bytes,
-        f -> new Question(ObjectHash.parse(f[0]), CodedBody.parse(f[1]), Integer.parseInt(f[2])));
+        4,
+        f ->
+            new Question(
+                BodyName.parse(f[0]),
+                Integer.parseInt(f[1]),
+                Instant.ofEpochMilli(Long.parseLong(f[2])),
+                Integer.parseInt(f[3])));
   }
 
   public static byte[] encodeNotes(List<Note> notes) {
-    return encode(notes.stream().map(one -> line(one.hash(), one.body(), one.sequence())));
+    return encode(notes.stream().map(one -> line(one.sequence(), one.hash(), one.body().text())));
   }
 
   public static List<Note> decodeNotes(byte[] bytes) {
     return decode(
-        bytes, f -> new Note(Long.parseLong(f[2]), ObjectHash.parse(f[0]), CodedBody.parse(f[1])));
+        bytes,
+        3,
+        f -> new Note(Long.parseLong(f[0]), ObjectHash.parse(f[1]), CodedBody.parse(f[2])));
   }
 
   public static byte[] encodeAnswer(Answer answer) {
@@ -59,25 +75,25 @@ public final class ReferenceLines {
         Instant.ofEpochMilli(Long.parseLong(lines.getFirst())));
   }
 
-  private static String line(ObjectHash hash, CodedBody body, long number) {
-    return hash + " " + body.text() + " " + number;
+  private static String line(Object... fields) {
+    return Stream.of(fields).map(String::valueOf).collect(Collectors.joining(" "));
   }
 
   private static byte[] encode(Stream<String> lines) {
     return lines.collect(Collectors.joining("\n")).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static <T> List<T> decode(byte[] bytes, Function<String[], T> item) {
+  private static <T> List<T> decode(byte[] bytes, int fields, Function<String[], T> item) {
     return lines(bytes, BodyReferences.MAX_BATCH).stream()
-        .map(ReferenceLines::fields)
+        .map(line -> fields(line, fields))
         .map(item)
         .toList();
   }
 
-  private static String[] fields(String line) {
-    String[] fields = line.split(" ", 4);
-    if (fields.length != 3) {
-      throw new IllegalArgumentException("a line needs a hash, a body and a number");
+  private static String[] fields(String line, int count) {
+    String[] fields = line.split(" ", count + 1);
+    if (fields.length != count) {
+      throw new IllegalArgumentException("each line needs " + count + " fields");
     }
     return fields;
   }

@@ -90,6 +90,9 @@ public final class Attributes {
   /// The storage class of an object, unless it is `STANDARD`.
   public static final String STORAGE_CLASS = SYSTEM + "Storage-Class";
 
+  /// The MD5 of a rewritten body that is not encrypted. Devices set it, and show it only as `ETag`.
+  public static final String CONTENT_ETAG = SYSTEM + "Content-Etag";
+
   /// What a POST and a copy do with an attribute.
   public enum Kind {
     /// A POST replaces it. A copy takes it, unless the client replaces the metadata.

@@ -22,7 +22,7 @@ final class HeadMerge {
       Comparator.comparing((ObjectHead head) -> head.namedData().orElseGet(head::stored))
           .thenComparing(ObjectHead::stored)
           .thenComparing(ObjectHead::state)
-          .thenComparing(ObjectHead::etag)
+          .thenComparing(ObjectHead::formEtag)
           .thenComparing(ObjectHead::attributes, HeadMerge::compareText);
 
   private HeadMerge() {}

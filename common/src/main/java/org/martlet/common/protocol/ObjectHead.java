@@ -164,6 +164,12 @@ public final class ObjectHead {
     return Conditions.unquoted(headers.getOr("ETag", ""));
   }
 
+  /// The stored ETag, which orders the forms of one write and tells them apart.
+  public String formEtag() {
+    @Nullable String stored = headers.get(BackendHeaders.FORM_ETAG);
+    return stored == null ? etag() : stored;
+  }
+
   /// The size of the whole body, also in the response with one range of it. Do not ask a response
   /// with several ranges, or one to a claim: they have only a length of their own.
   public OptionalLong size() {
@@ -213,9 +219,11 @@ public final class ObjectHead {
     return headers;
   }
 
-  /// Whether the other head has the same body.
+  /// Whether the other head has the same body, in the same form.
   public boolean hasSameBody(ObjectHead other) {
-    return namedData().isPresent() && data().equals(other.data()) && etag().equals(other.etag());
+    return namedData().isPresent()
+        && data().equals(other.data())
+        && formEtag().equals(other.formEtag());
   }
 
   /// Whether nothing was written to the object between the two heads, also no register.

@@ -15,7 +15,7 @@ import org.martlet.common.model.RecordName;
 /// @param sequence of the record on the device that sends it
 /// @param listingDue whether that device has not updated the listing yet
 /// @param recordBytes 1 to [#MAX_RECORD_BYTES]
-/// @param bodyBytes [#OMITTED] if the body is not sent, 0 for a tombstone
+/// @param bodyBytes [#OMITTED] if the body is not sent, 0 for a tombstone or a coded record
 /// @param recordCrc CRC-32C of the record's bytes
 public record FrameHead(
     RecordName name,

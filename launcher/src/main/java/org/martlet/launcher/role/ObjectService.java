@@ -181,6 +181,17 @@ final class ObjectService implements AutoCloseable {
           .anyMatch(before -> ObjectService.replica(before, hash, device, local).isPresent());
     }
 
+    @Override
+    public boolean isAtRest(int policy, ObjectHash hash, int primaries) {
+      return cluster
+              .policies()
+              .find(policy)
+              .map(found -> cluster.objectRing(found).current())
+              .filter(ring -> ring.primaries(ring.partition(hash)).size() == primaries)
+              .isPresent()
+          && earlier(policy).isEmpty();
+    }
+
     private List<Ring> earlier(int policy) {
       return cluster
           .policies()

@@ -276,6 +276,11 @@ final class ObjectDevices implements AutoCloseable {
     }
 
     @Override
+    public boolean isAtRest(int policy, ObjectHash hash, int primaries) {
+      return rings.previous().isEmpty() && rings.current().rows() == primaries;
+    }
+
+    @Override
     public boolean wasPrimary(int policy, ObjectHash hash, String device) {
       return rings.previous().stream().anyMatch(ring -> has(ring, device));
     }

@@ -3,6 +3,7 @@ package org.martlet.objectserver.index;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.BodyId;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.Etag;
@@ -70,6 +71,10 @@ final class EntryCodec {
     }
     if (clocks != null) {
       write(to, clocks);
+    }
+    BodyId coded = entry.codedBody();
+    if (coded != null) {
+      to.putLong(coded.moment().ticks()).putLong(coded.moment().offset());
     }
     byte[] bytes = new byte[to.flip().remaining()];
     to.get(bytes);
@@ -143,6 +148,10 @@ final class EntryCodec {
     long due = (flags & DUE) == 0 ? 0 : varint(from);
     long deleteAt = (flags & EXPIRES) == 0 ? 0 : varint(from);
     ObjectClocks clocks = (flags & PRESENT) == 0 ? null : readClocks(from, flags);
+    if (body instanceof BodyLocation.InFragments && from.hasRemaining()) {
+      body =
+          new BodyLocation.InFragments(new BodyId(new Timestamp(from.getLong(), from.getLong())));
+    }
     return new IndexEntry(clocks, sequence, record, body, due, deleteAt, oldest, traits);
   }
 

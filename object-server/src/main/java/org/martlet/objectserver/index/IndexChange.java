@@ -171,8 +171,8 @@ public final class IndexChange {
       batch.delete(Keys.DUE, Keys.due(entry.sequence(), key, target));
     }
     if (key.facet().isQueued() && entry.isPresent()) {
-      batch.delete(Keys.DUE, Keys.queued(entry.sequence(), key));
-      waiting--;
+      batch.delete(Keys.DUE, Keys.queued(key, entry));
+      waiting -= entry.codedBody() == null ? 1 : 0;
     }
   }
 
@@ -182,8 +182,8 @@ public final class IndexChange {
       batch.put(Keys.DUE, Keys.due(entry.sequence(), key, target), new byte[0]);
     }
     if (key.facet().isQueued() && entry.isPresent()) {
-      batch.put(Keys.DUE, Keys.queued(entry.sequence(), key), new byte[0]);
-      waiting++;
+      batch.put(Keys.DUE, Keys.queued(key, entry), new byte[0]);
+      waiting += entry.codedBody() == null ? 1 : 0;
     }
   }
 

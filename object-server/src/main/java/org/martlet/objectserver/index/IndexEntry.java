@@ -1,6 +1,7 @@
 package org.martlet.objectserver.index;
 
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.BodyId;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectState;
@@ -79,6 +80,11 @@ public record IndexEntry(
   /// Whether it has a body that clients no longer see.
   public boolean isRemoved() {
     return (traits & REMOVED) != 0;
+  }
+
+  /// The coded body that the record names; null for none.
+  public @Nullable BodyId codedBody() {
+    return body instanceof BodyLocation.InFragments fragments ? fragments.body() : null;
   }
 
   /// Whether there is an object or a tombstone.

@@ -32,6 +32,9 @@ final class Keys {
   /// The first byte of keys in the queue; no sequence begins with it.
   private static final byte QUEUE = (byte) 0xff;
 
+  /// The same for the notes of coded bodies that were replaced.
+  private static final byte NOTES = (byte) 0xfe;
+
   private Keys() {}
 
   static byte[] object(ObjectKey key) {
@@ -67,6 +70,13 @@ final class Keys {
     return key.length == ObjectKey.BYTES + 1;
   }
 
+  /// The records of a name that replicas share.
+  static KeyRange sharedOf(ObjectKey own) {
+    byte[] behind = name(own);
+    behind[ObjectKey.BYTES] = (byte) Facet.EVENT.code();
+    return KeyRange.of(object(own), behind);
+  }
+
   /// All versions of a name.
   ///
   /// @param own the key of the name's own record
@@ -84,12 +94,13 @@ final class Keys {
 
   /// All marks of listing updates from this one on.
   static KeyRange dueFrom(byte @Nullable [] from) {
-    return KeyRange.of(from, new byte[] {QUEUE});
+    return KeyRange.of(from, new byte[] {NOTES});
   }
 
-  /// The key of an entry in the queue, oldest first.
-  static byte[] queued(long sequence, ObjectKey key) {
-    ByteBuffer to = ByteBuffer.allocate(1 + Long.BYTES + key.bytes()).put(QUEUE).putLong(sequence);
+  /// The key of an entry in the queue or among the notes of coded bodies, oldest first.
+  static byte[] queued(ObjectKey key, IndexEntry entry) {
+    ByteBuffer to = ByteBuffer.allocate(1 + Long.BYTES + key.bytes());
+    to.put(entry.codedBody() == null ? QUEUE : NOTES).putLong(entry.sequence());
     key.write(to);
     return to.array();
   }
@@ -98,6 +109,12 @@ final class Keys {
   static KeyRange queuedAfter(long sequence) {
     byte[] from = ByteBuffer.allocate(1 + Long.BYTES).put(QUEUE).putLong(sequence + 1).array();
     return KeyRange.of(from, null);
+  }
+
+  /// All notes of coded bodies after a sequence.
+  static KeyRange notesAfter(long sequence) {
+    byte[] from = ByteBuffer.allocate(1 + Long.BYTES).put(NOTES).putLong(sequence + 1).array();
+    return KeyRange.of(from, new byte[] {QUEUE});
   }
 
   static byte[] expiry(long deleteAt, ObjectKey key) {

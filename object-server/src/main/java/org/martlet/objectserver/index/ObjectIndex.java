@@ -31,11 +31,9 @@ import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.Digest;
-import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.state.ObjectKey;
 
@@ -328,27 +326,6 @@ public final class ObjectIndex implements AutoCloseable {
     hasVersions = true;
   }
 
-  /// The fragments of a body on this device; usually one.
-  ///
-  /// @param own the key of the name's own record
-  /// @param data the timestamp of the body
-  public List<ObjectKey> fragments(ObjectKey own, Timestamp data) throws KeyValueFault {
-    List<ObjectKey> found = new ArrayList<>();
-    KeyRange range =
-        KeyRange.of(Keys.object(new ObjectKey(own.policy(), own.hash(), 0)), Keys.object(own));
-    try (EntryCursor cursor = new EntryCursor(store, range)) {
-      for (boolean on = cursor.first(); on; ) {
-        int variant = cursor.key().variant();
-        ObjectKey wanted = new ObjectKey(own.policy(), own.hash(), variant, Facet.VERSION, data);
-        if (cursor.seek(wanted) && cursor.key().equals(wanted)) {
-          found.add(wanted);
-        }
-        on = cursor.seek(new ObjectKey(own.policy(), own.hash(), variant + 1));
-      }
-    }
-    return found;
-  }
-
   /// The length of the queue; any thread.
   public int waiting() {
     return waiting.get();
@@ -363,8 +340,17 @@ public final class ObjectIndex implements AutoCloseable {
   ///
   /// @param after a sequence
   public List<KeyedEntry> queued(long after, int limit) throws KeyValueFault {
+    return marked(Keys.queuedAfter(after), limit);
+  }
+
+  /// The same for the notes of coded bodies that were replaced.
+  public List<KeyedEntry> notes(long after, int limit) throws KeyValueFault {
+    return marked(Keys.notesAfter(after), limit);
+  }
+
+  private List<KeyedEntry> marked(KeyRange marks, int limit) throws KeyValueFault {
     List<KeyedEntry> found = new ArrayList<>();
-    try (KeyValueCursor cursor = store.cursor(Keys.DUE, Keys.queuedAfter(after))) {
+    try (KeyValueCursor cursor = store.cursor(Keys.DUE, marks)) {
       for (boolean on = cursor.first(); on && found.size() < limit; on = cursor.next()) {
         ByteBuffer from = ByteBuffer.wrap(cursor.key());
         ObjectKey key = ObjectKey.read(from.position(1 + Long.BYTES));
@@ -494,7 +480,16 @@ public final class ObjectIndex implements AutoCloseable {
 
   /// Visits all entries, including gone ones, as they were at one moment.
   public void forEach(EntryVisitor visitor) throws IOException {
-    try (EntryCursor cursor = new EntryCursor(store, KeyRange.all())) {
+    forEachIn(KeyRange.all(), visitor);
+  }
+
+  /// The same for the records of one name that replicas share.
+  public void forEachOf(ObjectKey own, EntryVisitor visitor) throws IOException {
+    forEachIn(Keys.sharedOf(own), visitor);
+  }
+
+  private void forEachIn(KeyRange range, EntryVisitor visitor) throws IOException {
+    try (EntryCursor cursor = new EntryCursor(store, range)) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         visitor.entry(cursor.key(), cursor.entry());
       }

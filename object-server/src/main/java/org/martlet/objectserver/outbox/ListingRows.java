@@ -9,9 +9,12 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
@@ -51,10 +54,19 @@ public final class ListingRows {
         state.metadata().timestamp(),
         deleted,
         deleted ? 0 : size(data, state.data().size()),
-        deleted ? "" : overridden(data, "Etag", state.data().etag().toString()),
+        deleted ? "" : etag(state.data()),
         deleted ? "" : contentType(state),
         record.key().policy(),
         new ListedVersion(record.key().moment(), Timestamp.ZERO, state.data().isMarker()));
+  }
+
+  private static String etag(DataVersion body) {
+    String storageClass = body.headers().get(Attributes.STORAGE_CLASS);
+    return new ListedForm(
+            overridden(body.headers(), "Etag", Forms.shownEtag(body)),
+            storageClass == null ? "" : storageClass,
+            Forms.rank(body))
+        .field();
   }
 
   /// The row that says which version was made current, and when.

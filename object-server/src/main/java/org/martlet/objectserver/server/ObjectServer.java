@@ -20,6 +20,7 @@ import org.martlet.common.protocol.BackendPath;
 import org.martlet.common.runtime.Pipes;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
+import org.martlet.objectserver.server.device.CommitGate;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.PooledBuffers;
 import org.martlet.objectserver.server.device.Primaries;
@@ -39,6 +40,7 @@ import org.martlet.objectserver.server.peer.PassHandler;
 import org.martlet.objectserver.server.peer.QueueHandler;
 import org.martlet.objectserver.server.peer.RecordMerger;
 import org.martlet.objectserver.server.peer.RecordReads;
+import org.martlet.objectserver.server.peer.ReferenceHandler;
 import org.martlet.objectserver.server.peer.RepairHandler;
 import org.martlet.objectserver.server.peer.ReplicationHandler;
 import org.martlet.objectserver.server.peer.WholeBody;
@@ -98,9 +100,10 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     ReadBuffers buffers = new PooledBuffers(surroundings.buffers());
     int readChunk = Math.toIntExact(limits.readChunk().bytes());
     Primaries primaries = new Primaries(cluster.objects());
+    CommitGate gate = new CommitGate(surroundings.clock());
     this.changes =
         new ChangeHandler(
-            surroundings.bodies(), buffers, listings, primaries, surroundings.clock());
+            surroundings.bodies(), buffers, listings, primaries, gate, surroundings.clock());
     this.reads =
         new ReadHandler(
             primaries,
@@ -108,7 +111,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
             surroundings.clock(),
             surroundings.random());
     this.standings = new Standings(primaries);
-    this.replication = replication(listings, buffers, readChunk, rejoin);
+    this.replication = replication(listings, buffers, readChunk, rejoin, gate);
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
     DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies().all());
     this.devices = new DeviceTable(limits, surroundings, outbox, inspections, meters);
@@ -127,7 +130,11 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   }
 
   private ReplicationHandler replication(
-      ListingUpdates listings, ReadBuffers buffers, int readChunk, RejoinRule rejoin) {
+      ListingUpdates listings,
+      ReadBuffers buffers,
+      int readChunk,
+      RejoinRule rejoin,
+      CommitGate gate) {
     Primaries primaries = new Primaries(cluster.objects());
     WholeBody whole = new WholeBody(surroundings.bodies());
     return new ReplicationHandler(
@@ -140,7 +147,8 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
             new ExpiringHandler(surroundings.ticker()::read),
             new PassHandler(rejoin, surroundings.clock()),
             new QueueHandler(whole),
-            new FormatHandler()),
+            new FormatHandler(),
+            new ReferenceHandler(primaries, gate, whole)),
         new ReplicationHandler.Incoming(surroundings.bodies(), buffers));
   }
 

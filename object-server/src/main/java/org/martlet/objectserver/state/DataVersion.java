@@ -1,6 +1,9 @@
 package org.martlet.objectserver.state;
 
+import java.util.Optional;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 
 /// The part of the state that a PUT or a DELETE sets: a body's identity with the headers that stay
 /// with it, or a tombstone.
@@ -37,6 +40,16 @@ public record DataVersion(
 
   public boolean isMarker() {
     return deleted && etag.equals(Etag.MARKER);
+  }
+
+  /// Whether the body lies in fragments, and not with its record.
+  public boolean isCoded() {
+    return headers.get(Attributes.CODED) != null;
+  }
+
+  /// @throws IllegalArgumentException if the attribute is malformed
+  public Optional<CodedBody> coded() {
+    return Optional.ofNullable(headers.get(Attributes.CODED)).map(CodedBody::parse);
   }
 
   @Override

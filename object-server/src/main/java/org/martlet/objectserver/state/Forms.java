@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 
 /// The stored forms of one write. All have its clocks, and a later *generation* wins the tie.
@@ -14,6 +15,7 @@ import org.martlet.common.protocol.BackendHeaders;
 /// - Source: `docs/adr/0035-rewrites.md`.
 public final class Forms {
   private static final long ORIGINAL = 0xffff_ffff_ffff_0000L;
+  private static final int MARK_DIGITS = 12;
 
   private Forms() {}
 
@@ -32,15 +34,40 @@ public final class Forms {
         BackendHeaders.METADATA_GENERATION, Integer.toString(old.metadata().generation() + 1));
     return Optional.of(
         new ObjectState(
-            new DataVersion(old.data().timestamp(), false, etag, body.size(), body.headers()),
+            new DataVersion(
+                old.data().timestamp(), false, etag, body.size(), headers(old.data(), body)),
             old.contentType(),
             new Metadata(old.metadata().timestamp(), HeaderMap.of(metadata)),
             old.registers()));
   }
 
+  /// An encrypted form has its content's ETag among its sealed attributes.
+  private static HeaderMap headers(DataVersion old, DataVersion form) {
+    if (form.headers().get(Attributes.CRYPTO) != null) {
+      return form.headers();
+    }
+    Map<String, String> headers = new HashMap<>(form.headers().entries());
+    headers.put(Attributes.CONTENT_ETAG, shownEtag(old));
+    return HeaderMap.of(headers);
+  }
+
+  /// The ETag for readers, conditions and rows.
+  public static String shownEtag(DataVersion body) {
+    String kept = body.headers().get(Attributes.CONTENT_ETAG);
+    return kept == null ? body.etag().toString() : kept;
+  }
+
+  /// A text that sorts as the forms of one write do; empty for the first one.
+  public static String rank(DataVersion body) {
+    return isRewritten(body) ? body.etag().toString().substring(MARK_DIGITS) : "";
+  }
+
   /// Whether a body is a rewritten form of the write that has this clock.
   public static boolean isRewriteOf(DataVersion body, Timestamp written) {
-    return body.timestamp().equals(written)
-        && Long.compareUnsigned(body.etag().high(), ORIGINAL) > 0;
+    return body.timestamp().equals(written) && isRewritten(body);
+  }
+
+  private static boolean isRewritten(DataVersion body) {
+    return Long.compareUnsigned(body.etag().high(), ORIGINAL) > 0;
   }
 }

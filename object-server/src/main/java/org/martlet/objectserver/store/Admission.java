@@ -3,6 +3,7 @@ package org.martlet.objectserver.store;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
@@ -18,27 +19,34 @@ public final class Admission {
 
   /// The oldest disk format that can store it.
   public static int formatNeeded(Mutation mutation) {
-    if (isEncrypted(mutation)) {
+    if (needsFormat3(mutation)) {
       return DeviceIdentity.ENCRYPTION_FORMAT;
     }
     return needsFormat2(mutation) ? 2 : DeviceIdentity.FIRST_FORMAT;
   }
 
-  private static boolean isEncrypted(Mutation mutation) {
+  private static boolean needsFormat3(Mutation mutation) {
     return switch (mutation) {
-      case Mutation.Put put -> isEncrypted(put.record().state());
-      case Mutation.Apply apply -> isEncrypted(apply.record().state());
+      case Mutation.Put put -> needsFormat3(put.record().state());
+      case Mutation.Apply apply -> needsFormat3(apply.record().state());
       case Mutation.Post post -> isSealed(post.metadata());
-      case Mutation.Attended attended -> isEncrypted(attended.change());
+      case Mutation.Attended attended -> needsFormat3(attended.change());
       case Mutation.Delete delete -> false;
       case Mutation.SetRegisters set -> false;
       case Mutation.Forget forget -> false;
     };
   }
 
-  /// Whether the body or the metadata is encrypted. A merge can pair either with a plain one.
-  public static boolean isEncrypted(ObjectState state) {
-    return state.data().headers().get(Attributes.CRYPTO) != null || isSealed(state.metadata());
+  /// Whether it is encrypted, coded, rewritten, or of a storage class. A merge can pair such a body
+  /// with plain metadata, and the other way round.
+  static boolean needsFormat3(ObjectState state) {
+    HeaderMap data = state.data().headers();
+    return data.get(Attributes.CRYPTO) != null
+        || state.data().isCoded()
+        || data.get(Attributes.STORAGE_CLASS) != null
+        || data.get(Attributes.CONTENT_ETAG) != null
+        || isSealed(state.metadata())
+        || state.metadata().generation() > 0;
   }
 
   private static boolean isSealed(Metadata metadata) {

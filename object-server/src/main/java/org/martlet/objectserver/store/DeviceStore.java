@@ -101,6 +101,8 @@ public interface DeviceStore extends AutoCloseable {
   /// @param limit 1 or more
   List<IndexedObject> queue(long after, int limit) throws StoreFault;
 
+  NamedBodies bodies();
+
   /// The full record, verified, also for tombstones; empty if the device has nothing.
   Optional<StoredObject> read(ObjectKey key) throws StoreFault;
 

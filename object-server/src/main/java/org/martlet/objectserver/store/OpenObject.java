@@ -11,7 +11,7 @@ import java.util.Optional;
 public interface OpenObject extends AutoCloseable {
   StoredObject object();
 
-  /// Bytes of the body; 0 for a tombstone.
+  /// Bytes of the body; 0 for a tombstone or a coded record.
   long size();
 
   /// CRC-32C of the whole body as it was stored.

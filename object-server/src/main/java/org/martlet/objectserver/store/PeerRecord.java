@@ -1,6 +1,7 @@
 package org.martlet.objectserver.store;
 
 import java.nio.ByteBuffer;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.volume.BodyLocation;
@@ -9,20 +10,20 @@ import org.martlet.objectserver.volume.MalformedRecord;
 
 /// A record as devices send it to each other, without its body.
 ///
-/// - Shape: an [Envelope] that says whether there is a body; no listing updates. Before an
-///   encrypted one stands [#ENCRYPTED].
+/// - Shape: an [Envelope] that says whether there is a body; no listing updates. Before one
+///   of disk format 3 stands [#FORMAT_3].
 ///
 /// @param bodyCrc CRC-32C of the whole body; 0 for a tombstone
 public record PeerRecord(ObjectRecord record, int bodyCrc) {
   /// No envelope begins with this byte, so servers from before disk format 3 refuse the record.
-  private static final byte ENCRYPTED = 'E';
+  private static final byte FORMAT_3 = 'E';
 
   public ByteBuffer encode() {
     boolean live = record.state().isLive();
     ByteBuffer envelope =
         new Envelope(record, live ? null : BodyLocation.NONE, live ? bodyCrc : 0, 0).encode();
-    return Admission.isEncrypted(record.state())
-        ? ByteBuffer.allocate(1 + envelope.remaining()).put(ENCRYPTED).put(envelope).flip()
+    return Admission.needsFormat3(record.state())
+        ? ByteBuffer.allocate(1 + envelope.remaining()).put(FORMAT_3).put(envelope).flip()
         : envelope;
   }
 
@@ -31,7 +32,7 @@ public record PeerRecord(ObjectRecord record, int bodyCrc) {
   /// @throws IllegalArgumentException with a message for the sender, if this is no record that
   ///     could be stored
   public static PeerRecord decode(ObjectKey key, ByteBuffer bytes) {
-    int mark = bytes.hasRemaining() && bytes.get(bytes.position()) == ENCRYPTED ? 1 : 0;
+    int mark = bytes.hasRemaining() && bytes.get(bytes.position()) == FORMAT_3 ? 1 : 0;
     Envelope envelope;
     try {
       envelope =
@@ -47,7 +48,16 @@ public record PeerRecord(ObjectRecord record, int bodyCrc) {
     if (Envelope.sizeOf(record) > Admission.MAX_RECORD_BYTES) {
       throw new IllegalArgumentException("name and metadata of a record are too large");
     }
+    if (!record.state().data().coded().map(body -> describes(body, envelope)).orElse(true)) {
+      throw new IllegalArgumentException("a record does not fit the coded body that it names");
+    }
     return new PeerRecord(record, envelope.bodyCrc());
+  }
+
+  private static boolean describes(CodedBody body, Envelope envelope) {
+    return body.size() == envelope.record().state().data().size()
+        && body.crc32c() == envelope.bodyCrc()
+        && body.recordPolicy() == envelope.record().key().policy();
   }
 
   private static boolean isNone(Envelope envelope) {

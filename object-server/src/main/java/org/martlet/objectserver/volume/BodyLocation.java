@@ -1,5 +1,8 @@
 package org.martlet.objectserver.volume;
 
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.BodyId;
+
 /// The place of an object's body.
 public sealed interface BodyLocation {
   BodyLocation NONE = new None();
@@ -8,9 +11,11 @@ public sealed interface BodyLocation {
   record None() implements BodyLocation {}
 
   /// In fragments on several devices. This one has at most one of them, with a key of its own.
-  record InFragments() implements BodyLocation {}
+  ///
+  /// @param body its id, by the record's attributes; null in an envelope, or if they name none
+  record InFragments(@Nullable BodyId body) implements BodyLocation {}
 
-  BodyLocation IN_FRAGMENTS = new InFragments();
+  BodyLocation IN_FRAGMENTS = new InFragments(null);
 
   /// In a record of a volume, behind its envelope.
   record InRecord(RecordLocation at) implements BodyLocation {}

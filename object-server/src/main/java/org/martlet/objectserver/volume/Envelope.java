@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ContentType;
@@ -209,6 +210,10 @@ public record Envelope(ObjectRecord record, @Nullable BodyLocation body, int bod
 
   /// The place of the body, for the record at this location.
   public BodyLocation bodyOf(RecordLocation self) {
+    if (body instanceof BodyLocation.InFragments) {
+      return new BodyLocation.InFragments(
+          record.state().data().coded().map(CodedBody::id).orElse(null));
+    }
     return body == null ? new BodyLocation.InRecord(self) : body;
   }
 }

@@ -179,6 +179,11 @@ public final class ObjectNode implements AutoCloseable {
                   }
 
                   @Override
+                  public boolean isAtRest(int policy, ObjectHash hash, int primaries) {
+                    return rings.isAtRest(policy, hash, primaries);
+                  }
+
+                  @Override
                   public boolean wasPrimary(int policy, ObjectHash hash, String name) {
                     return rings.wasPrimary(policy, hash, name);
                   }

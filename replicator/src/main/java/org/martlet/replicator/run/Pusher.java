@@ -51,10 +51,7 @@ final class Pusher {
     for (RecordDifference.Push push : pushes) {
       long size = push.ours().clocks().data().size();
       boolean large = size > ObjectReplica.MAX_BATCHED_BODY;
-      if (large && push.content() == PushContent.STATE_AND_BODY) {
-        alone.add(push.ours().name());
-        continue;
-      }
+      // A large body is left out at first. If it is coded, the record is all there is to send.
       long cost = RECORD_BYTES + (large ? 0 : size);
       if (!batch.isEmpty() && (bytes + cost > MAX_BATCH_BYTES || batch.size() == MAX_BATCH)) {
         alone.addAll(pushBatch(pass, to, batch, results));

@@ -33,4 +33,10 @@ public interface ObjectRings {
   default boolean wasPrimary(int policy, ObjectHash hash, String device) {
     return false;
   }
+
+  /// Whether no data of the policy's ring is moving, and an object has this many primaries in it.
+  /// Quick; any thread.
+  default boolean isAtRest(int policy, ObjectHash hash, int primaries) {
+    return false;
+  }
 }

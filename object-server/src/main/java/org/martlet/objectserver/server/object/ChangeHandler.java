@@ -16,6 +16,7 @@ import org.martlet.common.protocol.DeviceCommand.PutMarker;
 import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.CommitGate;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.device.ReadBuffers;
 
@@ -33,9 +34,10 @@ public final class ChangeHandler {
       ReadBuffers buffers,
       ListingUpdates listings,
       Primaries primaries,
+      CommitGate gate,
       InstantSource clock) {
     this.listings = listings;
-    this.puts = new PutHandler(budget, buffers, listings, new Standings(primaries));
+    this.puts = new PutHandler(budget, buffers, listings, primaries, gate);
     this.posts = new PostHandler(listings);
     this.deletes = new DeleteHandler(listings);
     this.locks = new LockHandler(primaries, listings, clock);

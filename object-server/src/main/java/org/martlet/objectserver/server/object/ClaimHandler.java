@@ -130,9 +130,7 @@ final class ClaimHandler {
           headers.set(BackendHeaders.OBJECT_VERSION, VersionKeys.version(record.key()).toString());
           headers.set(BackendHeaders.STORED_TIMESTAMP, record.state().clocks().newest().internal());
           if (Expiry.isShown(record.state(), call.timestamp())) {
-            headers.set("ETag", record.state().data().etag().toString());
-            ObjectHeaders.write(record.state().data().headers(), headers);
-            ObjectHeaders.write(record.state().metadata().headers(), headers);
+            ObjectHeaders.show(record.state(), headers);
           }
         });
     return headers;

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.state.Etag;
@@ -71,7 +72,7 @@ final class Events {
     if (change instanceof Mutation.Put put && put.key().facet() != Facet.CHOICE) {
       ListingRow shown = ListingRows.row(put.record());
       facts.put(SIZE, Long.toString(ListingRows.shownSize(shown)));
-      facts.put(ETAG, shown.etag());
+      facts.put(ETAG, ListedForm.parse(shown.etag()).etag());
     }
     ObjectState state =
         ObjectState.put(timestamp, Etag.NONE, 0, HeaderMap.of(facts), "", HeaderMap.EMPTY);

@@ -10,7 +10,9 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.ObjectState;
 
 /// The headers of a request that are stored with an object.
 ///
@@ -41,6 +43,7 @@ record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
       data.putAll(laterData);
       metadata.putAll(laterMetadata);
     }
+    data.remove(Attributes.CONTENT_ETAG);
     return checked(data, metadata);
   }
 
@@ -110,6 +113,19 @@ record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
   /// Adds all stored headers to an answer.
   static void write(HeaderMap kept, Headers to) {
     kept.entries().forEach(to::add);
+    if (kept.get(Attributes.CONTENT_ETAG) != null) {
+      to.remove(Attributes.CONTENT_ETAG);
+    }
+  }
+
+  /// Adds the stored headers and the ETag of a live object to an answer.
+  static void show(ObjectState state, Headers to) {
+    write(state.data().headers(), to);
+    write(state.metadata().headers(), to);
+    to.add("ETag", Forms.shownEtag(state.data()));
+    if (state.data().headers().get(Attributes.CONTENT_ETAG) != null) {
+      to.add(BackendHeaders.FORM_ETAG, state.data().etag().toString());
+    }
   }
 
   /// The first of these stored headers that exists, null for none.

@@ -11,6 +11,8 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.CommitGate;
+import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.HeaderMap;
@@ -29,9 +31,18 @@ final class PutHandler {
   private final ReadBuffers buffers;
   private final ListingUpdates listings;
   private final Standings standings;
+  private final Primaries primaries;
+  private final CommitGate gate;
 
-  PutHandler(BodyBudget budget, ReadBuffers buffers, ListingUpdates listings, Standings standings) {
-    this.standings = standings;
+  PutHandler(
+      BodyBudget budget,
+      ReadBuffers buffers,
+      ListingUpdates listings,
+      Primaries primaries,
+      CommitGate gate) {
+    this.primaries = primaries;
+    this.gate = gate;
+    this.standings = new Standings(primaries);
     this.budget = budget;
     this.buffers = buffers;
     this.listings = listings;
@@ -43,8 +54,12 @@ final class PutHandler {
             ? given.with(given.key().with(Facet.VERSION, given.timestamp()))
             : given.of(put.version());
     PutRequest request = PutRequest.of(call, put);
+    if (request.coded().isPresent()) {
+      // Nobody asks a handoff before a body is removed.
+      Standings.mustBePrimary(primaries, call);
+    }
     DueTargets due = listings.due(call);
-    return new PutReception(request, due, budget, buffers)
+    return new PutReception(request, due, budget, buffers, gate)
         .receive(standings.of(call.object()))
         .thenCompose(outcome -> answer(call, due, outcome));
   }

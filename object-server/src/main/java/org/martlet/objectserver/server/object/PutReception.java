@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
@@ -19,6 +20,7 @@ import org.martlet.objectserver.server.device.BlobSink;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.BodyMemory;
 import org.martlet.objectserver.server.device.BodyPump;
+import org.martlet.objectserver.server.device.CommitGate;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.GatheredBody;
 import org.martlet.objectserver.server.device.ReadBuffers;
@@ -49,6 +51,7 @@ final class PutReception {
 
   private final PutRequest request;
   private final DueTargets due;
+  private final CommitGate gate;
   private final Device device;
   private final Body body;
   private final int inlineLimit;
@@ -59,7 +62,9 @@ final class PutReception {
   private boolean checkedBefore;
   private @Nullable BlobSink blob;
 
-  PutReception(PutRequest request, DueTargets due, BodyBudget budget, ReadBuffers buffers) {
+  PutReception(
+      PutRequest request, DueTargets due, BodyBudget budget, ReadBuffers buffers, CommitGate gate) {
+    this.gate = gate;
     this.request = request;
     this.due = due;
     this.device = request.call().device();
@@ -200,6 +205,16 @@ final class PutReception {
   private CompletableFuture<MutationOutcome> submit(NewBody stored) throws StoreFault {
     Etag computed = md5 == null ? null : Etag.of(md5.digest());
     ObjectRecord record = request.record(stored.size(), stored.crc32c(), computed, body.trailers());
+    if (request.coded().isEmpty()) {
+      return submit(record, stored);
+    }
+    CodedBody coded = request.coded().get();
+    return gate.pass(
+        coded, () -> submit(record, NewBody.inFragments(coded.size(), coded.crc32c())));
+  }
+
+  private CompletableFuture<MutationOutcome> submit(ObjectRecord record, NewBody stored)
+      throws StoreFault {
     Optional<RewriteRequest> rewrite = request.rewrite();
     if (rewrite.isPresent()) {
       return rewrite.get().submit(record, stored, due);

@@ -2,16 +2,19 @@ package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
 import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.Precondition;
@@ -20,7 +23,9 @@ import org.martlet.objectserver.store.Precondition;
 ///
 /// @param kept the attributes to store, unless trailers add to them
 /// @param expectedBytes of the body, as declared or hinted; -1 if unknown
-record PutRequest(ChangeCall call, Put put, ObjectHeaders kept, long expectedBytes) {
+/// @param coded present if the body is in fragments, and the request has none
+record PutRequest(
+    ChangeCall call, Put put, ObjectHeaders kept, long expectedBytes, Optional<CodedBody> coded) {
   private static final String TYPE = "Content-Type";
 
   /// @throws Refused 400 if the attributes are invalid
@@ -29,11 +34,30 @@ record PutRequest(ChangeCall call, Put put, ObjectHeaders kept, long expectedByt
       throw new Refused(400, "No content type");
     }
     long declared = call.object().server().declaredLength();
+    ObjectHeaders kept = ObjectHeaders.ofPut(put.attributes(), new Headers());
     return new PutRequest(
         call,
         put,
-        ObjectHeaders.ofPut(put.attributes(), new Headers()),
-        declared >= 0 ? declared : put.transfer().lengthHint().orElse(declared));
+        kept,
+        declared >= 0 ? declared : put.transfer().lengthHint().orElse(declared),
+        Optional.ofNullable(kept.data().get(Attributes.CODED))
+            .map(text -> parseCoded(text, call, put)));
+  }
+
+  private static CodedBody parseCoded(String text, ChangeCall call, Put put) {
+    CodedBody body;
+    try {
+      body = CodedBody.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, Attributes.CODED + " is " + e.getMessage());
+    }
+    if (body.recordPolicy() != call.key().policy()) {
+      throw new Refused(400, "The coded body belongs to a record in policy " + body.recordPolicy());
+    }
+    if (put.transfer().isPlain()) {
+      throw new Refused(400, "A coded record needs the MD5 of its content");
+    }
+    return body;
   }
 
   Timestamp timestamp() {
@@ -66,7 +90,7 @@ record PutRequest(ChangeCall call, Put put, ObjectHeaders kept, long expectedByt
   /// Whether If-None-Match allows this body to replace that object.
   private boolean isWanted(ObjectState stored) {
     return !Expiry.isShown(stored, timestamp())
-        || !Conditions.namesWeakly(put.ifNoneMatch().orElse(""), stored.data().etag().toString());
+        || !Conditions.namesWeakly(put.ifNoneMatch().orElse(""), Forms.shownEtag(stored.data()));
   }
 
   boolean isConditional() {
@@ -96,8 +120,12 @@ record PutRequest(ChangeCall call, Put put, ObjectHeaders kept, long expectedByt
       throw new Refused(400, "No content type");
     }
     ObjectHeaders all = trailers.isEmpty() ? kept : ObjectHeaders.ofPut(put.attributes(), trailers);
+    if (trailers.contains(Attributes.CODED) || (coded.isPresent() && size > 0)) {
+      throw new Refused(400, "A coded record names its body in the head, and has no bytes");
+    }
+    long bodySize = coded.map(CodedBody::size).orElse(size);
     ObjectState state =
-        ObjectState.put(timestamp(), etag, size, all.data(), type, all.metadata())
+        ObjectState.put(timestamp(), etag, bodySize, all.data(), type, all.metadata())
             .with(RegisterKinds.ofPut(put.registers(), timestamp()));
     return new ObjectRecord(call.key(), call.path(), state);
   }

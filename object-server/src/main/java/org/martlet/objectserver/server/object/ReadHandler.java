@@ -24,7 +24,7 @@ import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Standing;
 import org.martlet.objectserver.server.device.BodyLayout;
 import org.martlet.objectserver.server.device.Primaries;
-import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -133,8 +133,12 @@ public final class ReadHandler {
       ObjectState state = record.state();
       Headers headers = headersIfShown(call, record, now);
       headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(object.crc32c()));
+      boolean isCoded = state.data().isCoded();
+      if (isCoded && !BackendFields.isTrue(call.headers(), BackendHeaders.KNOWS_FRAGMENTS)) {
+        throw new Refused(501, "The body is in fragments. Upgrade the server that reads it.");
+      }
       int status = status(call, state);
-      if (status != 200) {
+      if (status != 200 || isCoded) {
         return Response.empty(status, headers);
       }
       RangeSelection selection = selection(call, state);
@@ -248,7 +252,7 @@ public final class ReadHandler {
         isAt == null
             ? null
             : ObjectHeaders.firstOf(isAt, state.data().headers(), state.metadata().headers());
-    return other == null ? state.data().etag().toString() : other;
+    return other == null ? Forms.shownEtag(state.data()) : other;
   }
 
   private static long modified(ObjectState state) {
@@ -265,13 +269,10 @@ public final class ReadHandler {
   private static Headers headers(ObjectRecord record) {
     ObjectState state = record.state();
     Timestamp data = state.data().timestamp();
-    HeaderMap metadata = state.metadata().headers();
     Headers headers = new Headers();
     headers.add("Content-Type", state.contentType().value());
-    ObjectHeaders.write(state.data().headers(), headers);
-    ObjectHeaders.write(metadata, headers);
+    ObjectHeaders.show(state, headers);
     headers
-        .add("ETag", state.data().etag().toString())
         .add("Last-Modified", HttpDate.format(modified(state)))
         .add("Accept-Ranges", "bytes")
         .add("X-Timestamp", state.metadata().timestamp().normal())

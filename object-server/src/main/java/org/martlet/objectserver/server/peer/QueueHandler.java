@@ -164,7 +164,7 @@ public final class QueueHandler {
   }
 
   /// An entry that no longer exists was taken before.
-  private static CompletableFuture<Response> forget(Device device, List<Mutation.Forget> entries) {
+  static CompletableFuture<Response> forget(Device device, List<Mutation.Forget> entries) {
     List<CompletableFuture<MutationOutcome>> outcomes = new ArrayList<>();
     entries.forEach(entry -> outcomes.add(device.store().submit(entry)));
     return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))

@@ -17,8 +17,10 @@ import org.martlet.common.replication.RecordClocks;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.object.ListingUpdates;
+import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Admission;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.IndexedObject;
@@ -103,7 +105,8 @@ public final class RecordMerger {
         head.name().facet() != Facet.CLAIM
             && (head.listingDue() || clocks.deleted() || isYoung(clocks));
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
-    boolean bodyComes = decoded.record().state().isLive();
+    DataVersion data = decoded.record().state().data();
+    boolean bodyComes = !data.deleted() && !data.isCoded();
     return new Welcome(decoded, due, bodyComes ? head.bodyBytes() : FrameHead.OMITTED);
   }
 
@@ -117,8 +120,9 @@ public final class RecordMerger {
 
   /// Whether the body is as long as the record says, if it comes at all.
   private static boolean isFitting(PeerRecord record, FrameHead head) {
+    DataVersion data = record.record().state().data();
     return head.bodyBytes() == FrameHead.OMITTED
-        || head.bodyBytes() == record.record().state().data().size();
+        || head.bodyBytes() == (data.isCoded() ? 0 : data.size());
   }
 
   /// The device's state, if it already covers the whole record. Blocks.
@@ -143,8 +147,14 @@ public final class RecordMerger {
   /// @param body see [#isBodyOf]; empty if there was none
   CompletableFuture<MergeResult> merge(Device device, Welcome welcome, Optional<NewBody> body) {
     DueTargets due = welcome.due();
-    Mutation.Apply merge =
-        new Mutation.Apply(welcome.record().record(), body, Precondition.NONE, due);
+    ObjectRecord record = welcome.record().record();
+    Optional<NewBody> coded =
+        record
+            .state()
+            .data()
+            .coded()
+            .map(named -> NewBody.inFragments(named.size(), named.crc32c()));
+    Mutation.Apply merge = new Mutation.Apply(record, coded.or(() -> body), Precondition.NONE, due);
     raiseFormatFor(merge, device);
     return device
         .merged()

@@ -27,6 +27,7 @@ public final class ReplicationHandler {
   private final PassHandler passes;
   private final QueueHandler queue;
   private final FormatHandler format;
+  private final ReferenceHandler references;
   private final Incoming incoming;
 
   public ReplicationHandler(
@@ -46,6 +47,7 @@ public final class ReplicationHandler {
     this.passes = queries.passes();
     this.queue = queries.queue();
     this.format = queries.format();
+    this.references = queries.references();
     this.incoming = incoming;
   }
 
@@ -55,7 +57,8 @@ public final class ReplicationHandler {
       ExpiringHandler expiring,
       PassHandler passes,
       QueueHandler queue,
-      FormatHandler format) {}
+      FormatHandler format,
+      ReferenceHandler references) {}
 
   /// Memory for incoming data.
   public record Incoming(BodyBudget budget, ReadBuffers buffers) {}
@@ -95,6 +98,9 @@ public final class ReplicationHandler {
       case "GET queue" -> queue.list(device, query);
       case "POST queue" -> queue.take(device, request.body());
       case "POST queued" -> queue.compare(device, request.body());
+      case "POST references" -> references.ask(device, request.body());
+      case "GET replaced" -> references.notes(device, query);
+      case "POST replaced" -> references.take(device, request.body());
       case "GET format" -> CompletableFuture.completedFuture(format.show(device));
       case "POST format" -> format.raise(device);
       case "GET compaction" -> compaction(device);
@@ -147,10 +153,10 @@ public final class ReplicationHandler {
   private static Refused notAllowed(String what) {
     @Nullable String methods =
         switch (what) {
-          case "roots", "repairs", "queue", "format", "compaction" -> "GET, POST";
+          case "roots", "repairs", "queue", "replaced", "format", "compaction" -> "GET, POST";
           case "leaves", "records", "expiring" -> "GET";
           case "record" -> "GET, PUT";
-          case "fetch", "merge", "forget", "in-touch", "queued" -> "POST";
+          case "fetch", "merge", "forget", "in-touch", "queued", "references" -> "POST";
           default -> null;
         };
     return methods == null

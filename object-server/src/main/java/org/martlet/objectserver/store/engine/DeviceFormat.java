@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.UUID;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
@@ -31,6 +32,11 @@ final class DeviceFormat {
   /// The version of new volumes. Those of format 3 are the same as those of format 2.
   int volumeVersion() {
     return Math.min(version(), 2);
+  }
+
+  /// When it was last written.
+  Instant since() throws IOException {
+    return disk.entry(root.resolve(DeviceIdentity.FILE)).changed();
   }
 
   boolean keepsVersions() {

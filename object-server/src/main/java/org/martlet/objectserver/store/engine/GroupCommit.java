@@ -4,20 +4,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LeafRefinement;
 import org.martlet.objectserver.index.LogPosition;
+import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
+import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -265,7 +270,7 @@ final class GroupCommit {
       return;
     }
     if (parts.index().waiting() < MAX_WAITING) {
-      put(event.key(), event.path(), event.state());
+      put(event.key(), event.path(), event.state(), BodyLocation.NONE);
     } else if (parts.health().faults().eventDropped() == 1) {
       LOG.error("{} events wait on the device: further ones are dropped", MAX_WAITING);
     }
@@ -291,21 +296,15 @@ final class GroupCommit {
     IndexEntry before = current.entry();
     NewBody body = plan.newBody();
     ObjectClocks replaced = replaced(plan, current);
-    if (replaced != null
-        && before != null
-        && before.isWatched()
-        && !Forms.isRewriteOf(plan.record().state().data(), replaced.data())) {
+    if (replaced != null && before != null) {
       // This comes first, so that no crash leaves the change without it.
-      noteReplaced(mutation.key(), before, replaced.data(), current);
+      noteReplaced(plan.record(), before, replaced.data(), current);
     }
     long due = mutation.due().mask() | (before == null ? 0 : before.due());
     Envelope envelope =
         new Envelope(plan.record(), place(plan, before), bodyCrc(plan, current), due);
     int oldest = before == null ? 0 : before.oldestVolume();
     long sequence = log.put(plan.kind(), envelope, GroupLog.Content.of(body), before, oldest);
-    if (replaced != null && before != null && before.body() instanceof BodyLocation.InFragments) {
-      dropFragments(mutation.key(), replaced.data());
-    }
     blobBytes += body instanceof StagedBlob blob ? blob.size() : 0;
     return new MutationOutcome.Stored(plan.record(), sequence, current.optionalClocks());
   }
@@ -317,36 +316,43 @@ final class GroupCommit {
     return replaces && there != null && there.isLive() ? there : null;
   }
 
-  /// Drops the local fragment of a body that no longer exists. This comes last, so that no crash
-  /// leaves the body without its fragment.
-  private void dropFragments(ObjectKey key, Timestamp data) throws IOException {
-    for (ObjectKey fragment : parts.index().fragments(key.own(), data)) {
-      IndexEntry entry = change.get(fragment);
-      if (entry != null && entry.isPresent()) {
-        log.gone(RecordKind.DROP, fragment, entry, entry.oldestVolume());
-      }
-    }
-  }
-
-  private void noteReplaced(ObjectKey key, IndexEntry before, Timestamp data, Current current)
+  /// Leaves a note for a watched object that has ended, and one for a coded body that has lost its
+  /// record.
+  private void noteReplaced(ObjectRecord by, IndexEntry before, Timestamp data, Current current)
       throws IOException {
-    ObjectKey note = key.with(Facet.REPLACED, data);
+    ObjectKey key = by.key();
+    boolean endsWatched = before.isWatched() && !Forms.isRewriteOf(by.state().data(), data);
+    if (!endsWatched && before.codedBody() == null) {
+      return;
+    }
     Envelope old = current.envelope();
     try {
       old = old == null ? readRecord(key, before) : old;
     } catch (MalformedRecord e) {
-      LOG.error("cannot read the record that is replaced, so no note of it is kept: {}", note, e);
+      LOG.error("cannot read the record that is replaced, so no note of it is kept: {}", key, e);
       return;
     }
-    put(note, old.record().path(), old.record().state());
+    if (endsWatched) {
+      put(key.with(Facet.REPLACED, data), by.path(), old.record().state(), BodyLocation.NONE);
+    }
+    Optional<CodedBody> body = old.record().state().data().coded();
+    if (body.isPresent() && !body.equals(by.state().data().coded())) {
+      HeaderMap named = HeaderMap.of(Map.of(Attributes.CODED, body.get().text()));
+      put(
+          key.with(Facet.REPLACED, body.get().id().moment()),
+          by.path(),
+          ObjectState.put(data, Etag.NONE, 0, named, "", HeaderMap.EMPTY),
+          BodyLocation.IN_FRAGMENTS);
+    }
   }
 
   /// Adds a note to the queue, unless it is there already.
-  private void put(ObjectKey note, ObjectPath path, ObjectState state) throws IOException {
+  private void put(ObjectKey note, ObjectPath path, ObjectState state, BodyLocation body)
+      throws IOException {
     IndexEntry there = change.get(note);
     if (there == null || !there.isPresent()) {
       ObjectRecord record = new ObjectRecord(note, path, state);
-      Envelope envelope = new Envelope(record, BodyLocation.NONE, 0, 0);
+      Envelope envelope = new Envelope(record, body, 0, 0);
       int oldest = there == null ? 0 : there.oldestVolume();
       log.put(RecordKind.POST, envelope, GroupLog.Content.NONE, there, oldest);
     }

@@ -53,6 +53,7 @@ import org.martlet.objectserver.store.InlineBody;
 import org.martlet.objectserver.store.LeafDigest;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.NamedBodies;
 import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.ObjectFacts;
 import org.martlet.objectserver.store.OpenObject;
@@ -362,6 +363,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public NamedBodies bodies() {
+    return new IndexedBodies(parts, reads, format);
+  }
+
+  @Override
   public Optional<StoredObject> read(ObjectKey key) throws StoreFault {
     return reads.read(key);
   }
@@ -429,7 +435,9 @@ public final class LogDeviceStore implements DeviceStore {
   private @Nullable Current look(Mutation mutation) throws StoreFault {
     IndexEntry entry = reads.anyEntry(mutation.key());
     Current current = new Current(entry, null);
-    if (entry != null && Planner.plan(mutation, current) instanceof Plan.NeedsRecord) {
+    if (entry != null
+        && (entry.codedBody() != null
+            || Planner.plan(mutation, current) instanceof Plan.NeedsRecord)) {
       Envelope envelope = reads.envelope(mutation.key(), entry);
       return envelope == null ? null : new Current(entry, envelope);
     }

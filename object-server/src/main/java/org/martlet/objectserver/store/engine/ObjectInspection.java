@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -202,9 +203,13 @@ final class ObjectInspection {
         remarks.add("The body is encrypted: size and ETag are not those that clients see.");
         return;
       }
+      String etag =
+          envelope == null
+              ? clocks.etag().toString()
+              : Forms.shownEtag(envelope.record().state().data());
       checks.add(
           Probe.Check.of(
-              "ETag", body.md5().equals(clocks.etag()), "the body's MD5 is " + body.md5()));
+              "ETag", body.md5().toString().equals(etag), "the body's MD5 is " + body.md5()));
     }
 
     private ObjectFacts.LogRecord recordFacts(FoundRecord newest) {
@@ -266,7 +271,7 @@ final class ObjectInspection {
         record.path().toString(),
         state.contentType().value(),
         state.data().size(),
-        state.data().etag().toString(),
+        Forms.shownEtag(state.data()),
         HexFormat.of().toHexDigits(envelope.bodyCrc()),
         state.data().headers().entries(),
         state.metadata().headers().entries());

@@ -194,16 +194,6 @@ final class Reference {
       ObjectRecord replaced = new ObjectRecord(note, record.path(), old.record().state());
       held.putIfAbsent(note, new Held(replaced, 0));
     }
-    if (old != null && !old.record().state().data().equals(record.state().data())) {
-      Timestamp data = data(old);
-      held.keySet()
-          .removeIf(
-              key ->
-                  key.variant() < ObjectKey.WHOLE
-                      && key.hash().equals(record.key().hash())
-                      && key.moment().equals(data)
-                      && record.key().variant() == ObjectKey.WHOLE);
-    }
     held.put(record.key(), new Held(record, due.mask() | (old == null ? 0 : old.due())));
     return MutationOutcome.Stored.class;
   }

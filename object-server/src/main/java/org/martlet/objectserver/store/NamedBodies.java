@@ -1,0 +1,27 @@
+package org.martlet.objectserver.store;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.martlet.common.erasure.BodyId;
+import org.martlet.common.fragment.BodyReferences.Note;
+import org.martlet.objectserver.state.ObjectKey;
+
+/// The coded bodies that a device's records name, or have named.
+///
+/// - Threads: any platform thread; blocks on the device.
+public interface NamedBodies {
+  /// @param named those of the wanted bodies that a record names
+  /// @param isComplete false if the name has lost a record to damage
+  record Search(Set<BodyId> named, boolean isComplete) {}
+
+  /// Searches all records of a name, as of one moment. It reads none of them but those that are
+  /// gone: the index has the ids.
+  Search search(ObjectKey own, Set<BodyId> wanted) throws StoreFault;
+
+  /// The oldest notes of replaced bodies after a sequence.
+  List<Note> notes(long after, int limit) throws StoreFault;
+
+  /// When the device got its disk format. No coded record here is older.
+  Instant since() throws StoreFault;
+}

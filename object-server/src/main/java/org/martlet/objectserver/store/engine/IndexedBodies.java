@@ -1,0 +1,88 @@
+package org.martlet.objectserver.store.engine;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.martlet.common.disk.DiskFault;
+import org.martlet.common.erasure.BodyId;
+import org.martlet.common.fragment.BodyReferences.Note;
+import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.model.Facet;
+import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.index.ObjectIndex;
+import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.store.NamedBodies;
+import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.volume.MalformedRecord;
+import org.martlet.objectserver.volume.RecordKind;
+
+/// Finds coded bodies in the index.
+record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
+    implements NamedBodies {
+  @Override
+  public Search search(ObjectKey own, Set<BodyId> wanted) throws StoreFault {
+    Set<BodyId> named = new HashSet<>();
+    AtomicBoolean isComplete = new AtomicBoolean(true);
+    ObjectIndex.EntryVisitor visitor =
+        (key, entry) -> {
+          BodyId body = entry.codedBody();
+          if (body != null && wanted.contains(body)) {
+            named.add(body);
+          } else if (named.size() < wanted.size() && isComplete.get() && mayBeLost(key, entry)) {
+            isComplete.set(false);
+          }
+        };
+    return read(
+        () -> {
+          parts.index().forEachOf(own, visitor);
+          return new Search(named, isComplete.get());
+        });
+  }
+
+  private boolean mayBeLost(ObjectKey key, IndexEntry entry) throws DiskFault {
+    try {
+      return !entry.isPresent()
+          && (key.isOwn() || key.facet() == Facet.VERSION)
+          && parts.records().readKind(key, entry.record()) == RecordKind.QUARANTINE;
+    } catch (MalformedRecord movedOrDamaged) {
+      return true;
+    }
+  }
+
+  @Override
+  public List<Note> notes(long after, int limit) throws StoreFault {
+    List<Note> notes = new ArrayList<>();
+    for (ObjectIndex.KeyedEntry found : read(() -> parts.index().notes(after, limit))) {
+      Optional.ofNullable(reads.envelope(found.key(), found.entry()))
+          .flatMap(envelope -> envelope.record().state().data().coded())
+          .ifPresent(
+              body -> notes.add(new Note(found.entry().sequence(), found.key().hash(), body)));
+    }
+    return notes;
+  }
+
+  @Override
+  public Instant since() throws StoreFault {
+    return read(format::since);
+  }
+
+  private interface Read<T> {
+    T run() throws IOException;
+  }
+
+  private <T> T read(Read<T> read) throws StoreFault {
+    parts.health().checkReadable();
+    try {
+      return read.run();
+    } catch (KeyValueFault e) {
+      throw ObjectReads.indexFault(parts.health(), e);
+    } catch (IOException | IllegalStateException e) {
+      throw new StoreFault("reading failed", e);
+    }
+  }
+}
