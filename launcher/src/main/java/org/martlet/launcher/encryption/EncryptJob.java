@@ -46,7 +46,9 @@ record EncryptJob(JsonNode fields) {
     }
     Map<String, String> rows = new LinkedHashMap<>();
     rows.put("scope", text("scope"));
-    rows.put("state", is("running") ? step() : text("state"));
+    rows.put(
+        "state",
+        is("running") ? step() : is("done") && failed() > 0 ? "incomplete" : text("state"));
     rows.put(pass() == 0 ? "counted" : "done", amount("done"));
     if (pass() > 0 && !is("done")) {
       rows.put("left", left());

@@ -1,13 +1,8 @@
 package org.martlet.proxyserver.backfill;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
@@ -17,14 +12,11 @@ import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
-import tools.jackson.databind.JsonNode;
 
 /// Lets operators show (GET), start (PUT) and stop (DELETE) the job. The sender is known.
 public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cache)
     implements Filter.Next {
   public static final String PATH = "/api/v1/encrypt-stored";
-  private static final List<String> FIELDS =
-      List.of("account", "bucket", "bytes_per_second", "objects_per_second");
 
   @Override
   public Response handle(RequestContext request) throws IOException, InterruptedException {
@@ -42,75 +34,18 @@ public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cach
       Optional<Job> job =
           switch (request.method()) {
             case "GET" -> backfill.show();
-            case "PUT" -> backfill.start(existing(order(request)));
+            case "PUT" -> backfill.start(JobJson.existing(JobJson.order(request), cache));
             case "DELETE" -> backfill.stop();
             default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
           };
       return JsonApi.answer(200, job.map(this::shown).orElse(Map.of("state", "none")));
     } catch (Failure failure) {
-      throw new ApiException(
-          failure.kind() == Failure.Kind.CONFLICT ? 409 : 503,
-          Objects.requireNonNullElse(failure.text(), "Too few storage servers answer. Try again."));
+      throw JobJson.refusal(failure);
     }
-  }
-
-  private static Job.Order order(RequestContext request) throws IOException {
-    JsonNode body = JsonApi.body(request, Set.copyOf(FIELDS), String.join(", ", FIELDS));
-    try {
-      return new Job.Order(
-          name(body, "account"),
-          name(body, "bucket"),
-          number(body, "bytes_per_second"),
-          number(body, "objects_per_second"));
-    } catch (IllegalArgumentException e) {
-      throw ApiException.badRequest(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /// An empty name, as from a variable that is not set, must not mean all.
-  private static String name(JsonNode body, String field) {
-    Optional<String> name = JsonApi.text(body, field);
-    if (name.filter(String::isEmpty).isPresent()) {
-      throw ApiException.badRequest(field + " is empty.");
-    }
-    return name.orElse("");
-  }
-
-  private static long number(JsonNode body, String field) {
-    JsonNode value = body.path(field);
-    if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-      throw ApiException.badRequest(field + " must be a whole number.");
-    }
-    return value.asLong();
-  }
-
-  private Job.Order existing(Job.Order order) {
-    boolean exists =
-        order.bucket().isEmpty()
-            ? order.account().isEmpty() || cache.accountInfo(order.account()).exists()
-            : cache.containerInfo(order.account(), order.bucket()).exists();
-    if (!exists) {
-      throw ApiException.badRequest(
-          "There is no " + order.scope() + ". 'martlet accounts' lists the accounts.");
-    }
-    return order;
   }
 
   private Map<String, Object> shown(Job job) {
-    Progress progress = job.progress();
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("state", job.state().name().toLowerCase(Locale.ROOT));
-    shown.put("scope", job.order().scope());
-    shown.put("pass", progress.pass());
-    shown.put("done", progress.tally().seen());
-    shown.put("left", job.state() == Job.State.DONE ? Progress.Amount.ZERO : progress.left());
-    shown.put("encrypted", progress.allEncrypted());
-    if (job.state() == Job.State.RUNNING) {
-      progress.secondsLeft().ifPresent(seconds -> shown.put("seconds_left", seconds));
-    }
-    shown.put("waiting", progress.waiting());
-    shown.put("failed", progress.tally().failed());
-    shown.put("failures", progress.tally().failures());
+    Map<String, Object> shown = JobJson.shown(job, "encrypted");
     shown.put("encrypts_new_objects", keys.encryptsAll());
     return shown;
   }

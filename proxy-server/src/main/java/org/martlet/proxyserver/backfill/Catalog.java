@@ -14,7 +14,9 @@ interface Catalog {
   /// A row of a container. It may be a delete marker.
   ///
   /// @param bytes without those of its segments
-  record Entry(ObjectPath path, VersionId version, long bytes, boolean hasSealedHash) {
+  /// @param modified in seconds since the epoch
+  record Entry(
+      ObjectPath path, VersionId version, long bytes, long modified, boolean hasSealedHash) {
     Progress.Position position() {
       return new Progress.Position(
           path.account(),

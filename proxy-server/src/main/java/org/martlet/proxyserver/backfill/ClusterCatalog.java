@@ -1,12 +1,17 @@
 package org.martlet.proxyserver.backfill;
 
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.AccountDirectory;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingPages;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
@@ -14,18 +19,28 @@ import org.martlet.common.protocol.SealedHash;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.service.Archive;
 import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.Listing;
 import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.object.Encrypter;
 import tools.jackson.databind.JsonNode;
 
 /// Reads the cluster's listings.
 ///
 /// @param pages show hashes as they are stored, and so need no key
-record ClusterCatalog(AccountDirectory directory, ListingPages pages, InfoCache cache)
+/// @param archives finds the archive that counts as a part of a bucket
+record ClusterCatalog(
+    AccountDirectory directory,
+    ListingPages pages,
+    String transaction,
+    Function<ObjectPath, Optional<Archive>> archives)
     implements Catalog {
   private static final ListingPart PAGE = ListingPart.first(500);
+
+  ClusterCatalog(
+      StorageCluster cluster,
+      String transaction,
+      Function<ObjectPath, Optional<Archive>> archives) {
+    this(new AccountDirectory(cluster), new MajorityPages(cluster), transaction, archives);
+  }
 
   @Override
   public List<String> accounts(String after) {
@@ -53,6 +68,8 @@ record ClusterCatalog(AccountDirectory directory, ListingPages pages, InfoCache 
                         after.account(), after.container(), row.path("name").asString("")),
                     VersionId.parse(row.path("version_id").asString("null")),
                     row.has("slo_etag") ? 0 : row.path("bytes").asLong(0),
+                    LocalDateTime.parse(row.path("last_modified").asString(""))
+                        .toEpochSecond(ZoneOffset.UTC),
                     SealedHash.isSealed(row.path("hash").asString(""))))
         .toList();
   }
@@ -60,9 +77,7 @@ record ClusterCatalog(AccountDirectory directory, ListingPages pages, InfoCache 
   private Stream<JsonNode> rows(ObjectPath listing, String query) throws InterruptedException {
     BackendAnswer page =
         pages.read(
-            BackendRequest.of("GET", listing, new Headers(), Encrypter.TRANSACTION)
-                .withQuery(query),
-            true);
+            BackendRequest.of("GET", listing, new Headers(), transaction).withQuery(query), true);
     if (page.isSuccess()) {
       return new Listing(page.headers(), page.body()).parsed().valueStream();
     }
@@ -75,7 +90,6 @@ record ClusterCatalog(AccountDirectory directory, ListingPages pages, InfoCache 
 
   @Override
   public Optional<String> archive(ObjectPath bucket) {
-    return Archive.of(cache.containerOf(bucket))
-        .map(archive -> PercentCoding.decodeLeniently(archive.location()));
+    return archives.apply(bucket).map(archive -> PercentCoding.decodeLeniently(archive.location()));
   }
 }

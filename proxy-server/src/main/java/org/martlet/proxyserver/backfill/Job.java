@@ -1,19 +1,30 @@
 package org.martlet.proxyserver.backfill;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.martlet.proxyserver.service.container.Failure;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/// The cluster's one job, as it is stored.
+/// A job, as it is stored.
 ///
-/// - Shape: `docs/internals/disk-format.md`, "The job that encrypts stored objects".
+/// - Shape: `docs/internals/disk-format.md`, "Jobs that rewrite stored objects".
 ///
 /// @param worker a random name of the run that works on it; empty if any proxy may take it
 /// @param beat grows with each update, so that other proxies see that the worker lives
-record Job(int format, Order order, State state, String worker, long beat, Progress progress) {
+/// @param again the [Order#since] of a walk that must follow this one; 0 for none
+record Job(
+    int format,
+    Order order,
+    State state,
+    String worker,
+    long beat,
+    Progress progress,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long again) {
   static final int MAX_BYTES = 256 << 10;
   private static final int FORMAT = 1;
   private static final JsonMapper JSON =
@@ -31,11 +42,17 @@ record Job(int format, Order order, State state, String worker, long beat, Progr
     DONE
   }
 
-  /// What the operator has asked for.
+  /// What is to be done.
   ///
   /// @param account empty for all
   /// @param bucket empty for all of the account
-  record Order(String account, String bucket, long bytesPerSecond, long objectsPerSecond) {
+  /// @param since covers only versions from this second of the epoch on; 0 for all
+  record Order(
+      String account,
+      String bucket,
+      long bytesPerSecond,
+      long objectsPerSecond,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long since) {
     Order {
       if (account.startsWith(".")
           || (account + bucket).contains("/")
@@ -49,6 +66,14 @@ record Job(int format, Order order, State state, String worker, long beat, Progr
       }
     }
 
+    Order(String account, String bucket, long bytesPerSecond, long objectsPerSecond) {
+      this(account, bucket, bytesPerSecond, objectsPerSecond, 0);
+    }
+
+    Order from(long second) {
+      return new Order(account, bucket, bytesPerSecond, objectsPerSecond, second);
+    }
+
     String scope() {
       if (account.isEmpty()) {
         return "all accounts";
@@ -58,11 +83,57 @@ record Job(int format, Order order, State state, String worker, long beat, Progr
   }
 
   static Job of(Order order, Progress progress) {
-    return new Job(FORMAT, order, State.RUNNING, "", 0, progress);
+    return new Job(FORMAT, order, State.RUNNING, "", 0, progress, 0);
   }
 
   Job with(State other, String by, Progress made) {
-    return new Job(format, order, other, by, beat + 1, made);
+    return new Job(format, order, other, by, beat + 1, made, again);
+  }
+
+  /// Goes on from where it is, at the rates of another order.
+  Job continued(Order rates) {
+    return new Job(
+        format,
+        rates.from(order.since),
+        State.RUNNING,
+        "",
+        beat + 1,
+        state == State.DONE ? Progress.START : progress,
+        again);
+  }
+
+  /// Asks for one more walk, since the present one may have passed a version.
+  ///
+  /// @param since 1 or more
+  Job revisiting(long since) {
+    Job next =
+        new Job(
+            format,
+            order,
+            state,
+            worker,
+            beat,
+            progress,
+            again == 0 ? since : Math.min(again, since));
+    return state == State.DONE ? next.walked(progress) : next;
+  }
+
+  /// After the last pass: done, or at the start of the next walk, which also covers failures.
+  Job walked(Progress made) {
+    if (again == 0) {
+      return with(State.DONE, worker, made);
+    }
+    return of(
+        order.from(made.tally().failed() > 0 ? Math.min(again, order.since) : again),
+        made.restarted());
+  }
+
+  boolean isRunning() {
+    return state == State.RUNNING;
+  }
+
+  boolean isComplete() {
+    return state == State.DONE && progress.tally().failed() == 0;
   }
 
   byte[] encode() {
@@ -73,7 +144,10 @@ record Job(int format, Order order, State state, String worker, long beat, Progr
   static Job decode(byte[] stored) {
     @Nullable Job job;
     try {
-      job = JSON.readValue(stored, Job.class);
+      JsonNode fields = JSON.readTree(stored);
+      zeroIfAbsent(fields, "again");
+      zeroIfAbsent(fields.path("order"), "since");
+      job = JSON.treeToValue(fields, Job.class);
     } catch (JacksonException e) {
       job = null;
     }
@@ -83,5 +157,11 @@ record Job(int format, Order order, State state, String worker, long beat, Progr
           "This proxy cannot read the job's record. Ask a proxy of the newest release.");
     }
     return job;
+  }
+
+  private static void zeroIfAbsent(JsonNode node, String field) {
+    if (node instanceof ObjectNode fields && !fields.has(field)) {
+      fields.put(field, 0);
+    }
   }
 }

@@ -1,18 +1,24 @@
 package org.martlet.proxyserver.backfill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// How far a job is. Pass 0 only counts, and pass 1 encrypts. Further passes find what has failed,
+/// How far a job is. Pass 0 only counts, and pass 1 rewrites. Further passes find what has failed,
 /// or what clients have put behind the walk, until one finds nothing.
 ///
 /// @param total what the pass before has seen
-/// @param encrypted by all passes before
+/// @param rewritten by all passes before
 /// @param waiting why it cannot go on; empty if it can
 record Progress(
-    int pass, Position position, Amount total, Amount encrypted, Tally tally, String waiting) {
+    int pass,
+    Position position,
+    Amount total,
+    @JsonProperty("encrypted") Amount rewritten,
+    Tally tally,
+    String waiting) {
   static final Progress START =
       new Progress(0, Position.START, Amount.ZERO, Amount.ZERO, Tally.ZERO, "");
   private static final int LAST_PASS = 3;
@@ -40,7 +46,12 @@ record Progress(
   ///
   /// @param failures the first few, with their reasons
   /// @param millis spent on it, without waits for servers
-  record Tally(Amount seen, Amount encrypted, long failed, List<String> failures, long millis) {
+  record Tally(
+      Amount seen,
+      @JsonProperty("encrypted") Amount rewritten,
+      long failed,
+      List<String> failures,
+      long millis) {
     static final Tally ZERO = ofTime(0);
 
     Tally {
@@ -51,46 +62,52 @@ record Progress(
       return new Tally(Amount.ZERO, Amount.ZERO, 0, List.of(), millis);
     }
 
-    static Tally of(Catalog.Entry entry, boolean wasEncryptedNow) {
+    static Tally of(Catalog.Entry entry, boolean wasRewrittenNow) {
       Amount one = new Amount(1, entry.bytes());
-      return new Tally(one, wasEncryptedNow ? one : Amount.ZERO, 0, List.of(), 0);
+      return new Tally(one, wasRewrittenNow ? one : Amount.ZERO, 0, List.of(), 0);
     }
 
-    static Tally ofFailure(Catalog.Entry entry, String reason) {
-      return new Tally(
-          new Amount(1, entry.bytes()), Amount.ZERO, 1, List.of(entry + ": " + reason), 0);
+    static Tally ofFailure(Catalog.Entry entry, String text) {
+      return new Tally(new Amount(1, entry.bytes()), Amount.ZERO, 1, List.of(text), 0);
     }
 
     Tally plus(Tally other) {
       return new Tally(
           seen.plus(other.seen),
-          encrypted.plus(other.encrypted),
+          rewritten.plus(other.rewritten),
           failed + other.failed,
-          Stream.concat(failures.stream(), other.failures.stream()).limit(NAMED_FAILURES).toList(),
+          Stream.concat(failures.stream(), other.failures.stream())
+              .distinct()
+              .limit(NAMED_FAILURES)
+              .toList(),
           millis + other.millis);
     }
   }
 
   Progress after(Position reached, Tally more) {
-    return new Progress(pass, reached, total, encrypted, tally.plus(more), waiting);
+    return new Progress(pass, reached, total, rewritten, tally.plus(more), waiting);
   }
 
   Progress waitingFor(String reason) {
-    return new Progress(pass, position, total, encrypted, tally, reason);
+    return new Progress(pass, position, total, rewritten, tally, reason);
   }
 
   /// At the end of a pass: the start of the next one; empty if the job is done.
   Optional<Progress> nextPass() {
-    boolean foundWork = tally.encrypted.objects + tally.failed > 0;
-    // After a kill, the tally of pass 1 may lack what was encrypted last.
+    boolean foundWork = tally.rewritten.objects + tally.failed > 0;
+    // After a kill, the tally of pass 1 may lack what was rewritten last.
     return pass <= 1 || (foundWork && pass < LAST_PASS)
         ? Optional.of(
-            new Progress(pass + 1, Position.START, tally.seen, allEncrypted(), Tally.ZERO, ""))
+            new Progress(pass + 1, Position.START, tally.seen, allRewritten(), Tally.ZERO, ""))
         : Optional.empty();
   }
 
-  Amount allEncrypted() {
-    return encrypted.plus(tally.encrypted);
+  Progress restarted() {
+    return new Progress(0, Position.START, Amount.ZERO, allRewritten(), Tally.ZERO, "");
+  }
+
+  Amount allRewritten() {
+    return rewritten.plus(tally.rewritten);
   }
 
   /// Of this pass.

@@ -10,20 +10,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.object.Encrypter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One proxy's work on a job, from a position to the end or until its thread is interrupted.
+/// One turn at a job: from a position until the job is done, must wait, or others get their turn.
 ///
-/// It waits as long as listings or keys are unavailable. Any other failure is counted after a few
-/// attempts, so that one object cannot hold up the rest.
+/// A job waits while listings, the disk format or devices for fragments are lacking. Any other
+/// failure is counted after a few attempts, so that no object or tenant can hold up the rest.
 ///
 /// - Threads: one runs it; any may ask for the progress.
 final class Run implements Runnable {
@@ -39,9 +40,25 @@ final class Run implements Runnable {
   private final Budget budget;
   private final AtomicReference<Progress> progress;
   private volatile boolean isDone;
+  private volatile boolean isTurnOver;
+
+  /// The last bucket whose key has failed. Its tenant's objects then get only one attempt.
+  private volatile Optional<ObjectPath> keyless = Optional.empty();
+
+  /// Ends the turn.
+  private static final class Pause extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final String reason;
+
+    /// @param reason why the job must wait; empty if it need not
+    Pause(String reason) {
+      super(reason, null, false, false);
+      this.reason = reason;
+    }
+  }
 
   /// @param beat between two updates of the job's record, and between two attempts
-  record Tools(Catalog catalog, Encrypter encrypter, InstantSource clock, Duration beat) {}
+  record Tools(Catalog catalog, Task task, InstantSource clock, Duration beat) {}
 
   Run(Tools tools, Job job) {
     this.tools = tools;
@@ -73,42 +90,38 @@ final class Run implements Runnable {
                 : now);
   }
 
+  /// Versions that are under way are finished first.
+  void endTurn() {
+    isTurnOver = true;
+  }
+
   @Override
   public void run() {
     try {
       while (!isDone) {
-        continuePass();
+        new Walk(tools.catalog(), order, this::visit).after(progress().position());
+        Optional<Progress> next = progress().nextPass();
+        progress.set(next.orElse(progress().waitingFor("")));
+        isDone = next.isEmpty();
       }
     } catch (InterruptedException e) {
       budget.stop();
-    }
-  }
-
-  private void continuePass() throws InterruptedException {
-    try {
-      new Walk(tools.catalog(), order, this::visit).after(progress().position());
-      Optional<Progress> next = progress().nextPass();
-      progress.set(next.orElse(progress().waitingFor("")));
-      isDone = next.isEmpty();
+    } catch (Pause pause) {
+      waitFor(pause.reason, null);
     } catch (RuntimeException e) {
-      waitOut(e, inWords(e));
+      waitFor(inWords(e), e instanceof Failure ? null : e);
     }
   }
 
-  private void waitOut(RuntimeException problem, String reason) throws InterruptedException {
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
+  private void waitFor(String reason, @Nullable RuntimeException defect) {
+    boolean isNew = !progress.getAndUpdate(now -> now.waitingFor(reason)).waiting().equals(reason);
+    if (isNew && !reason.isEmpty() && !Thread.currentThread().isInterrupted()) {
+      LOG.warn("{} waits: {}", tools.task().name(), reason, defect);
     }
-    if (!progress.getAndUpdate(now -> now.waitingFor(reason)).waiting().equals(reason)) {
-      LOG.warn(
-          "the encryption of stored objects waits: {}",
-          reason,
-          problem instanceof Failure ? null : problem);
-    }
-    Thread.sleep(tools.beat());
   }
 
   private void visit(List<Catalog.Entry> page) throws InterruptedException {
+    checkTurn();
     pay();
     if (progress().pass() == 0) {
       page.forEach(entry -> advance(entry, Progress.Tally.of(entry, false)));
@@ -120,7 +133,7 @@ final class Run implements Runnable {
         page,
         Math.clamp(order.bytesPerSecond() / STREAM_BYTES, 1, MAX_AT_ONCE),
         entry -> {
-          Progress.Tally tally = encrypt(entry);
+          Progress.Tally tally = rewrite(entry);
           synchronized (open) {
             ended.put(entry, tally);
             while (!open.isEmpty() && ended.containsKey(open.element())) {
@@ -135,32 +148,55 @@ final class Run implements Runnable {
     progress.updateAndGet(now -> now.after(entry.position(), tally).waitingFor(""));
   }
 
-  private Progress.Tally encrypt(Catalog.Entry entry) throws InterruptedException {
-    for (int attempt = 1; ; ) {
+  private Progress.Tally rewrite(Catalog.Entry entry) throws InterruptedException {
+    int pass = progress().pass();
+    if (entry.modified() < order.since() || tools.task().skips(entry, order, pass)) {
+      return Progress.Tally.of(entry, false);
+    }
+    checkTurn();
+    ObjectPath bucket = UploadNames.bucketOf(entry.path());
+    for (int attempt = 1; ; attempt++) {
       pay();
       try {
-        Encrypter.Result result = tools.encrypter().encrypt(entry.path(), entry.version(), budget);
-        // In pass 1, the row may be older than the work of another run.
-        return result == Encrypter.Result.ENCRYPTED_BEFORE
-                && !entry.hasSealedHash()
-                && progress().pass() > 1
-            ? Progress.Tally.ofFailure(
-                entry, "It is encrypted, but its listing has the MD5. Copy it onto itself.")
-            : Progress.Tally.of(entry, result == Encrypter.Result.ENCRYPTED_NOW);
+        return Progress.Tally.of(entry, tools.task().rewrite(entry, pass, budget));
       } catch (RuntimeException problem) {
-        if (concernsAll(problem)) {
-          waitOut(problem, UploadNames.bucketOf(entry.path()) + ": " + inWords(problem));
-        } else if (mayPass(problem) && attempt++ < ATTEMPTS) {
-          Thread.sleep(tools.beat());
-        } else {
-          LOG.warn(
-              "cannot encrypt {}: {}",
-              entry,
-              inWords(problem),
-              problem instanceof Failure ? null : problem);
-          return Progress.Tally.ofFailure(entry, inWords(problem));
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
         }
+        if (concernsAll(problem)) {
+          throw new Pause(bucket + ": " + inWords(problem));
+        }
+        boolean isKnown =
+            problem instanceof KeyFailure
+                && keyless.filter(last -> last.account().equals(bucket.account())).isPresent();
+        if (isKnown || !mayPass(problem) || attempt == ATTEMPTS) {
+          return failed(entry, bucket, problem);
+        }
+        Thread.sleep(tools.beat());
       }
+    }
+  }
+
+  /// For a key, it names the bucket, once.
+  private Progress.Tally failed(Catalog.Entry entry, ObjectPath bucket, RuntimeException problem) {
+    boolean isOfKey = problem instanceof KeyFailure;
+    String text = (isOfKey ? bucket : entry) + ": " + inWords(problem);
+    if (!isOfKey || !keyless.equals(Optional.of(bucket))) {
+      LOG.warn(
+          "{} fails for {}",
+          tools.task().name(),
+          text,
+          problem instanceof Failure ? null : problem);
+    }
+    if (isOfKey) {
+      keyless = Optional.of(bucket);
+    }
+    return Progress.Tally.ofFailure(entry, text);
+  }
+
+  private void checkTurn() {
+    if (isTurnOver) {
+      throw new Pause("");
     }
   }
 
@@ -173,9 +209,7 @@ final class Run implements Runnable {
   }
 
   private static boolean concernsAll(RuntimeException problem) {
-    return problem instanceof Failure failure
-        && (failure.kind() == Failure.Kind.OLD_FORMAT
-            || (failure instanceof KeyFailure && failure.kind() == Failure.Kind.UNAVAILABLE));
+    return problem instanceof Failure failure && failure.kind() == Failure.Kind.OLD_FORMAT;
   }
 
   private static boolean mayPass(RuntimeException problem) {

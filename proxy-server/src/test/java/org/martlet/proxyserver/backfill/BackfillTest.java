@@ -93,6 +93,7 @@ class BackfillTest {
                       ObjectPath.object(after.account(), after.container(), name),
                       VersionId.NULL,
                       10,
+                      0,
                       true))
           .toList();
     }
@@ -118,8 +119,10 @@ class BackfillTest {
   private Backfill proxy() {
     proxies.add(
         new Backfill(
-            new JobStore(own),
-            new Run.Tools(cluster, cluster, InstantSource.system(), Duration.ofMillis(5))));
+            own,
+            new Run.Tools(
+                cluster, new EncryptTask(cluster), InstantSource.system(), Duration.ofMillis(5))));
+    proxies.getLast().resume();
     return proxies.getLast();
   }
 
@@ -129,7 +132,7 @@ class BackfillTest {
   }
 
   private Job job() throws InterruptedException {
-    return new JobStore(own).read().orElseThrow();
+    return Job.decode(own.read("encrypt").orElseThrow());
   }
 
   private Progress done() throws InterruptedException {
@@ -137,11 +140,11 @@ class BackfillTest {
     return job().progress();
   }
 
-  private Backfill waitingForTheKeyOf(String object) throws InterruptedException {
-    cluster.faults.put(object, new KeyFailure(KeyFailure.Reason.UNAVAILABLE));
+  private Backfill waitingAt(String object) throws InterruptedException {
+    cluster.faults.put(object, Failure.ofStatus(501));
     Backfill proxy = proxy();
     proxy.start(ALL);
-    Waiting.await("the wait", () -> job().progress().waiting().contains("key"));
+    Waiting.await("the wait", () -> job().progress().waiting().contains("finalize"));
     assertThat(job().progress().waiting()).contains(object.substring(0, object.lastIndexOf('/')));
     return proxy;
   }
@@ -152,18 +155,9 @@ class BackfillTest {
     Backfill proxy = proxy();
     proxy.start(ALL);
 
-    assertThat(done().allEncrypted()).isEqualTo(new Progress.Amount(10, 100));
+    assertThat(done().allRewritten()).isEqualTo(new Progress.Amount(10, 100));
     assertThat(cluster.encrypted).isEqualTo(OF_TENANTS);
     Waiting.await("the thread's end", proxy::isIdle);
-  }
-
-  @Test
-  void withoutAJobAProxyLooksOnce() {
-    Backfill proxy = proxy();
-    proxy.resume();
-
-    Waiting.await("the thread's end", proxy::isIdle);
-    assertThat(own.reads).isEqualTo(1);
   }
 
   @Test
@@ -194,14 +188,14 @@ class BackfillTest {
 
   @Test
   void anotherProxyTakesOverAndFindsWhatCameBehindTheWalk() throws Exception {
-    waitingForTheKeyOf("a/b/3").close();
+    waitingAt("a/b/3").close();
     assertThat(job().progress().left()).isEqualTo(new Progress.Amount(5, 50));
     cluster.asked.clear();
     cluster.stored.add("a/b/0");
     cluster.faults.clear();
 
-    proxy().resume();
-    proxy().resume();
+    proxy();
+    proxy();
 
     assertThat(done().tally().failed()).isZero();
     assertThat(cluster.asked).startsWith("a/b/3");
@@ -209,8 +203,36 @@ class BackfillTest {
   }
 
   @Test
+  void aProxyThatWasIdleReplacesADeadWorkerUnasked() throws Exception {
+    proxy();
+    Waiting.await("its first look", () -> own.reads > 0);
+
+    own.all.put(
+        "encrypt",
+        Job.of(ALL, Progress.START).with(Job.State.RUNNING, "dead", Progress.START).encode());
+
+    done();
+    assertThat(cluster.encrypted).isEqualTo(OF_TENANTS);
+  }
+
+  @Test
+  void goesPastATenantWhoseKeyFailsAndNamesEachOfItsBucketsOnce() throws Exception {
+    OF_TENANTS
+        .subList(0, 8)
+        .forEach(name -> cluster.faults.put(name, new KeyFailure(KeyFailure.Reason.UNAVAILABLE)));
+
+    proxy().start(ALL);
+
+    assertThat(done().tally().failed()).isEqualTo(8);
+    assertThat(done().tally().failures())
+        .map(failure -> failure.substring(0, failure.indexOf(": The encryption key")))
+        .containsExactly("/a/b", "/a/c", "/a/old");
+    assertThat(cluster.encrypted).containsExactly("y/b/1", "z/b/1");
+  }
+
+  @Test
   void anyProxyStopsItAndItGoesOnWhereItWas() throws Exception {
-    Backfill worker = waitingForTheKeyOf("a/c/1");
+    Backfill worker = waitingAt("a/c/1");
     assertThatThrownBy(() -> worker.start(order("y", "")))
         .hasMessageContaining("all accounts is running");
 

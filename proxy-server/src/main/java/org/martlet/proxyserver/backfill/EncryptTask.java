@@ -1,0 +1,25 @@
+package org.martlet.proxyserver.backfill;
+
+import org.martlet.common.peer.Budget;
+import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.object.Encrypter;
+
+/// Encrypts each version.
+record EncryptTask(Encrypter encrypter) implements Task {
+  @Override
+  public String name() {
+    return Encrypter.TRANSACTION;
+  }
+
+  @Override
+  public boolean rewrite(Catalog.Entry entry, int pass, Budget budget) throws InterruptedException {
+    Encrypter.Result result = encrypter.encrypt(entry.path(), entry.version(), budget);
+    // In pass 1, the row may be older than the work of another run.
+    if (result == Encrypter.Result.ENCRYPTED_BEFORE && !entry.hasSealedHash() && pass > 1) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "It is encrypted, but its listing has the MD5. Copy it onto itself.");
+    }
+    return result == Encrypter.Result.ENCRYPTED_NOW;
+  }
+}
