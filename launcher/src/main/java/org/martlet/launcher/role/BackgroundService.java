@@ -136,7 +136,10 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     SealedEtags etags = encryption.isPresent() ? reports::etag : (object, etag) -> Optional.empty();
     List<Service> made = wiring.services(config, services, runtime, reports, etags);
     if (services.objects() != null) {
-      wiring.followObjects(services.objects());
+      var sweeper =
+          new SweepService(cluster, wiring::peer, replication.reclaimAge(), runtime.clock());
+      made.add(sweeper);
+      wiring.followObjects(services.objects(), sweeper);
     }
     if (services.containers() != null && services.accounts() != null) {
       wiring.followListings(services.containers(), services.accounts());
@@ -172,21 +175,23 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       this.replicator = replicator;
     }
 
-    void followObjects(LocalServer server) {
+    void followObjects(LocalServer server, SweepService sweeper) {
       for (StoragePolicy policy : cluster.policies().all()) {
         rings.put(Space.objects(policy.index()), cluster.objectRing(policy)::current);
       }
       server
           .devices()
           .follow(
-              device ->
-                  begin(
-                      server,
-                      device,
-                      cluster.policies().all().stream()
-                          .map(policy -> objects(policy, server, device))
-                          .toList(),
-                      Optional.of(new HttpRepairSource(local(server, device)))));
+              sweeper.beside(
+                  device -> local(server, device),
+                  device ->
+                      begin(
+                          server,
+                          device,
+                          cluster.policies().all().stream()
+                              .map(policy -> objects(policy, server, device))
+                              .toList(),
+                          Optional.of(new HttpRepairSource(local(server, device))))));
     }
 
     /// Both services have the same devices.

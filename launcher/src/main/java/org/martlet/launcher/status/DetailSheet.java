@@ -25,6 +25,7 @@ record DetailSheet(ClusterStatus status) {
           "lifecycle", "applies the lifecycle rules of buckets",
           "reconciler", "moves objects that were written under the wrong storage policy",
           "segment-remover", "removes segments that no large object needs",
+          "sweeper", "removes fragments that no object needs",
           "unclaimed", "drops event notifications whose receiver is no longer configured");
 
   void addTo(Sheet sheet) {

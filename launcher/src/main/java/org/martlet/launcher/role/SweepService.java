@@ -1,0 +1,116 @@
+package org.martlet.launcher.role;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import org.martlet.background.Service;
+import org.martlet.background.ServiceStatus;
+import org.martlet.common.fragment.HttpBodyReferences;
+import org.martlet.common.fragment.HttpDeviceFragments;
+import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.device.DeviceWork;
+import org.martlet.replicator.sweep.Sweeper;
+import org.martlet.replicator.sweep.SweptCluster;
+
+/// Runs the [Sweeper] among the background services. Each of its steps is a pass.
+final class SweepService implements Service {
+  private static final String NAME = "sweeper";
+
+  private final StoragePolicies policies;
+  private final InstantSource clock;
+  private final Sweeper sweeper;
+  private Duration untilNext = Duration.ZERO;
+  private volatile ServiceStatus status =
+      new ServiceStatus(
+          NAME, 0, 0, 0, false, Optional.empty(), Optional.empty(), 0, Optional.empty());
+
+  SweepService(
+      Cluster cluster,
+      Function<RingDevice, DeviceCalls> peers,
+      Duration reclaimAge,
+      InstantSource clock) {
+    this.policies = cluster.policies();
+    this.clock = clock;
+    SweptCluster swept =
+        new SweptCluster(
+            policy -> cluster.policies().find(policy).map(cluster::objectRing),
+            policy -> cluster.policies().find(policy).map(cluster::bodyRing),
+            peers.andThen(HttpBodyReferences::new),
+            peers.andThen(HttpDeviceFragments::new),
+            cluster.erasureTimes(),
+            reclaimAge);
+    this.sweeper =
+        new Sweeper(
+            swept,
+            clock,
+            System::nanoTime,
+            new Random(),
+            task -> Thread.ofVirtual().name(NAME).start(task));
+  }
+
+  /// Adds sweeping to the work on local devices.
+  DeviceWork beside(Function<String, DeviceCalls> local, DeviceWork other) {
+    return device -> {
+      DeviceWork.Begun begun = other.begin(device);
+      Runnable end = add(local.apply(device));
+      return () -> {
+        end.run();
+        return begun.stop();
+      };
+    };
+  }
+
+  private Runnable add(DeviceCalls device) {
+    List<StoragePolicy> all = policies.all();
+    if (all.size() == 1 && all.getFirst().erasure().isEmpty()) {
+      // All bodies are with their records.
+      return () -> {};
+    }
+    return sweeper.add(
+        new HttpBodyReferences(device),
+        new HttpDeviceFragments(device),
+        all.stream().map(StoragePolicy::index).toList());
+  }
+
+  @Override
+  public void pass() {
+    long began = System.nanoTime();
+    Duration pause = sweeper.step();
+    Duration took = Duration.ofNanos(System.nanoTime() - began);
+    untilNext = took.plus(pause);
+    Sweeper.Figures now = sweeper.figures();
+    status =
+        new ServiceStatus(
+            NAME,
+            now.removed(),
+            now.left(),
+            now.failing(),
+            pause.isZero(),
+            Optional.of(clock.instant()),
+            Optional.of(took),
+            now.removed() - status.done(),
+            now.lastError());
+  }
+
+  @Override
+  public Duration interval() {
+    return sweeper.interval();
+  }
+
+  @Override
+  public Duration untilNext() {
+    return untilNext;
+  }
+
+  @Override
+  public ServiceStatus status() {
+    return status;
+  }
+}

@@ -1,0 +1,18 @@
+package org.martlet.replicator.sweep;
+
+/// What one round of questions has shown about a body.
+sealed interface Finding {
+  /// The body stays.
+  enum Kept implements Finding {
+    NAMED,
+    /// Its record may still be written.
+    YOUNG,
+    /// Anything else but a denial by all.
+    IN_DOUBT
+  }
+
+  /// All primaries of its record deny it.
+  ///
+  /// @param fingerprint equal in two rounds if body, ring and disks are the same
+  record Denied(long fingerprint) implements Finding {}
+}

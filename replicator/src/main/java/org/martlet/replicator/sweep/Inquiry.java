@@ -1,0 +1,106 @@
+package org.martlet.replicator.sweep;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Table;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.martlet.common.fragment.BodyReferences;
+import org.martlet.common.fragment.BodyReferences.Question;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.replicator.sweep.RemovalRule.Testimony;
+
+/// Asks the primaries of records whether they name bodies.
+final class Inquiry {
+  private record Hearing(
+      Suspect suspect, Ring ring, List<RingDevice> primaries, Map<RingDevice, Testimony> heard) {
+    Question question() {
+      return suspect.question(primaries.size());
+    }
+  }
+
+  private final SweptCluster cluster;
+  private final Batches batches;
+  private final InstantSource clock;
+  private final RemovalRule rule;
+
+  Inquiry(SweptCluster cluster, Batches batches, InstantSource clock) {
+    this.cluster = cluster;
+    this.batches = batches;
+    this.clock = clock;
+    this.rule = new RemovalRule(cluster.reclaimAge());
+  }
+
+  /// Does one round of questions.
+  Function<Suspect, Finding> about(List<Suspect> suspects) {
+    Instant now = clock.instant();
+    Map<Suspect, Finding> found = new HashMap<>();
+    List<Hearing> hearings = new ArrayList<>();
+    for (Suspect suspect : suspects) {
+      if (suspect.isYoung(now)) {
+        found.put(suspect, Finding.Kept.YOUNG);
+      } else {
+        restingRing(suspect).ifPresent(ring -> hearings.add(hearing(suspect, ring)));
+      }
+    }
+    // Most bodies are named, and one primary is enough to learn that.
+    ask(hearings, primaries -> primaries.stream().limit(1));
+    ask(
+        hearings.stream().filter(each -> !RemovalRule.isNamed(each.heard)).toList(),
+        primaries -> primaries.stream().skip(1));
+    for (Hearing each : hearings) {
+      if (restingRing(each.suspect).equals(Optional.of(each.ring))) {
+        found.put(each.suspect, rule.judge(each.suspect, each.ring, each.heard, now));
+      }
+    }
+    return suspect -> found.getOrDefault(suspect, Finding.Kept.IN_DOUBT);
+  }
+
+  private static Hearing hearing(Suspect suspect, Ring ring) {
+    return new Hearing(
+        suspect, ring, ring.primaries(ring.partition(suspect.name().hash())), new HashMap<>());
+  }
+
+  /// Empty if the record's policy is unknown, or its data moves.
+  private Optional<Ring> restingRing(Suspect suspect) {
+    return cluster
+        .recordRings()
+        .apply(suspect.recordPolicy())
+        .filter(rings -> rings.previous().isEmpty())
+        .map(RingHolder::current);
+  }
+
+  private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {
+    SetMultimap<RingDevice, Question> questions = LinkedHashMultimap.create();
+    for (Hearing each : hearings) {
+      whom.apply(each.primaries).forEach(device -> questions.put(device, each.question()));
+    }
+    Table<RingDevice, Question, Testimony> said = batches.send(questions, this::testimonies);
+    for (Hearing each : hearings) {
+      for (RingDevice primary : each.primaries) {
+        Testimony testimony = said.get(primary, each.question());
+        if (testimony != null) {
+          each.heard.put(primary, testimony);
+        }
+      }
+    }
+  }
+
+  private List<Testimony> testimonies(RingDevice device, List<Question> questions)
+      throws ReplicaFault {
+    BodyReferences.Answer answer = cluster.references().apply(device).ask(questions);
+    return answer.verdicts().stream()
+        .map(verdict -> new Testimony(verdict, answer.deviceSince()))
+        .toList();
+  }
+}

@@ -1,0 +1,40 @@
+package org.martlet.replicator.sweep;
+
+import java.time.Duration;
+import java.util.List;
+import org.martlet.common.fragment.BodyReferences;
+import org.martlet.common.fragment.FragmentLists;
+import org.martlet.common.peer.ReplicaFault;
+
+/// Where a local device has suspects. It is read page by page, in laps.
+interface Source {
+  /// The most suspects of a page.
+  int PAGE = Math.min(BodyReferences.MAX_BATCH, FragmentLists.MAX_ITEMS);
+
+  /// Reads what is now in the place of a page.
+  interface Bookmark {
+    List<Suspect> read() throws ReplicaFault;
+  }
+
+  record Page(List<Suspect> suspects, Bookmark bookmark, boolean endsLap) {}
+
+  Page next() throws ReplicaFault;
+
+  /// The pause before a lap.
+  ///
+  /// @param clean whether there was a lap before, and it has left nothing open
+  Duration rest(boolean clean);
+
+  /// Whether it shows each suspect only once, so that it needs no pause after a fruitless page.
+  default boolean isUrgent() {
+    return false;
+  }
+
+  /// Learns which suspects of a page a record names.
+  default void named(List<Suspect> suspects) throws ReplicaFault {}
+
+  /// Removes suspects of a page that were denied twice.
+  ///
+  /// @return how many are gone
+  int remove(List<Suspect> garbage) throws ReplicaFault;
+}

@@ -1,0 +1,222 @@
+package org.martlet.replicator.sweep;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.martlet.common.fragment.BodyReferences;
+import org.martlet.common.fragment.DeviceFragments;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.replicator.sweep.Source.Page;
+
+/// Removes the fragments that no record names, for all devices of one node.
+///
+/// It asks about pages of suspects, remembers the fingerprints of the denials, and asks about the
+/// same pages again after `grace`. What gets the same denial is garbage. Nothing of this is stored:
+/// after a restart, both rounds begin again.
+///
+/// - Bound: [#PAGES_AT_ONCE] pages, and [#MAX_WAITING] fingerprints.
+/// - Threads: [#step] one at a time, and it blocks; the others any.
+public final class Sweeper {
+  private static final int PAGES_AT_ONCE = 8;
+  private static final int MAX_WAITING = 1_000_000;
+  private static final int MAX_WAITING_PAGES = 20_000;
+
+  /// @param removed notes and local fragments that were garbage, since the start
+  /// @param left suspects that wait for their second round, or could not be decided or removed
+  /// @param failing how many sources on local devices have failed at their last use
+  public record Figures(long removed, long left, long failing, Optional<String> lastError) {}
+
+  /// A page between its two rounds.
+  ///
+  /// @param denials sorted fingerprints
+  /// @param since the end of the first round
+  @SuppressWarnings("ArrayRecordComponent") // eight bytes for each body; never compared
+  private record Waiting(Cursor cursor, Source.Bookmark page, long[] denials, long since) {
+    boolean isConfirmedBy(Finding second) {
+      return second instanceof Finding.Denied denied
+          && Arrays.binarySearch(denials, denied.fingerprint()) >= 0;
+    }
+  }
+
+  private interface LocalWork {
+    void run() throws ReplicaFault;
+  }
+
+  private final InstantSource clock;
+  private final LongSupplier nanos;
+  private final RandomGenerator random;
+  private final SweepPace pace;
+  private final Inquiry inquiry;
+  private final Drops drops;
+  private final List<Cursor> cursors = new CopyOnWriteArrayList<>();
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long waitingBodies;
+  private long removed;
+  private Optional<String> lastError = Optional.empty();
+  private volatile Figures figures = new Figures(0, 0, 0, Optional.empty());
+
+  /// @param nanos a monotonic clock, which measures `grace`
+  /// @param executor runs the requests to different devices
+  public Sweeper(
+      SweptCluster cluster,
+      InstantSource clock,
+      LongSupplier nanos,
+      RandomGenerator random,
+      Executor executor) {
+    this.clock = clock;
+    this.nanos = nanos;
+    this.random = random;
+    this.pace = new SweepPace(cluster.times());
+    this.inquiry = new Inquiry(cluster, new Batches(executor, nanos, pace), clock);
+    this.drops = new Drops(cluster, new Batches(executor, nanos, pace));
+  }
+
+  /// Begins to sweep for a local device.
+  ///
+  /// @param policies in which it may have fragments
+  /// @return ends that
+  public synchronized Runnable add(
+      BodyReferences references, DeviceFragments fragments, List<Integer> policies) {
+    List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
+    for (int policy : policies) {
+      sources.add(new Walk(fragments, policy, pace, new ObjectHash(random.nextLong(), 0)));
+    }
+    List<Cursor> added =
+        sources.stream().map(source -> new Cursor(source, pace, nanos.getAsLong())).toList();
+    cursors.addAll(added);
+    return () -> cursors.removeAll(added);
+  }
+
+  /// Does some of the work that is due.
+  ///
+  /// @return the pause until the next step, at most [#interval]
+  public Duration step() {
+    secondRound();
+    if (hasRoom()) {
+      firstRound();
+    }
+    figures =
+        new Figures(
+            removed,
+            waitingBodies + cursors.stream().mapToLong(Cursor::open).sum(),
+            cursors.stream().filter(Cursor::isFailing).count(),
+            lastError);
+    long now = nanos.getAsLong();
+    long pause = untilSecondRound();
+    if (hasRoom()) {
+      pause = cursors.stream().mapToLong(cursor -> cursor.dueIn(now)).reduce(pause, Math::min);
+    }
+    return Duration.ofNanos(Math.clamp(pause, 0, interval().toNanos()));
+  }
+
+  public Duration interval() {
+    return pace.tick();
+  }
+
+  public Figures figures() {
+    return figures;
+  }
+
+  private boolean hasRoom() {
+    return waitingBodies < MAX_WAITING && waiting.size() < MAX_WAITING_PAGES;
+  }
+
+  private long untilSecondRound() {
+    return waiting.isEmpty()
+        ? Long.MAX_VALUE
+        : pace.times().grace().toNanos() - (nanos.getAsLong() - waiting.getFirst().since());
+  }
+
+  private void firstRound() {
+    long now = nanos.getAsLong();
+    Map<Cursor, Page> pages = new LinkedHashMap<>();
+    cursors.stream()
+        .filter(cursor -> cursor.dueIn(now) <= 0)
+        .sorted(Comparator.comparingLong(cursor -> cursor.dueIn(now)))
+        .limit(PAGES_AT_ONCE)
+        .forEach(cursor -> attempt(cursor, () -> pages.put(cursor, cursor.source().next())));
+    Function<Suspect, Finding> found =
+        inquiry.about(pages.values().stream().flatMap(page -> page.suspects().stream()).toList());
+    long ended = nanos.getAsLong();
+    pages.forEach((cursor, page) -> remember(cursor, page, found, ended));
+  }
+
+  private void remember(Cursor cursor, Page page, Function<Suspect, Finding> found, long now) {
+    List<Finding> findings = page.suspects().stream().map(found).toList();
+    List<Suspect> named =
+        page.suspects().stream().filter(each -> found.apply(each) == Finding.Kept.NAMED).toList();
+    int doubts = Collections.frequency(findings, Finding.Kept.IN_DOUBT);
+    cursor.read(page, named.size() + doubts, now);
+    cursor.leftOpen(doubts);
+    long[] denials =
+        findings.stream()
+            .filter(Finding.Denied.class::isInstance)
+            .map(Finding.Denied.class::cast)
+            .mapToLong(Finding.Denied::fingerprint)
+            .sorted()
+            .toArray();
+    if (denials.length > 0) {
+      waiting.add(new Waiting(cursor, page.bookmark(), denials, now));
+      waitingBodies += denials.length;
+      cursor.pageWaits();
+    }
+    if (!named.isEmpty()) {
+      attempt(cursor, () -> cursor.source().named(named));
+    }
+  }
+
+  private void secondRound() {
+    Map<Waiting, List<Suspect>> pages = new LinkedHashMap<>();
+    for (int i = 0; i < PAGES_AT_ONCE && untilSecondRound() <= 0; i++) {
+      Waiting due = waiting.removeFirst();
+      waitingBodies -= due.denials().length;
+      due.cursor().pageEnds();
+      if (cursors.contains(due.cursor())) {
+        attempt(due.cursor(), () -> pages.put(due, due.page().read()));
+      }
+    }
+    Function<Suspect, Finding> found =
+        inquiry.about(pages.values().stream().flatMap(List::stream).toList());
+    pages.forEach((due, suspects) -> attempt(due.cursor(), () -> remove(due, suspects, found)));
+  }
+
+  private void remove(Waiting due, List<Suspect> suspects, Function<Suspect, Finding> found)
+      throws ReplicaFault {
+    List<Suspect> garbage =
+        suspects.stream().filter(each -> due.isConfirmedBy(found.apply(each))).toList();
+    int gone = garbage.isEmpty() ? 0 : due.cursor().source().remove(garbage);
+    removed += gone;
+    // What others have removed meanwhile is not on the page any more.
+    long stillSuspect =
+        suspects.stream()
+            .map(found)
+            .filter(finding -> finding != Finding.Kept.NAMED && finding != Finding.Kept.YOUNG)
+            .count();
+    due.cursor()
+        .leftOpen(Math.clamp(stillSuspect - gone, 0, Math.max(0, due.denials().length - gone)));
+  }
+
+  private void attempt(Cursor cursor, LocalWork work) {
+    try {
+      work.run();
+    } catch (ReplicaFault e) {
+      cursor.failed(nanos.getAsLong());
+      lastError = Optional.ofNullable(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,286 @@
+package org.martlet.replicator.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.erasure.BodyId;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.BodyReferences.Note;
+import org.martlet.common.fragment.BodyReferences.Verdict;
+import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.protocol.ErasureTimes;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.ManualClock;
+
+/// Records are on devices 0 to 2, fragments on 0, 3 and 4. The sweeper works for device 0.
+class SweeperTest {
+  private static final int MINUTE = 60;
+  private static final int HOUR = 3600;
+
+  private final ManualClock wall = new ManualClock(Instant.parse("2027-01-01T00:00:00Z"));
+  private final ManualClock nanos = new ManualClock();
+  private final Random random = new Random(1);
+  private final List<SweptDevice> devices = Stream.generate(SweptDevice::new).limit(5).toList();
+  private final SweptDevice local = devices.getFirst();
+  private final RingHolder records = new RingHolder(ring(1, 0, 1, 2));
+  private final RingHolder bodies = new RingHolder(ring(1, 0, 3, 4));
+  private final Sweeper sweeper =
+      new Sweeper(
+          new SweptCluster(
+              policy -> policy == 0 ? Optional.of(records) : Optional.empty(),
+              policy -> Optional.of(bodies),
+              device -> devices.get(device.id().value()),
+              device -> devices.get(device.id().value()),
+              new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1)),
+              Duration.ofHours(3)),
+          wall,
+          nanos,
+          random,
+          Runnable::run);
+  private final Runnable close = sweeper.add(local, local, List.of(0));
+  private long sequence;
+
+  private static Ring ring(long version, int... primaries) {
+    return Ring.of(
+        1,
+        IntStream.range(0, 5)
+            .mapToObj(id -> RingDevice.of(new DeviceId(id), 1, id, "127.0.0.1", 6200, "d" + id, 1))
+            .toList(),
+        Arrays.stream(primaries).mapToObj(id -> new int[] {id, id}).toArray(int[][]::new),
+        version);
+  }
+
+  private BodyName store(boolean noted, int recordPolicy, int secondsToCommit) {
+    var body =
+        new CodedBody(
+            BodyId.create(wall.instant(), random),
+            0,
+            recordPolicy,
+            new Scheme(2, 1),
+            10,
+            0,
+            List.of(0, 0, 0),
+            wall.instant().plusSeconds(secondsToCommit));
+    var hash = new ObjectHash(random.nextLong(), random.nextLong());
+    int index = 0;
+    for (int device : List.of(0, 3, 4)) {
+      ListedFragment fragment = ListedFragment.of(hash, body, index++);
+      devices.get(device).fragments.put(fragment.name(), fragment);
+    }
+    if (noted) {
+      sequence++;
+      local.notes.put(sequence, new Note(sequence, hash, body));
+    }
+    return new BodyName(hash, body.id());
+  }
+
+  private BodyName deleted() {
+    return store(true, 0, -1);
+  }
+
+  private BodyName withoutNote() {
+    return store(false, 0, -1);
+  }
+
+  /// The fragments that are left then.
+  private int after(int seconds) {
+    long left = Duration.ofSeconds(seconds).toNanos();
+    for (int steps = 0; left > 0; steps++) {
+      if (steps > 100 + seconds) {
+        throw new AssertionError("the sweeper does not rest");
+      }
+      Duration pause = Duration.ofNanos(Math.min(left, sweeper.step().toNanos()));
+      wall.advance(pause);
+      nanos.advance(pause);
+      left -= pause.toNanos();
+    }
+    return devices.stream().mapToInt(device -> device.fragments.size()).sum();
+  }
+
+  @Test
+  void aDeletedBodyGoesEverywhereAfterTheGrace() {
+    deleted();
+    assertThat(after(64)).isEqualTo(3);
+    assertThat(sweeper.figures().left()).isOne();
+    assertThat(after(2)).isZero();
+    assertThat(local.notes).isEmpty();
+    assertThat(sweeper.figures()).isEqualTo(new Sweeper.Figures(1, 0, 0, Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void onePrimaryThatDoesNotDenyInTheSecondRoundKeepsABody(int primary) {
+    BodyName named = deleted();
+    BodyName unsure = deleted();
+    after(30);
+    devices.get(primary).verdicts.putAll(Map.of(named, Verdict.NAMED, unsure, Verdict.UNSURE));
+    assertThat(after(2 * HOUR)).isEqualTo(6);
+  }
+
+  @Test
+  void aDenialInTheSecondRoundAloneIsNotEnough() {
+    deleted();
+    devices.get(1).verdicts.put(deleted(), Verdict.NAMED);
+    after(60);
+    devices.get(1).verdicts.clear();
+    assertThat(after(59)).isEqualTo(3);
+    assertThat(after(2 * MINUTE)).isZero();
+  }
+
+  @Test
+  void nothingGoesWhileAPrimaryOfTheRecordIsAway() {
+    deleted();
+    devices.get(2).away = true;
+    assertThat(after(5 * HOUR)).isEqualTo(3);
+    assertThat(sweeper.figures().left()).isPositive();
+    devices.get(2).away = false;
+    assertThat(after(3 * MINUTE)).isZero();
+  }
+
+  @Test
+  void nothingGoesWhileRecordsMove() {
+    deleted();
+    after(MINUTE);
+    devices.get(2).whenAsked = () -> records.replace(ring(2, 0, 1, 3));
+    assertThat(after(HOUR)).isEqualTo(3);
+    records.settled(records.previous());
+    assertThat(after(2 * MINUTE)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ring", "disk", "reopened", "clock"})
+  void aChangeBetweenTheRoundsNeverShortensTheGrace(String change) {
+    deleted();
+    after(change.equals("clock") ? 6 : 50);
+    switch (change) {
+      case "ring" -> {
+        records.replace(ring(1, 0, 1, 3));
+        records.settled(records.previous());
+      }
+      case "disk" -> devices.get(1).since = wall.instant();
+      case "clock" -> wall.advance(Duration.ofDays(1));
+      default -> {
+        close.run();
+        sweeper.add(local, local, List.of(0));
+      }
+    }
+    assertThat(after(58)).isEqualTo(3);
+    assertThat(after(2 * MINUTE)).isZero();
+  }
+
+  @Test
+  void aBodyOfAnUnknownPolicyStays() {
+    store(true, 7, -1);
+    assertThat(after(5 * HOUR)).isEqualTo(3);
+  }
+
+  @Test
+  void nobodyIsAskedWhileTheRecordMayStillCome() {
+    store(true, 0, 5 * MINUTE);
+    assertThat(after(5 * MINUTE)).isEqualTo(3);
+    assertThat(local.questions).isZero();
+    assertThat(after(2 * MINUTE)).isZero();
+  }
+
+  @Test
+  void emptyDisksInPlaceOfAllPrimariesRemoveNothingWhileTheOldOnesMayComeBack() {
+    withoutNote();
+    devices.forEach(device -> device.since = wall.instant());
+    assertThat(after(3 * HOUR)).isEqualTo(3);
+    assertThat(after(10 * MINUTE)).isEqualTo(2);
+  }
+
+  @Test
+  void aNoteOrOneOldDiskIsWitnessEnough() {
+    deleted();
+    withoutNote();
+    devices.forEach(device -> device.since = wall.instant());
+    assertThat(after(10 * MINUTE)).isEqualTo(3);
+    devices.get(1).since = Instant.EPOCH;
+    assertThat(after(10 * MINUTE)).isEqualTo(2);
+  }
+
+  @Test
+  void aHeldFragmentGoesSoonAfterItsRead() {
+    devices.get(3).held.add(deleted());
+    assertThat(after(HOUR)).isOne();
+    devices.get(3).held.clear();
+    assertThat(after(3 * MINUTE)).isZero();
+  }
+
+  @Test
+  void aNoteWaitsForADeviceWithAFragmentButNotForEver() {
+    deleted();
+    devices.get(4).away = true;
+    assertThat(after(5 * MINUTE)).isOne();
+    assertThat(local.notes).hasSize(1);
+    after(10 * MINUTE);
+    assertThat(local.notes).isEmpty();
+  }
+
+  @Test
+  void aNoteIsForgottenIfItsOwnDeviceNamesTheBody() {
+    local.verdicts.put(deleted(), Verdict.NAMED);
+    devices.get(1).verdicts.put(deleted(), Verdict.NAMED);
+    assertThat(after(3 * MINUTE)).isEqualTo(6);
+    assertThat(local.notes).containsOnlyKeys(2L);
+  }
+
+  @Test
+  void manyDeletionsTakeFewRequestsAndDoNotWaitForUndecidedOnes() {
+    for (int i = 0; i < 3_000; i++) {
+      devices.get(1).verdicts.put(deleted(), Verdict.UNSURE);
+    }
+    for (int i = 0; i < 10_000; i++) {
+      deleted();
+    }
+    assertThat(after(66)).isEqualTo(3 * 3_000);
+    assertThat(devices.get(1).requests).isEqualTo(13 + 10);
+    assertThat(devices.get(3).requests).isEqualTo(10);
+  }
+
+  @Test
+  void theWalkFindsRemainsAmongManyLiveBodies() {
+    for (int i = 0; i < 2_500; i++) {
+      local.verdicts.put(withoutNote(), Verdict.NAMED);
+      if (i % 100 == 0) {
+        withoutNote();
+      }
+    }
+    assertThat(after(8 * MINUTE)).isEqualTo(3 * 2_500 + 2 * 25);
+    assertThat(local.fragments.keySet()).allMatch(name -> local.verdicts.containsKey(name.body()));
+    assertThat(devices.get(1).questions).isEqualTo(2 * 25);
+    int asked = local.questions;
+    after(50 * MINUTE);
+    assertThat(local.questions).as("it rests").isEqualTo(asked);
+  }
+
+  @Test
+  void aLocalFaultIsReportedUntilItEnds() {
+    deleted();
+    after(30);
+    local.away = true;
+    assertThat(after(MINUTE)).isEqualTo(3);
+    assertThat(sweeper.figures().failing()).isPositive();
+    local.away = false;
+    assertThat(after(3 * MINUTE)).isZero();
+    assertThat(sweeper.figures().failing()).isZero();
+  }
+}
