@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.martlet.common.erasure.CodedBody;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
@@ -19,7 +18,8 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ItemList;
 
-/// The fragments of a device, over HTTP and within the budget of its calls.
+/// The fragments of a device, over HTTP and within the budget of its calls. The caller pays for
+/// the bytes of fragments, while they pass.
 public final class HttpDeviceFragments implements DeviceFragments {
   private static final int MAX_ITEMS = FragmentLists.MAX_ITEMS;
 
@@ -106,22 +106,18 @@ public final class HttpDeviceFragments implements DeviceFragments {
     if (endsWith(404, response) || isOfEarlierRelease(response)) {
       return Optional.empty();
     }
-    return Optional.of(owed(calls.successful(response).body()));
+    return Optional.of(calls.successful(response).body());
   }
 
   @Override
   public boolean write(ObjectPath owner, CodedBody body, int index, Body bytes)
       throws ReplicaFault {
-    Response response = calls.send(0, to(body.policy()).put(owner, body, index, owed(bytes)));
+    Response response = calls.send(0, to(body.policy()).put(owner, body, index, bytes));
     if (endsWith(422, response)) {
       return false;
     }
     calls.readAll(calls.successful(response), 0);
     return true;
-  }
-
-  private Body owed(Body bytes) {
-    return Bodies.watching(bytes, chunk -> calls.budget().owe(chunk.size()));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.ServiceStatus;
+import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.ReplicationStatus;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.Space;
@@ -32,9 +33,40 @@ final class BackgroundJson {
               "complete", status.isComplete(space, version)));
     }
     json.put("rings", rings);
-    json.put("holdings", status.holdings().stream().map(BackgroundJson::holding).toList());
+    List<FragmentStatus> used = status.fragments().stream().filter(of -> !of.isUnused()).toList();
+    json.put(
+        "holdings",
+        status.holdings().stream()
+            .filter(holding -> isShown(holding, used))
+            .map(BackgroundJson::holding)
+            .toList());
+    json.put("fragments", used.stream().map(BackgroundJson::fragments).toList());
     json.put("repairs", status.repairs().stream().map(BackgroundJson::repair).toList());
     json.put("services", service.serviceStatus().stream().map(BackgroundJson::service).toList());
+    return json;
+  }
+
+  private static boolean isShown(HoldingStatus holding, List<FragmentStatus> used) {
+    return holding.space().kind() != Space.Kind.BODIES
+        || used.stream().anyMatch(of -> of.space().equals(holding.space()));
+  }
+
+  private static Map<String, @Nullable Object> fragments(FragmentStatus status) {
+    Map<String, Long> bodies = new LinkedHashMap<>();
+    status.bodies().forEach((left, count) -> bodies.put(left.toString(), count));
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("device", status.device());
+    json.put("policy", status.space().policy());
+    json.put("space", status.space().toString());
+    json.put("needed", status.scheme().data());
+    json.put("total", status.scheme().fragments());
+    json.put("bodies", bodies);
+    json.put("done", status.done().lately());
+    json.put("left", status.left());
+    json.put("eta_seconds", seconds(status.eta()));
+    json.put("copied", status.done().copied());
+    json.put("rebuilt", status.done().rebuilt());
+    json.put("handed_over", status.done().handedOver());
     return json;
   }
 

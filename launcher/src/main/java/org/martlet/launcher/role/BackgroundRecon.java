@@ -62,7 +62,7 @@ final class BackgroundRecon implements ReconContext.Background {
     return switch (kind) {
       case "container" -> space.equals(Space.CONTAINERS);
       case "account" -> space.equals(Space.ACCOUNTS);
-      default -> !space.equals(Space.CONTAINERS) && !space.equals(Space.ACCOUNTS);
+      default -> space.kind() == Space.Kind.OBJECTS;
     };
   }
 

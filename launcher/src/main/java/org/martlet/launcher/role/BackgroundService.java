@@ -40,6 +40,7 @@ import org.martlet.background.lifecycle.LifecycleExpirer;
 import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.HttpClearedContainers;
 import org.martlet.background.segments.SegmentRemover;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
@@ -57,6 +58,7 @@ import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;
+import org.martlet.replicator.run.FragmentWork;
 import org.martlet.replicator.run.Holding;
 import org.martlet.replicator.run.ObjectExchange;
 import org.martlet.replicator.run.RepairSource;
@@ -139,7 +141,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       var sweeper =
           new SweepService(cluster, wiring::peer, replication.reclaimAge(), runtime.clock());
       made.add(sweeper);
-      wiring.followObjects(services.objects(), sweeper);
+      wiring.followObjects(services.objects(), sweeper, runtime.codecs());
     }
     if (services.containers() != null && services.accounts() != null) {
       wiring.followListings(services.containers(), services.accounts());
@@ -175,9 +177,14 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       this.replicator = replicator;
     }
 
-    void followObjects(LocalServer server, SweepService sweeper) {
+    void followObjects(LocalServer server, SweepService sweeper, Codecs codecs) {
+      FragmentWiring fragments = new FragmentWiring(cluster, codecs, this::peer);
       for (StoragePolicy policy : cluster.policies().all()) {
         rings.put(Space.objects(policy.index()), cluster.objectRing(policy)::current);
+        if (policy.erasure().isPresent()) {
+          rings.put(
+              new Space(Space.Kind.FRAGMENTS, policy.index()), cluster.bodyRing(policy)::current);
+        }
       }
       server
           .devices()
@@ -191,7 +198,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                           cluster.policies().all().stream()
                               .map(policy -> objects(policy, server, device))
                               .toList(),
-                          Optional.of(new HttpRepairSource(local(server, device))))));
+                          Optional.of(new HttpRepairSource(local(server, device))),
+                          fragments.repair(device, server.named(device), local(server, device)))));
     }
 
     /// Both services have the same devices.
@@ -208,15 +216,20 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                       List.of(
                           listings(Space.CONTAINERS, cluster.containerRing(), containers, device),
                           listings(Space.ACCOUNTS, cluster.accountRing(), accounts, device)),
+                      Optional.empty(),
                       Optional.empty()));
     }
 
     private DeviceWork.Begun begin(
-        LocalServer server, String device, List<Holding> holdings, Optional<RepairSource> repairs) {
+        LocalServer server,
+        String device,
+        List<Holding> holdings,
+        Optional<RepairSource> repairs,
+        Optional<FragmentWork.Factory> fragments) {
       List<Sources<?>> asking =
           sources.stream().filter(of -> of.server().devices().equals(server.devices())).toList();
       asking.forEach(of -> of.add(device));
-      Replicator.Work work = replicator.add(device, holdings, repairs);
+      Replicator.Work work = replicator.add(device, holdings, repairs, fragments);
       return () -> {
         asking.forEach(of -> of.open().remove(device));
         return work.stop();

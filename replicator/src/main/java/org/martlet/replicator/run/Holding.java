@@ -2,10 +2,12 @@ package org.martlet.replicator.run;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
@@ -36,6 +38,10 @@ public record Holding(
         && now.primaries(now.partition(hash)).stream()
             .map(PeerHealth::label)
             .noneMatch(old::contains);
+  }
+
+  void probe(Ring current, RingDevice peer) throws ReplicaFault {
+    exchange.peer(peer).differing(current.partPower(), new TreeMap<>());
   }
 
   /// Its id in a ring.

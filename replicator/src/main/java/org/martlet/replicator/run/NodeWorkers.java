@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 /// @param catchUps for devices that are back
 /// @param handoffs for copies that passes give away
 /// @param comparisons of passes, with one peer each
-record NodeWorkers(
+public record NodeWorkers(
     PassWorkers repairs, PassWorkers catchUps, PassWorkers handoffs, PassWorkers comparisons) {
   /// @param concurrency steps of each kind that run at once
   static NodeWorkers of(int concurrency) {
@@ -22,7 +22,7 @@ record NodeWorkers(
   }
 
   /// Everything one after the other, on the caller's thread.
-  static NodeWorkers inline() {
+  public static NodeWorkers inline() {
     PassWorkers inline = PassWorkers.inline();
     return new NodeWorkers(inline, inline, inline, inline);
   }

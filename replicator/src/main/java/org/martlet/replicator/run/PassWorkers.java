@@ -10,7 +10,7 @@ import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 
 /// The workers that run steps of replication passes, several at once.
-interface PassWorkers {
+public interface PassWorkers {
   /// One step.
   interface Step<T> {
     void run(T item) throws LocalFault;

@@ -71,20 +71,20 @@ public final class PeerHealth {
     return device.address() + "/" + device.device();
   }
 
-  synchronized boolean isUp(RingDevice device) {
+  public synchronized boolean isUp(RingDevice device) {
     @Nullable Standing record = records.get(label(device));
     return record == null || !record.down;
   }
 
   /// Whether it has not answered since before a moment. After a restart, this begins to count
   /// again.
-  synchronized boolean isSilentSinceBefore(Instant moment, RingDevice device) {
+  public synchronized boolean isSilentSinceBefore(Instant moment, RingDevice device) {
     @Nullable Standing record = records.get(label(device));
     return record != null && record.down && record.downSince.isBefore(moment);
   }
 
   /// The device did not do what was requested. Only some kinds of faults mean that it is down.
-  synchronized void failed(RingDevice device, ReplicaFault fault) {
+  public synchronized void failed(RingDevice device, ReplicaFault fault) {
     if (!fault.isOfDevice()) {
       return;
     }
@@ -127,7 +127,7 @@ public final class PeerHealth {
   }
 
   /// The same for every device that is down, because an operator asks.
-  synchronized void probeAll() {
+  public synchronized void probeAll() {
     Instant now = clock.instant();
     records.values().forEach(record -> record.probeAt = now);
   }
@@ -163,7 +163,7 @@ public final class PeerHealth {
   }
 
   /// The devices that came back since a mark; begin with 0.
-  synchronized Recovered recoveredSince(long mark) {
+  public synchronized Recovered recoveredSince(long mark) {
     TreeSet<String> labels = new TreeSet<>();
     records.forEach(
         (label, record) -> {
@@ -175,7 +175,7 @@ public final class PeerHealth {
   }
 
   /// The devices that do not answer now.
-  synchronized List<PeerDown> down() {
+  public synchronized List<PeerDown> down() {
     return records.entrySet().stream()
         .filter(entry -> entry.getValue().down)
         .sorted(Map.Entry.comparingByKey())

@@ -86,7 +86,7 @@ public final class Progress implements DevicePass.Report {
   }
 
   /// Whether the passes with this ring have reached every peer, and moved all that it moves.
-  synchronized boolean isDoneWithRing() {
+  public synchronized boolean isDoneWithRing() {
     return settled && complete && otherRings.isEmpty();
   }
 
@@ -100,18 +100,18 @@ public final class Progress implements DevicePass.Report {
     return knowsAll;
   }
 
-  synchronized void failed(RingDevice peer, ReplicaFault fault) {
+  public synchronized void failed(RingDevice peer, ReplicaFault fault) {
     faults.merge(
         PeerHealth.label(peer),
         new Faults(1, String.valueOf(fault.getMessage())),
         (before, now) -> new Faults(before.count + 1, now.last));
   }
 
-  synchronized void failedLocally(LocalFault fault) {
+  public synchronized void failedLocally(LocalFault fault) {
     localFault = fault.getMessage();
   }
 
-  synchronized void begin(Ring ring) {
+  public synchronized void begin(Ring ring) {
     passes++;
     began = clock.instant();
     bytesBefore = bytes;
@@ -164,13 +164,13 @@ public final class Progress implements DevicePass.Report {
   }
 
   /// No pass is running.
-  synchronized void idle() {
+  public synchronized void idle() {
     phase = Phase.IDLE;
     left = 0;
   }
 
   /// @param everyPeer whether every peer was reached
-  synchronized void end(boolean everyPeer) {
+  public synchronized void end(boolean everyPeer) {
     phase = Phase.IDLE;
     left = 0;
     Instant now = clock.instant();
@@ -185,7 +185,7 @@ public final class Progress implements DevicePass.Report {
 
   /// @param budget the reason why somebody waits for it
   /// @param down the devices that do not answer
-  synchronized HoldingStatus status(Budget.Waiting budget, List<PeerDown> down) {
+  public synchronized HoldingStatus status(Budget.Waiting budget, List<PeerDown> down) {
     Instant now = clock.instant();
     Duration passed = Duration.between(began, now);
     Optional<Duration> eta =

@@ -11,18 +11,23 @@ import java.util.Optional;
 /// @param paused whether an operator has paused it
 /// @param holdings one for each local device and space
 /// @param repairs one for each local device with objects
+/// @param fragments one for each local device and space of bodies
 public record ReplicationStatus(
-    boolean paused, List<HoldingStatus> holdings, List<RepairStatus> repairs) {
+    boolean paused,
+    List<HoldingStatus> holdings,
+    List<RepairStatus> repairs,
+    List<FragmentStatus> fragments) {
   public ReplicationStatus {
     holdings = List.copyOf(holdings);
     repairs = List.copyOf(repairs);
+    fragments = List.copyOf(fragments);
   }
 
   /// Whether this node has given away all data of a space that belongs elsewhere by the ring of
   /// this version. If so, this node no longer needs the previous ring.
   public boolean isSettled(Space space, long ringVersion) {
     return holdings.stream()
-        .filter(holding -> holding.space().equals(space))
+        .filter(holding -> holding.space().ring().equals(space))
         .allMatch(holding -> holding.ring().settled() && holding.ring().version() == ringVersion);
   }
 
@@ -32,7 +37,7 @@ public record ReplicationStatus(
   public boolean isComplete(Space space, long ringVersion) {
     return isSettled(space, ringVersion)
         && holdings.stream()
-            .filter(holding -> holding.space().equals(space))
+            .filter(holding -> holding.space().ring().equals(space))
             .allMatch(holding -> holding.ring().complete());
   }
 
@@ -41,6 +46,7 @@ public record ReplicationStatus(
     IDLE,
     HANDOFFS,
     COMPARING,
+    REPAIRING,
     RECLAIMING
   }
 

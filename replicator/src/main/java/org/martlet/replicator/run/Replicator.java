@@ -8,13 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.peer.Budget;
+import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
@@ -38,16 +39,21 @@ public final class Replicator implements AutoCloseable {
   private final InstantSource clock;
   private final StatusMeters meters;
   private final Threads threads;
-  private final Map<Space, PeerHealth> healths = new TreeMap<>();
+  private final Map<Space, PeerHealth> healths = new ConcurrentHashMap<>();
   private final List<Thread> probers = new CopyOnWriteArrayList<>();
   private final List<Work> works = new CopyOnWriteArrayList<>();
 
   /// Where the work runs.
   ///
   /// @param workers run steps of passes and repairs
+  /// @param fragments do the same for fragments, whose long transfers must not delay records
   /// @param probes runs probes
   /// @param loops gives a loop a thread of its own, or steps it in another way
-  record Threads(NodeWorkers workers, Executor probes, Function<Loop, Optional<Thread>> loops) {}
+  record Threads(
+      NodeWorkers workers,
+      NodeWorkers fragments,
+      Executor probes,
+      Function<Loop, Optional<Thread>> loops) {}
 
   /// Work that is repeated.
   ///
@@ -65,6 +71,7 @@ public final class Replicator implements AutoCloseable {
         clock,
         metrics,
         new Threads(
+            NodeWorkers.of(config.concurrency()),
             NodeWorkers.of(config.concurrency()),
             task -> Thread.ofVirtual().name("replicator-probe").start(task),
             loop ->
@@ -93,6 +100,7 @@ public final class Replicator implements AutoCloseable {
     private final String device;
     private final List<HoldingWorker> workers = new ArrayList<>();
     private final List<RepairQueue> queues = new ArrayList<>();
+    private final List<FragmentWork> fragments = new ArrayList<>();
     private final List<Thread> running = new ArrayList<>();
     private volatile boolean stopped;
 
@@ -120,8 +128,16 @@ public final class Replicator implements AutoCloseable {
   ///
   /// @param holdings its data in the spaces of one service
   /// @param repairs its single repairs, if the spaces are those of objects
+  public Work add(String device, List<Holding> holdings, Optional<RepairSource> repairs) {
+    return add(device, holdings, repairs, Optional.empty());
+  }
+
+  /// The same for a device that may hold fragments.
   public synchronized Work add(
-      String device, List<Holding> holdings, Optional<RepairSource> repairs) {
+      String device,
+      List<Holding> holdings,
+      Optional<RepairSource> repairs,
+      Optional<FragmentWork.Factory> fragments) {
     Work work = new Work(device);
     NodeWorkers nodeWorkers = threads.workers();
     for (Holding holding : holdings) {
@@ -129,7 +145,7 @@ public final class Replicator implements AutoCloseable {
           new HoldingWorker(
               config,
               holding,
-              healths.computeIfAbsent(holding.space(), space -> watchPeers(holding)),
+              health(holding.space(), holding.ring(), holding::probe),
               nodeWorkers,
               clock,
               () -> work.stopped || budget.isStopped());
@@ -137,7 +153,7 @@ public final class Replicator implements AutoCloseable {
       String what = holding.space() + "-" + device;
       work.start("pass-" + what, worker::step);
       work.start("catch-up-" + what, new CatchUp(worker, nodeWorkers.catchUps())::step);
-      meters.register(holding);
+      meters.register(holding.space(), device);
     }
     if (repairs.isPresent()) {
       RepairQueue queue =
@@ -146,15 +162,34 @@ public final class Replicator implements AutoCloseable {
       work.start("repair-" + device, queue::step);
       meters.registerRepairs(device);
     }
+    fragments.ifPresent(factory -> repairFragments(work, factory));
     works.add(work);
     return work;
   }
 
-  private PeerHealth watchPeers(Holding any) {
-    PeerHealth health = new PeerHealth(clock, config.interval());
-    Prober prober = new Prober(any, health, threads.probes());
-    threads.loops().apply(new Loop("probe-" + any.space(), prober::step)).ifPresent(probers::add);
-    return health;
+  private void repairFragments(Work work, FragmentWork.Factory factory) {
+    FragmentWork repair =
+        factory.create(
+            new FragmentWork.Node(
+                config.interval(),
+                clock,
+                threads.fragments(),
+                this::health,
+                () -> work.stopped || budget.isStopped()));
+    work.fragments.add(repair);
+    repair.loops().forEach((name, step) -> work.start(name + "-" + work.device, step));
+    repair.status().forEach(status -> meters.registerFragments(status.space(), work.device));
+  }
+
+  private PeerHealth health(Space space, Supplier<Ring> ring, Prober.Probe probe) {
+    return healths.computeIfAbsent(
+        space.ring(),
+        name -> {
+          PeerHealth health = new PeerHealth(clock, config.interval());
+          Prober prober = new Prober(ring, probe, health, threads.probes());
+          threads.loops().apply(new Loop("probe-" + name, prober::step)).ifPresent(probers::add);
+          return health;
+        });
   }
 
   private synchronized void remove(Work work) {
@@ -166,6 +201,10 @@ public final class Replicator implements AutoCloseable {
 
   private Stream<HoldingWorker> workers() {
     return works.stream().flatMap(work -> work.workers.stream());
+  }
+
+  private Stream<FragmentWork> fragments() {
+    return works.stream().flatMap(work -> work.fragments.stream());
   }
 
   private static void runUntilStopped(Loop loop, Budget budget) {
@@ -190,14 +229,23 @@ public final class Replicator implements AutoCloseable {
   public ReplicationStatus status() {
     return new ReplicationStatus(
         budget.isPaused(),
-        workers()
-            .map(worker -> worker.progress().status(budget.waiting(), worker.health().down()))
+        Stream.concat(
+                workers()
+                    .map(
+                        worker ->
+                            worker.progress().status(budget.waiting(), worker.health().down())),
+                fragments().flatMap(repair -> repair.passes(budget.waiting()).stream()))
             .sorted(Comparator.comparing(HoldingStatus::space).thenComparing(HoldingStatus::device))
             .toList(),
         works.stream()
             .flatMap(work -> work.queues.stream())
             .map(RepairQueue::status)
             .sorted(Comparator.comparing(RepairStatus::device))
+            .toList(),
+        fragments()
+            .flatMap(repair -> repair.status().stream())
+            .sorted(
+                Comparator.comparing(FragmentStatus::space).thenComparing(FragmentStatus::device))
             .toList());
   }
 
@@ -218,6 +266,7 @@ public final class Replicator implements AutoCloseable {
   /// Starts a pass over everything as soon as the current passes have ended.
   public void passNow() {
     workers().forEach(HoldingWorker::passNow);
+    fragments().forEach(FragmentWork::passNow);
   }
 
   /// Stops, and waits for running requests.

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,10 @@ final class StatusMeters {
   private record Place(Space space, String device) {}
 
   private record Snapshot(
-      boolean paused, Map<Place, HoldingStatus> holdings, Map<String, RepairStatus> repairs) {}
+      boolean paused,
+      Map<Place, HoldingStatus> holdings,
+      Map<String, RepairStatus> repairs,
+      Map<Place, FragmentStatus> fragments) {}
 
   private final Replicator replicator;
   private final MeterRegistry metrics;
@@ -44,7 +48,9 @@ final class StatusMeters {
     status.holdings().forEach(of -> holdings.put(new Place(of.space(), of.device()), of));
     Map<String, RepairStatus> repairs = new HashMap<>();
     status.repairs().forEach(of -> repairs.put(of.device(), of));
-    return new Snapshot(status.paused(), holdings, repairs);
+    Map<Place, FragmentStatus> fragments = new HashMap<>();
+    status.fragments().forEach(of -> fragments.put(new Place(of.space(), of.device()), of));
+    return new Snapshot(status.paused(), holdings, repairs, fragments);
   }
 
   void register() {
@@ -57,10 +63,19 @@ final class StatusMeters {
   }
 
   /// The meters read the status, so they also fit a later device of the same name.
-  void register(Holding holding) {
-    Place place = new Place(holding.space(), holding.device());
+  void register(Space space, String device) {
+    Place place = new Place(space, device);
     registerPass(place);
     registerBacklog(place);
+  }
+
+  /// The same for a space of bodies.
+  void registerFragments(Space space, String device) {
+    register(space, device);
+    Place place = new Place(space, device);
+    new FragmentMeters(
+            metrics, tags(place), () -> Optional.ofNullable(snapshot.get().fragments().get(place)))
+        .register();
   }
 
   /// Removes the meters of a device that is gone.

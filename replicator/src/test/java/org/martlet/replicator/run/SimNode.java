@@ -119,6 +119,7 @@ final class SimNode {
             NO_METERS,
             new Replicator.Threads(
                 nodeWorkers,
+                nodeWorkers,
                 Runnable::run,
                 loop -> {
                   loops.add(loop);

@@ -12,6 +12,7 @@ import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.FrameHead;
+import org.martlet.replicator.run.Prepayment;
 
 /// A record on its way from one server to another. The answer of the first server becomes the body
 /// of the request to the second, as fast as the budget allows. Only the head is read here.

@@ -1,4 +1,4 @@
-package org.martlet.replicator.run.http;
+package org.martlet.replicator.run;
 
 import org.martlet.common.peer.ReplicaFault;
 
@@ -9,11 +9,11 @@ import org.martlet.common.peer.ReplicaFault;
 /// large. With a small budget, the receiver would then give it up.
 ///
 /// Threads: not safe.
-final class Prepayment {
+public final class Prepayment {
   static final long PIECE = 1 << 20;
 
   /// The source of the bytes; may wait.
-  interface Payment {
+  public interface Payment {
     void take(long bytes) throws ReplicaFault;
   }
 
@@ -22,13 +22,13 @@ final class Prepayment {
   private long paid;
 
   /// @param total the length of the transfer in bytes
-  Prepayment(Payment payment, long total) {
+  public Prepayment(Payment payment, long total) {
     this.payment = payment;
     this.unpaid = total;
   }
 
   /// Passes on this many bytes now.
-  void use(long bytes) throws ReplicaFault {
+  public void use(long bytes) throws ReplicaFault {
     while (paid < bytes) {
       long more = Math.max(bytes - paid, Math.min(PIECE, unpaid));
       payment.take(more);

@@ -1,4 +1,4 @@
-package org.martlet.replicator.run.http;
+package org.martlet.replicator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,270 @@
+package org.martlet.replicator.fragment;
+
+import com.google.common.collect.Comparators;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentLists;
+import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.HashRange;
+import org.martlet.common.ring.Ring;
+import org.martlet.replicator.plan.Leaf;
+import org.martlet.replicator.run.Progress;
+import org.martlet.replicator.run.ReplicationStatus.Phase;
+import org.martlet.replicator.run.SpaceExchange;
+
+/// One pass of a device over one body ring: it surveys, gets what it lacks, and hands over what
+/// belongs elsewhere.
+///
+/// Long work is cut off and continued by the next pass. Its survey renews the counts, and finds the
+/// bodies that a further failure has made urgent.
+///
+/// - Threads: one runs it; transfers run on the node's workers.
+final class FragmentPass {
+  /// Work may last this many times as long as the survey before it, and at least the interval.
+  private static final int WORK_PER_SURVEY = 10;
+
+  enum End {
+    /// No primary has any fragment.
+    EMPTY,
+    /// Everything was in its place.
+    QUIET,
+    /// Fragments were moved, so the counts are out of date.
+    WORKED,
+    /// Work remains that cannot be done now, or a primary was not reached.
+    HINDERED,
+    /// Work remains, and the time was up.
+    CUT
+  }
+
+  private final Site site;
+  private final Peers peers;
+  private final Mender mender;
+  private final Handover handover;
+  private final Progress progress;
+  private final AtomicLong moved = new AtomicLong();
+  private final AtomicLong unmended = new AtomicLong();
+  private long kept;
+  private volatile boolean postponed;
+  private volatile boolean cut;
+  private boolean collected;
+
+  FragmentPass(Site site, Ring ring, boolean ringIsNew) {
+    this.site = site;
+    this.peers = new Peers(site, ring);
+    this.mender = new Mender(site, peers, ringIsNew);
+    this.handover = new Handover(site, peers);
+    this.progress = site.progress();
+  }
+
+  /// Whether the pass has fetched all that the device can still expect from earlier rings.
+  boolean hasCollected() {
+    return collected;
+  }
+
+  End run() throws LocalFault {
+    Instant began = site.now();
+    progress.begin(peers.ring());
+    List<FragmentDigest> misplaced =
+        peers.askLocal(local -> local.digests(site.policy(), peers.ring().partPower())).stream()
+            .filter(held -> !peers.belongsHere(peers.homes(held.partition()), held.index()))
+            .toList();
+    progress.handoffsFound(misplaced.size());
+    Survey.Result survey = new Survey(site, peers).run();
+    site.tally()
+        .surveyed(
+            survey.bodies(),
+            survey.lacking() + misplaced.stream().mapToLong(FragmentDigest::count).sum());
+    if (peers.isInRing()) {
+      noteInTouch();
+    }
+    Duration time =
+        Comparators.max(
+            site.node().interval(),
+            Duration.between(began, site.now()).multipliedBy(WORK_PER_SURVEY));
+    try {
+      fill(survey.gaps(), new Turn(time));
+      collected = !cut && !postponed;
+    } finally {
+      // A device that is too full for its own fragments must still get rid of others.
+      giveAway(misplaced, new Turn(time));
+    }
+    return end(survey);
+  }
+
+  /// A device that was away too long is refused its mark. Its fragments cannot be out of date.
+  private void noteInTouch() {
+    try {
+      site.device().inTouch().note();
+    } catch (ReplicaFault e) {
+      progress.failedLocally(new LocalFault(e));
+    }
+  }
+
+  private End end(Survey.Result survey) {
+    boolean whole =
+        collected && unmended.get() == 0 && survey.primaries().stream().allMatch(peers::wasReached);
+    if (collected) {
+      progress.settled();
+    }
+    progress.end(whole);
+    if (cut) {
+      return End.CUT;
+    }
+    site.tally().remaining(unmended.get() + kept);
+    if (!whole || kept > 0) {
+      return End.HINDERED;
+    }
+    if (moved.get() > 0) {
+      return End.WORKED;
+    }
+    return survey.isEmpty() ? End.EMPTY : End.QUIET;
+  }
+
+  /// The time for one kind of work. It begins at the first success, so that work which always fails
+  /// cannot keep the rest from being reached.
+  private final class Turn {
+    private final Duration time;
+    private @Nullable Instant began;
+
+    Turn(Duration time) {
+      this.time = time;
+    }
+
+    synchronized void succeeded() {
+      moved.incrementAndGet();
+      site.tally().advance();
+      if (began == null) {
+        began = site.now();
+      }
+    }
+
+    /// Asked before a piece of work.
+    synchronized boolean goesOn() {
+      if (began != null && site.hasPassed(time, began)) {
+        cut = true;
+        return false;
+      }
+      return true;
+    }
+  }
+
+  private void fill(List<Survey.Gap> gaps, Turn turn) throws LocalFault {
+    progress.phase(Phase.REPAIRING, gaps.size());
+    Descent descent = new Descent(site, peers);
+    Map<PartitionId, Survey.Gap> lastOf = new HashMap<>();
+    gaps.forEach(gap -> lastOf.put(gap.partition(), gap));
+    for (Survey.Gap gap : gaps) {
+      if (!turn.goesOn()) {
+        return;
+      }
+      Filler filler = new Filler(gap, gap.equals(lastOf.get(gap.partition())), turn);
+      for (Digests digests :
+          descent.digests(peers.ring().partPower(), List.of(gap.partition()), gap.devices())) {
+        descent.descend(digests, gap.devices(), filler);
+      }
+      progress.partitionsDone(1);
+    }
+  }
+
+  /// Mends the bodies of one gap. Others may have given a body more fragments since the survey, so
+  /// the last gap of a partition takes all that remain.
+  private final class Filler implements Descent.Visitor {
+    private final Survey.Gap gap;
+    private final boolean isLast;
+    private final Turn turn;
+
+    Filler(Survey.Gap gap, boolean isLast, Turn turn) {
+      this.gap = gap;
+      this.isLast = isLast;
+      this.turn = turn;
+    }
+
+    @Override
+    public boolean enter(Digests leaf) {
+      return leaf.mayFill(site.bodies().scheme(peers.ring()), gap.own()) && turn.goesOn();
+    }
+
+    @Override
+    public void bodies(SortedMap<BodyName, Spread> page) throws LocalFault {
+      var due = page.entrySet().stream().filter(body -> isDue(body.getValue())).toList();
+      site.node().workers().catchUps().each(due, body -> mend(body.getKey(), body.getValue()));
+    }
+
+    private boolean isDue(Spread spread) {
+      return spread.canFill(gap.own()) && (isLast || spread.left() <= gap.left());
+    }
+
+    private void mend(BodyName body, Spread spread) throws LocalFault {
+      if (!turn.goesOn()) {
+        return;
+      }
+      Mender.Outcome outcome = mender.mend(body, gap.own(), spread);
+      switch (outcome) {
+        case MENDED -> turn.succeeded();
+        case NEEDLESS, PENDING -> {}
+        case POSTPONED, FAILED -> unmended.addAndGet(isLast ? 1 : 0);
+      }
+      if (outcome == Mender.Outcome.POSTPONED) {
+        postponed = true;
+      }
+    }
+  }
+
+  private void giveAway(List<FragmentDigest> misplaced, Turn turn) throws LocalFault {
+    progress.phase(Phase.HANDOFFS, misplaced.size());
+    for (FragmentDigest held : misplaced) {
+      long staying = giveAway(held, turn);
+      kept += staying;
+      progress.gaveAway(new SpaceExchange.Handover(0, staying, 0));
+      progress.partitionsDone(1);
+    }
+  }
+
+  /// @return how many fragments stay
+  private long giveAway(FragmentDigest held, Turn turn) throws LocalFault {
+    HashRange range = Leaf.of(held.partition(), peers.ring().partPower()).range();
+    AtomicLong gone = new AtomicLong();
+    long listed = 0;
+    Optional<FragmentName> next = Optional.empty();
+    while (handover.isPossible(peers.homes(held.partition()), held.index()) && turn.goesOn()) {
+      Optional<FragmentName> after = next;
+      List<ListedFragment> page =
+          peers.askLocal(local -> local.list(site.policy(), range, after, FragmentLists.MAX_ITEMS));
+      List<FragmentName> names =
+          page.stream()
+              .map(ListedFragment::name)
+              .filter(name -> name.index() == held.index())
+              .toList();
+      listed += names.size();
+      site.node()
+          .workers()
+          .handoffs()
+          .each(
+              names,
+              name -> {
+                if (turn.goesOn() && handover.give(name)) {
+                  gone.incrementAndGet();
+                  turn.succeeded();
+                }
+              });
+      if (page.size() < FragmentLists.MAX_ITEMS) {
+        return listed - gone.get();
+      }
+      next = Optional.of(page.getLast().name());
+    }
+    return Math.max(1, held.count() - gone.get());
+  }
+}

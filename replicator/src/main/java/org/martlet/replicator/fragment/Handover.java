@@ -1,0 +1,97 @@
+package org.martlet.replicator.fragment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.martlet.common.fragment.DropResult;
+import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.FragmentsHere;
+import org.martlet.common.fragment.FragmentsHere.Described;
+import org.martlet.common.http.Body;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.RingDevice;
+
+/// Brings a misplaced fragment to its primary, or a whole copy to all primaries, and then drops it.
+///
+/// A primary counts only if its own ring makes it one, and a device never drops what its own ring
+/// gives it. So two devices with different rings cannot each rely on the other.
+///
+/// - Threads: any that may block.
+final class Handover {
+  private final Site site;
+  private final Peers peers;
+
+  /// Devices that have refused a fragment. They may only be full, so they remain sources.
+  private final Set<RingDevice> refusing = ConcurrentHashMap.newKeySet();
+
+  Handover(Site site, Peers peers) {
+    this.site = site;
+    this.peers = peers;
+  }
+
+  /// Whether any device that should have an index can be asked.
+  boolean isPossible(Homes homes, int index) {
+    return homes.of(index).stream().anyMatch(peers::mayAsk);
+  }
+
+  /// @return whether the fragment is gone from the local device
+  boolean give(FragmentName name) throws LocalFault {
+    Homes homes = peers.homes(name.body());
+    if (!isPossible(homes, name.index())) {
+      return false;
+    }
+    FragmentsHere here = peers.lookHere(name.body());
+    if (!here.indexes().contains(name.index())) {
+      return true;
+    }
+    Described described = here.described().orElseThrow();
+    if (!homes.fit(described.body().scheme())) {
+      return false;
+    }
+    boolean everywhere = true;
+    for (RingDevice home : homes.of(name.index())) {
+      everywhere &= bring(name, described, home);
+    }
+    if (!everywhere
+        || peers
+            .askLocal(local -> local.dropHandedOver(site.policy(), List.of(name)))
+            .contains(DropResult.KEPT)) {
+      return false;
+    }
+    site.tally().handedOver();
+    return true;
+  }
+
+  private boolean bring(FragmentName name, Described described, RingDevice home) throws LocalFault {
+    FragmentsHere there = peers.look(home, name.body()).orElse(null);
+    if (there == null) {
+      return false;
+    }
+    if (!there.home().equals(OptionalInt.of(name.index()))) {
+      site.progress().ringsDiffer(home);
+      return false;
+    }
+    return there.indexes().contains(name.index())
+        || (!refusing.contains(home) && push(name, described, home));
+  }
+
+  private boolean push(FragmentName name, Described described, RingDevice home) throws LocalFault {
+    Optional<Body> bytes = peers.askLocal(local -> local.read(site.policy(), name));
+    if (bytes.isEmpty()) {
+      return false;
+    }
+    try (Transfer transfer = new Transfer(site, described, name.index())) {
+      transfer.add(name.index(), bytes.get());
+      return transfer.writeTo(site.environment().fragments().apply(home));
+    } catch (ReplicaFault e) {
+      peers.note(home, e);
+      if (e.isOfDevice()) {
+        refusing.add(home);
+      }
+      return false;
+    }
+  }
+}

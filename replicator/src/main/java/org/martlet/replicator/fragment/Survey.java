@@ -1,0 +1,187 @@
+package org.martlet.replicator.fragment;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentLists;
+import org.martlet.common.fragment.FragmentsHere.Described;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.run.ReplicationStatus.Phase;
+
+/// The first half of a pass: finds what the local device lacks, and counts the bodies of the
+/// partitions whose first answering primary it is. It changes nothing.
+///
+/// - Bound: one [Gap] for each partition and number of fragments; no names of bodies are kept.
+/// - Threads: one.
+final class Survey {
+  /// After so many damaged bodies have proved to be live, the rest is counted without asking.
+  private static final int PROOFS = 200;
+
+  /// A partition in which the local device lacks fragments.
+  ///
+  /// @param left how many fragments these bodies have
+  /// @param devices the primaries, after all others that have something of the partition
+  record Gap(PartitionId partition, Place own, int left, List<RingDevice> devices) {}
+
+  /// @param gaps those with the fewest fragments first
+  /// @param lacking fragments in all gaps
+  /// @param bodies by the number of their fragments
+  /// @param primaries of the local device's partitions
+  /// @param isEmpty whether no primary has any fragment
+  record Result(
+      List<Gap> gaps,
+      long lacking,
+      SortedMap<Integer, Long> bodies,
+      Set<RingDevice> primaries,
+      boolean isEmpty) {}
+
+  private final Site site;
+  private final Peers peers;
+  private final Descent descent;
+  private final List<Gap> gaps = new ArrayList<>();
+  private final SortedMap<Integer, Long> bodies = new TreeMap<>();
+  private long lacking;
+  private int proofs;
+
+  Survey(Site site, Peers peers) {
+    this.site = site;
+    this.peers = peers;
+    this.descent = new Descent(site, peers);
+  }
+
+  Result run() throws LocalFault {
+    Ring ring = peers.ring();
+    List<PartitionId> own = peers.ownPartitions();
+    site.progress().phase(Phase.COMPARING, own.size());
+    Set<RingDevice> primaries = new HashSet<>();
+    boolean isEmpty = true;
+    for (List<PartitionId> some : Lists.partition(own, FragmentLists.MAX_ITEMS)) {
+      some.forEach(partition -> primaries.addAll(ring.primaries(partition)));
+      List<PartitionId> uneven = new ArrayList<>();
+      for (Digests digests : descent.digests(ring.partPower(), some, ring::primaries)) {
+        isEmpty = false;
+        Partition partition = new Partition(digests);
+        if (!partition.settleIfEven(digests)) {
+          uneven.add(partition.id);
+        }
+      }
+      // All devices: a machine that has just joined knows no previous ring.
+      for (Digests digests : descent.digests(ring.partPower(), uneven, peers.all())) {
+        Partition partition = new Partition(digests);
+        descent.descend(digests, partition.devices, partition);
+      }
+      site.progress().partitionsDone(some.size());
+    }
+    // Downwards, because devices that hand over go upwards: both rarely move the same fragment.
+    gaps.sort(
+        Comparator.comparingInt(Gap::left)
+            .thenComparing(Gap::partition, Comparator.reverseOrder()));
+    return new Result(gaps, lacking, bodies, primaries, isEmpty);
+  }
+
+  private final class Partition implements Descent.Visitor {
+    private final PartitionId id;
+    private final Homes homes;
+    private final Place own;
+    private final List<RingDevice> answering;
+    private final List<RingDevice> devices;
+    private final boolean counts;
+    private final Set<Integer> levels = new HashSet<>();
+
+    Partition(Digests digests) {
+      id = new PartitionId(digests.leaf().prefix());
+      homes = peers.homes(id);
+      own = peers.ownPlace(homes).orElseThrow();
+      answering = homes.primaries().stream().filter(peers::wasReached).toList();
+      counts = peers.isLocal(answering.getFirst());
+      // Fragments move towards primaries, so in this order none is overlooked on its way.
+      Stream<RingDevice> others =
+          digests.byPlace().keySet().stream()
+              .map(Place::device)
+              .filter(device -> !homes.primaries().contains(device));
+      devices = Stream.concat(others.distinct(), homes.primaries().stream()).toList();
+    }
+
+    /// @return whether every primary that answers has its fragment of the same bodies
+    boolean settleIfEven(Digests digests) {
+      Spread spread = digests.spread(homes.scheme());
+      boolean even =
+          digests.areEqual()
+              && answering.stream()
+                  .allMatch(
+                      primary ->
+                          spread.places().contains(new Place(primary, homes.indexOf(primary))));
+      if (even) {
+        add(spread, digests.count());
+      }
+      return even;
+    }
+
+    @Override
+    public boolean enter(Digests leaf) {
+      Spread spread = leaf.spread(homes.scheme());
+      // So many bodies with the same gap are a lost disk, not uploads or deletions under way.
+      boolean isLoss = leaf.count() > Descent.FEW / 4 && spread.isReadable();
+      if (leaf.areEqual() && (!counts || isLoss || !isSuspect(spread))) {
+        add(spread, leaf.count());
+        return false;
+      }
+      return counts || leaf.mayFill(homes.scheme(), own);
+    }
+
+    @Override
+    public void bodies(SortedMap<BodyName, Spread> page) throws LocalFault {
+      for (Map.Entry<BodyName, Spread> body : page.entrySet()) {
+        Spread spread = body.getValue();
+        if (counts && isSuspect(spread) && (proofs < PROOFS || !spread.isReadable())) {
+          prove(body.getKey(), spread);
+        } else {
+          add(spread, 1);
+        }
+      }
+    }
+
+    /// Whether more is missing than silent primaries explain.
+    private boolean isSuspect(Spread spread) {
+      return spread.left() < Math.min(answering.size(), homes.scheme().fragments());
+    }
+
+    /// The body may be on its way in or out. So this asks for its record, and then looks again.
+    private void prove(BodyName body, Spread listed) throws LocalFault {
+      Optional<Described> described = peers.describe(body, listed);
+      if (described.isEmpty()) {
+        return;
+      }
+      Liveness liveness = new Records(site).liveness(body.hash(), described.get().body());
+      if (liveness == Liveness.NAMED || (liveness.deservesRepair() && listed.isReadable())) {
+        Spread spread = peers.find(body, devices);
+        proofs += isSuspect(spread) ? 1 : 0;
+        add(spread, 1);
+      }
+    }
+
+    private void add(Spread spread, long count) {
+      if (counts) {
+        bodies.merge(spread.left(), count, Long::sum);
+      }
+      if (spread.canFill(own)) {
+        lacking += count;
+        if (levels.add(spread.left())) {
+          gaps.add(new Gap(id, own, spread.left(), devices));
+        }
+      }
+    }
+  }
+}

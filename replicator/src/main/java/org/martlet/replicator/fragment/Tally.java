@@ -1,0 +1,79 @@
+package org.martlet.replicator.fragment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.replicator.run.FragmentStatus;
+import org.martlet.replicator.run.Space;
+
+/// Counts the bodies and the work of one [Site].
+///
+/// - Threads: any; nothing blocks.
+final class Tally {
+  private final InstantSource clock;
+  private SortedMap<Integer, Long> bodies = new TreeMap<>();
+  private long copied;
+  private long rebuilt;
+  private long handedOver;
+  private long left;
+  private long done;
+  private Instant since;
+
+  Tally(InstantSource clock) {
+    this.clock = clock;
+    this.since = clock.instant();
+  }
+
+  /// A pass has counted the bodies, and the fragments to get or to hand over.
+  synchronized void surveyed(SortedMap<Integer, Long> counted, long backlog) {
+    if (left == 0 && backlog > 0) {
+      done = 0;
+      since = clock.instant();
+    }
+    bodies = counted;
+    left = backlog;
+  }
+
+  /// One fragment of the backlog needs nothing more.
+  synchronized void advance() {
+    done++;
+    left = Math.max(0, left - 1);
+  }
+
+  /// A pass has been through its backlog, and this much remains.
+  synchronized void remaining(long backlog) {
+    left = backlog;
+  }
+
+  synchronized void copied() {
+    copied++;
+  }
+
+  synchronized void rebuilt() {
+    rebuilt++;
+  }
+
+  synchronized void handedOver() {
+    handedOver++;
+  }
+
+  synchronized FragmentStatus status(Space space, String device, Scheme scheme) {
+    long millis = Duration.between(since, clock.instant()).toMillis();
+    Optional<Duration> eta =
+        left == 0 || done == 0 || millis < 0
+            ? Optional.empty()
+            : Optional.of(Duration.ofMillis(Math.round((double) millis / done * left)));
+    return new FragmentStatus(
+        space,
+        device,
+        scheme,
+        bodies,
+        new FragmentStatus.Done(copied, rebuilt, handedOver, done),
+        left,
+        eta);
+  }
+}
