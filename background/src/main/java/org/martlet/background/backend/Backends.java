@@ -155,7 +155,7 @@ public final class Backends {
   public Reply change(RingDevice device, Place object, DeviceChange change, Body body)
       throws ReplicaFault {
     Headers headers = CommandCodec.encode(change).set(BackendHeaders.POLICY_INDEX, object.policy());
-    CommandCodec.hideEncrypted(headers);
+    CommandCodec.hideFormat3(headers);
     return whole(
         device, open(device, object, CommandCodec.method(change.command()), "", headers, body));
   }

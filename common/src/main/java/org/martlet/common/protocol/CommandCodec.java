@@ -92,11 +92,11 @@ public final class CommandCodec {
 
   /// Servers from before disk format 2 would ignore the headers of some changes, and change or
   /// delete the object itself. This gives them a clock that they refuse. It also does
-  /// [#hideEncrypted].
+  /// [#hideFormat3].
   ///
   /// @param change from [#encode]
   public static void hideFromOldServers(Headers change) {
-    if (hideEncrypted(change)) {
+    if (hideFormat3(change)) {
       return;
     }
     if (change.contains(BackendHeaders.OBJECT_VERSION)
@@ -107,13 +107,17 @@ public final class CommandCodec {
     }
   }
 
-  /// Servers from before disk format 3 would store ciphertext, and hand it out as content. This
-  /// moves the clock of such a change to where they do not find it.
+  /// Servers from before disk format 3 would hand out ciphertext or an empty body as content, and
+  /// take a rewrite for a PUT. This moves the clock of such a change to where they do not find it.
   ///
   /// @param change from [#encode]
-  /// @return whether it has anything encrypted
-  public static boolean hideEncrypted(Headers change) {
-    if (!change.contains(Attributes.CRYPTO) && !change.contains(Attributes.CRYPTO_META)) {
+  /// @return whether it is such a change
+  public static boolean hideFormat3(Headers change) {
+    if (!change.contains(Attributes.CRYPTO)
+        && !change.contains(Attributes.CRYPTO_META)
+        && !change.contains(Attributes.CODED)
+        && !change.contains(Attributes.STORAGE_CLASS)
+        && !change.contains(BackendHeaders.REWRITE)) {
       return false;
     }
     change.set(BackendHeaders.ENCRYPTED_CLOCK, change.getOr(BackendHeaders.TIMESTAMP, ""));

@@ -33,7 +33,10 @@ class SelectionTest {
     Selection plain = ofClient("X-Backend-Object-Version", "null", "X-Backend-Etag-Is-At", "A");
 
     assertThat(sent(plain, false))
-        .containsExactly("X-Timestamp: 0000000007.00000", "X-Backend-Knows-Encryption: true");
+        .containsExactly(
+            "X-Timestamp: 0000000007.00000",
+            "X-Backend-Knows-Encryption: true",
+            "X-Backend-Knows-Fragments: true");
   }
 
   @Test
@@ -47,6 +50,7 @@ class SelectionTest {
             "X-Timestamp: 0000000007.00000",
             "Range: bytes=1-",
             "X-Backend-Knows-Encryption: true",
+            "X-Backend-Knows-Fragments: true",
             "X-Backend-Ignore-Range-If-Metadata-Present:"
                 + " X-Object-Sysmeta-Symlink-Target,X-Static-Large-Object",
             "X-Backend-Etag-Is-At: X-Object-Sysmeta-Slo-Etag",

@@ -3,14 +3,17 @@ package org.martlet.containerserver.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -111,7 +114,8 @@ class JoinTest {
     Arbitrary<Boolean> deleted = Arbitraries.of(true, false);
     Arbitrary<Long> sizes = Arbitraries.of(0L, 1L, 5_000_000_000L);
     Arbitrary<String> etags =
-        Arbitraries.of("", "d41d8cd98f00b204e9800998ecf8427e", "D41D", "a; slo_etag=b");
+        Arbitraries.of(
+            "", "d41d8cd98f00b204e9800998ecf8427e", "D41D", "a; slo_etag=b", "a; form=01");
     Arbitrary<String> types = Arbitraries.of("", "text/plain", "text/html; charset=\u00e9");
     return Combinators.combine(clocks(), clocks(), clocks(), deleted, sizes, etags, types)
         .as(
@@ -172,5 +176,25 @@ class JoinTest {
     return Combinators.combine(
             Arbitraries.longs().between(100, 104), Arbitraries.longs().between(0, 1))
         .as(Timestamp::new);
+  }
+
+  @Test
+  void theRowOfALaterFormWinsWhateverItsHashAndClassAre() {
+    Timestamp at = Timestamp.ofTicks(1);
+    List<ListingRow> forms =
+        Stream.of(
+                "ab; storage_class=WARM",
+                "ab; storage_class=COLD; form=0001ff",
+                "sealed:k:z; storage_class=COLD; form=000211",
+                "ab; form=000222",
+                "sealed:k:a; form=000300")
+            .map(etag -> new ListingRow("name", at, at, at, false, 1, etag, "a/b", 0))
+            .toList();
+    for (int a = 0; a < forms.size(); a++) {
+      for (int b = 0; b < forms.size(); b++) {
+        assertThat(RowType.OBJECTS.merge(forms.get(a), forms.get(b)))
+            .isEqualTo(forms.get(Math.max(a, b)));
+      }
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.containerserver.listing.Listed;
@@ -65,5 +66,16 @@ class ListingWriterTest {
   @Test
   void xmlShowsTheHashAlone() {
     assertThat(listed(ListingFormat.XML, "abc; symlink_target=d/o")).contains("<hash>abc</hash>");
+  }
+
+  @Test
+  void classAndFormAreNoPartOfTheHash() {
+    String moved = new ListedForm("abc; slo_etag=5", "COLD", "0001aa").field();
+    assertThat(listed(ListingFormat.JSON, moved))
+        .contains("\"hash\":\"abc\",\"storage_class\":\"COLD\"", "slo_etag")
+        .doesNotContain("form");
+    assertThat(listed(ListingFormat.XML, moved)).isEqualTo(listed(ListingFormat.XML, "abc"));
+    assertThat(listed(ListingFormat.JSON, "abc; form=0001aa"))
+        .isEqualTo(listed(ListingFormat.JSON, "abc"));
   }
 }

@@ -56,7 +56,7 @@ final class Reference {
   }
 
   /// The states on the way from this one to another by one mutation, the other being the last:
-  /// notes are written before the change, fragments dropped after it.
+  /// notes are written before the change.
   List<Reference> steps(Reference after) {
     Reference noted = copy();
     after.held.forEach(
@@ -65,14 +65,7 @@ final class Reference {
             noted.held.putIfAbsent(key, value);
           }
         });
-    Reference changed = after.copy();
-    held.forEach(
-        (key, value) -> {
-          if (key.variant() < ObjectKey.WHOLE) {
-            changed.held.putIfAbsent(key, value);
-          }
-        });
-    return Stream.of(noted, changed, after).filter(state -> !state.held.equals(held)).toList();
+    return Stream.of(noted, after).filter(state -> !state.held.equals(held)).toList();
   }
 
   /// Applies a mutation.
