@@ -17,6 +17,7 @@ import org.martlet.common.protocol.Attributes;
 /// @param crc32c of the stored body
 /// @param fragmentCrcs the CRC-32C of each fragment, by index
 /// @param commitBy devices refuse the record after this time; cut to milliseconds
+/// @param isEncrypted whether the stored body is ciphertext; a full compaction counts the others
 public record CodedBody(
     BodyId id,
     int policy,
@@ -25,13 +26,15 @@ public record CodedBody(
     long size,
     int crc32c,
     List<Integer> fragmentCrcs,
-    Instant commitBy) {
+    Instant commitBy,
+    boolean isEncrypted) {
   /// No [#text] is longer.
   public static final int MAX_TEXT = 512;
 
   /// Stands for the fields, the unit and the matrix.
   private static final String LAYOUT = "1";
 
+  private static final String ENCRYPTED = LAYOUT + "e";
   private static final int FIXED_FIELDS = 9;
   private static final HexFormat HEX = HexFormat.of();
 
@@ -45,6 +48,19 @@ public record CodedBody(
     }
     fragmentCrcs = List.copyOf(fragmentCrcs);
     commitBy = commitBy.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /// Describes a body in the clear.
+  public CodedBody(
+      BodyId id,
+      int policy,
+      int recordPolicy,
+      Scheme scheme,
+      long size,
+      int crc32c,
+      List<Integer> fragmentCrcs,
+      Instant commitBy) {
+    this(id, policy, recordPolicy, scheme, size, crc32c, fragmentCrcs, commitBy, false);
   }
 
   /// The body that an object's attributes name, if the object is coded.
@@ -71,7 +87,7 @@ public record CodedBody(
   }
 
   private static CodedBody of(String[] fields) {
-    if (!fields[0].equals(LAYOUT)) {
+    if (!fields[0].equals(LAYOUT) && !fields[0].equals(ENCRYPTED)) {
       throw new IllegalArgumentException("this release knows only layout " + LAYOUT);
     }
     if (fields.length < FIXED_FIELDS) {
@@ -85,12 +101,13 @@ public record CodedBody(
         Long.parseLong(fields[6]),
         HexFormat.fromHexDigits(fields[8]),
         Arrays.stream(fields).skip(FIXED_FIELDS).map(HexFormat::fromHexDigits).toList(),
-        Instant.ofEpochMilli(Long.parseLong(fields[7])));
+        Instant.ofEpochMilli(Long.parseLong(fields[7])),
+        fields[0].equals(ENCRYPTED));
   }
 
   /// The value of [Attributes#CODED]: ASCII without blanks or commas. Part of the disk format.
   public String text() {
-    var text = new StringBuilder(LAYOUT).append(';').append(id.text());
+    var text = new StringBuilder(isEncrypted ? ENCRYPTED : LAYOUT).append(';').append(id.text());
     text.append(';').append(policy).append(';').append(recordPolicy);
     text.append(';').append(scheme.data()).append(';').append(scheme.parity());
     text.append(';').append(size).append(';').append(commitBy.toEpochMilli());

@@ -15,11 +15,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ItemList;
 
-/// The fragments of a device, over HTTP and within the budget of its calls. The caller pays for
-/// the bytes of fragments, while they pass.
+/// The fragments of a device, over HTTP and within the budget of its calls. The caller pays for the
+/// bytes of fragments itself.
 public final class HttpDeviceFragments implements DeviceFragments {
   private static final int MAX_ITEMS = FragmentLists.MAX_ITEMS;
 
@@ -112,7 +113,9 @@ public final class HttpDeviceFragments implements DeviceFragments {
   @Override
   public boolean write(ObjectPath owner, CodedBody body, int index, Body bytes)
       throws ReplicaFault {
-    Response response = calls.send(0, to(body.policy()).put(owner, body, index, bytes));
+    Request put = to(body.policy()).put(owner, body, index, bytes);
+    put.headers().set(BackendHeaders.REPLICATION, "true");
+    Response response = calls.send(0, put);
     if (endsWith(422, response)) {
       return false;
     }

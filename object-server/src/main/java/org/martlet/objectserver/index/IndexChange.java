@@ -36,6 +36,7 @@ public final class IndexChange {
   private final Map<VolumeUse, Long> uses = new HashMap<>();
   private final List<Long> releasedBlobs = new ArrayList<>();
   private final NameChanges names;
+  private final FragmentChanges fragments;
 
   /// By how much the queue grows.
   private int waiting;
@@ -49,6 +50,7 @@ public final class IndexChange {
     this.digests = digests;
     this.batch = store.newBatch();
     this.names = new NameChanges(index, store, new Changed());
+    this.fragments = new FragmentChanges(batch);
   }
 
   /// The keys of this change.
@@ -138,7 +140,9 @@ public final class IndexChange {
     PolicyCounts count = counts.getOrDefault(key.policy(), index.counts(key.policy()));
     counts.put(key.policy(), count.plus(key, entry, sign));
     VolumeUse.of(entry, (use, bytes) -> uses.merge(use, sign * bytes, Long::sum));
-    if (entry.clocks() != null) {
+    if (entry.clocks() != null && key.isFragment()) {
+      fragments.account(key, entry.clocks(), sign);
+    } else if (entry.clocks() != null) {
       Digest value = digests.of(key, entry.clocks());
       for (LeafForm form : index.keptForms()) {
         leaves.merge(form.nameOf(key), value, Digest::xor);
@@ -235,13 +239,14 @@ public final class IndexChange {
         (key, entry) -> batch.put(Keys.OBJECTS, Keys.object(key), EntryCodec.encode(entry)));
     removed.forEach(key -> batch.delete(Keys.OBJECTS, Keys.object(key)));
     names.write(batch);
+    fragments.writeSums(store);
     for (Map.Entry<LeafName, Digest> change : leaves.entrySet()) {
       change.setValue(putLeaf(change.getKey(), change.getValue()));
     }
     if (ended != null) {
       index.replaceLeaves(batch, ended);
     }
-    counts.forEach((policy, count) -> batch.put(Keys.META, Keys.policy(policy), encode(count)));
+    counts.forEach((policy, count) -> batch.put(Keys.META, Keys.policy(policy), count.encode()));
     uses.replaceAll((use, difference) -> index.bytes(use) + difference);
     uses.forEach(this::putBytes);
     batch.put(Keys.META, Keys.POSITION, encode(newPosition));
@@ -279,14 +284,6 @@ public final class IndexChange {
     } else {
       batch.put(Keys.META, use.key(), Keys.blob(bytes));
     }
-  }
-
-  private static byte[] encode(PolicyCounts count) {
-    return ByteBuffer.allocate(3 * Long.BYTES)
-        .putLong(count.objects())
-        .putLong(count.bytes())
-        .putLong(count.tombstones())
-        .array();
   }
 
   private static byte[] encode(LogPosition position) {

@@ -53,6 +53,7 @@ final class IndexCheck {
       LeafWalk walk = new LeafWalk(leaves);
       NameCheck names = new NameCheck(this::differs);
       objects.onNames(names::kept);
+      FragmentCheck fragments = new FragmentCheck(snapshot, this::differs);
       long bytes = 0;
       for (boolean on = objects.first(); on; on = objects.next()) {
         ObjectKey key = objects.key();
@@ -60,6 +61,9 @@ final class IndexCheck {
         count(key, entry);
         if (entry.clocks() != null) {
           walk.add(key, digests.of(key, entry.clocks()));
+          if (key.isFragment()) {
+            fragments.add(key, entry.clocks());
+          }
         }
         checkExpiry(key, entry);
         names.add(key, entry);
@@ -71,6 +75,7 @@ final class IndexCheck {
       }
       walk.finish();
       names.finish();
+      fragments.finish(pace);
     }
     compareExpiries();
     compareMeta();
@@ -115,7 +120,7 @@ final class IndexCheck {
   }
 
   private void compareMeta() throws KeyValueFault {
-    try (KeyValueCursor meta = snapshot.cursor(Keys.META, KeyRange.all())) {
+    try (KeyValueCursor meta = snapshot.cursor(Keys.META, FragmentKeys.OTHERS)) {
       for (boolean on = meta.first(); on; on = meta.next()) {
         compare(ByteBuffer.wrap(meta.key()), ByteBuffer.wrap(meta.value()));
       }
@@ -134,7 +139,7 @@ final class IndexCheck {
     switch (prefix) {
       case Keys.POLICY_PREFIX -> {
         int policy = Short.toUnsignedInt(key.getShort());
-        var stored = new PolicyCounts(value.getLong(), value.getLong(), value.getLong());
+        var stored = PolicyCounts.read(value);
         PolicyCounts computed = counts.getOrDefault(policy, PolicyCounts.ZERO);
         counts.remove(policy);
         if (!stored.equals(computed)) {

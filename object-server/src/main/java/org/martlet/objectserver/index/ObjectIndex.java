@@ -124,7 +124,7 @@ public final class ObjectIndex implements AutoCloseable {
   private void loadAll(byte[] storedPosition) throws KeyValueFault {
     ByteBuffer from = ByteBuffer.wrap(storedPosition);
     position = new LogPosition(from.getInt(), from.getLong(), from.getInt());
-    try (KeyValueCursor cursor = store.cursor(Keys.META, KeyRange.all())) {
+    try (KeyValueCursor cursor = store.cursor(Keys.META, FragmentKeys.OTHERS)) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         loadMeta(ByteBuffer.wrap(cursor.key()), ByteBuffer.wrap(cursor.value()));
       }
@@ -135,9 +135,7 @@ public final class ObjectIndex implements AutoCloseable {
     byte prefix = key.get();
     switch (prefix) {
       case Keys.POLICY_PREFIX ->
-          counts.put(
-              Short.toUnsignedInt(key.getShort()),
-              new PolicyCounts(value.getLong(), value.getLong(), value.getLong()));
+          counts.put(Short.toUnsignedInt(key.getShort()), PolicyCounts.read(value));
       case Keys.VOLUME_PREFIX, Keys.GONE_PREFIX ->
           uses.put(VolumeUse.read(prefix, key), value.getLong());
       default -> {}
@@ -457,10 +455,17 @@ public final class ObjectIndex implements AutoCloseable {
     try (EntryCursor cursor = new EntryCursor(store, Keys.shared(policy, range))) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         ObjectKey key = cursor.key();
-        if (!key.isShared()) {
+        if (key.facet().isQueued()) {
           continue;
         }
         boolean pause = ++looked % LOOKED_BETWEEN == 0 && isOver.getAsBoolean();
+        if (key.isFragment()) {
+          if (pause) {
+            // The records of a name follow its fragments.
+            return new Page(found, key.own().name());
+          }
+          continue;
+        }
         if (found.size() >= limit || pause) {
           return new Page(found, key.name());
         }
@@ -649,6 +654,10 @@ public final class ObjectIndex implements AutoCloseable {
     }
     leaves.values().removeIf(Digest.ZERO::equals);
     return leaves;
+  }
+
+  public FragmentIndex fragmentIndex() {
+    return new FragmentIndex(store);
   }
 
   public PolicyCounts counts(int policy) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
@@ -17,6 +18,7 @@ import org.martlet.objectserver.server.device.Lanes;
 import org.martlet.objectserver.server.device.MergedChanges;
 import org.martlet.objectserver.server.device.QuarantineCounts;
 import org.martlet.objectserver.server.device.RepairQueue;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ public final class DeviceTable {
   private final Outbox outbox;
   private final InspectionHandler inspections;
   private final DeviceMeters meters;
+  private final Duration grace;
   private final Map<String, Device> devices = new ConcurrentSkipListMap<>();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
 
@@ -43,12 +46,14 @@ public final class DeviceTable {
       ObjectServerEnvironment surroundings,
       Outbox outbox,
       InspectionHandler inspections,
-      DeviceMeters meters) {
+      DeviceMeters meters,
+      Duration grace) {
     this.limits = limits;
     this.surroundings = surroundings;
     this.outbox = outbox;
     this.inspections = inspections;
     this.meters = meters;
+    this.grace = grace;
   }
 
   /// Serves an open store, which the table owns from now on. An earlier device of this name must
@@ -107,11 +112,18 @@ public final class DeviceTable {
     RepairQueue repairs = new RepairQueue(surroundings.clock().millis());
     QuarantineCounts quarantined = new QuarantineCounts();
     Gaps gaps = new Gaps();
+    Device.Fragments fragments = new Device.Fragments(surroundings.ticker(), grace);
     store.whenQuarantined(
         key -> {
-          gaps.add(key);
+          if (key.isFragment()) {
+            fragments
+                .hints()
+                .add(key.policy(), FragmentRecords.name(key), FragmentHint.Reason.DAMAGED);
+          } else {
+            gaps.add(key);
+            repairs.add(key, RepairQueue.Reason.DAMAGED);
+          }
           quarantined.add(key.policy());
-          repairs.add(key, RepairQueue.Reason.DAMAGED);
         });
     Lanes lanes =
         Lanes.of(
@@ -119,7 +131,14 @@ public final class DeviceTable {
             new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
             surroundings.ticker()::read);
     return new Device(
-        name, store, lanes, repairs, quarantined, gaps, new MergedChanges(Ticker.systemTicker()));
+        name,
+        store,
+        lanes,
+        repairs,
+        quarantined,
+        gaps,
+        new MergedChanges(Ticker.systemTicker()),
+        fragments);
   }
 
   /// @throws Refused 507 if there is no such device, or it answers nothing now

@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.fragment.FragmentRequests;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
@@ -25,6 +26,8 @@ import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.PooledBuffers;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.device.ReadBuffers;
+import org.martlet.objectserver.server.fragment.FragmentHandler;
+import org.martlet.objectserver.server.fragment.FragmentHomes;
 import org.martlet.objectserver.server.object.Answers;
 import org.martlet.objectserver.server.object.ChangeHandler;
 import org.martlet.objectserver.server.object.ListingUpdates;
@@ -70,6 +73,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   private final ReadHandler reads;
   private final Standings standings;
   private final ReplicationHandler replication;
+  private final FragmentHandler fragments;
   private final ReconHandler recon;
   private final InspectionHandler inspections;
   private final ScheduledExecutorService timer;
@@ -104,17 +108,22 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.changes =
         new ChangeHandler(
             surroundings.bodies(), buffers, listings, primaries, gate, surroundings.clock());
-    this.reads =
-        new ReadHandler(
-            primaries,
-            new ResponseBodies(buffers, pipes, readChunk),
-            surroundings.clock(),
-            surroundings.random());
+    ResponseBodies bodies = new ResponseBodies(buffers, pipes, readChunk);
+    this.fragments =
+        new FragmentHandler(
+            cluster.hasher(),
+            new FragmentHomes(cluster.objects(), cluster.policies()),
+            surroundings.bodies(),
+            bodies,
+            surroundings.clock());
+    this.reads = new ReadHandler(primaries, bodies, surroundings.clock(), surroundings.random());
     this.standings = new Standings(primaries);
     this.replication = replication(listings, buffers, readChunk, rejoin, gate);
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
     DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies().all());
-    this.devices = new DeviceTable(limits, surroundings, outbox, inspections, meters);
+    this.devices =
+        new DeviceTable(
+            limits, surroundings, outbox, inspections, meters, cluster.erasureTimes().grace());
     this.recon =
         new ReconHandler(
             version(), devices.opened(), devices.refused(), outbox, surroundings.metrics());
@@ -206,6 +215,11 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     ReplicationHandler.@Nullable Target peer = ReplicationHandler.Target.of(path);
     if (peer != null) {
       return replication.handle(request, device(peer.device()), peer.what(), this::policy);
+    }
+    int end = path.indexOf('/', 1);
+    if (path.startsWith(FragmentRequests.PREFIX, end)) {
+      String what = path.substring(end + FragmentRequests.PREFIX.length());
+      return fragments.handle(server, device(path.substring(1, end)), what, this::policy);
     }
     if (isOfDevice(path, InspectionHandler.PATH)) {
       return inspections.get(

@@ -207,9 +207,16 @@ final class ReconHandler {
       counts.put(
           Integer.toString(policy),
           Map.of(
-              "objects", statistics.objects(),
-              "bytes", statistics.bytes(),
-              "tombstones", statistics.tombstones()));
+              "objects",
+              statistics.objects(),
+              "bytes",
+              statistics.bytes(),
+              "tombstones",
+              statistics.tombstones(),
+              "fragments",
+              statistics.fragments(),
+              "fragment_bytes",
+              statistics.fragmentBytes()));
     }
     return counts;
   }

@@ -17,7 +17,7 @@ import org.martlet.common.model.Timestamp;
 ///
 /// @param policy the storage policy index, 0 to 65,535
 /// @param variant [#WHOLE], or the index of an erasure-code fragment, 0 to 254
-/// @param moment see [RecordName]; for a fragment, the data timestamp of its body
+/// @param moment see [RecordName]; for a fragment, the id of its body
 public record ObjectKey(int policy, ObjectHash hash, int variant, Facet facet, Timestamp moment)
     implements Comparable<ObjectKey> {
   /// The variant of an object that is not in fragments.
@@ -65,6 +65,10 @@ public record ObjectKey(int policy, ObjectHash hash, int variant, Facet facet, T
   /// The same name's own record.
   public ObjectKey own() {
     return isOwn() ? this : whole(policy, hash);
+  }
+
+  public boolean isFragment() {
+    return variant != WHOLE;
   }
 
   public boolean isOwn() {

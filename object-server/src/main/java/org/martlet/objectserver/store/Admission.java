@@ -3,6 +3,7 @@ package org.martlet.objectserver.store;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -27,7 +28,8 @@ public final class Admission {
 
   private static boolean needsFormat3(Mutation mutation) {
     return switch (mutation) {
-      case Mutation.Put put -> needsFormat3(put.record().state());
+      case Mutation.Put put ->
+          FragmentRecords.body(put.record()).isPresent() || needsFormat3(put.record().state());
       case Mutation.Apply apply -> needsFormat3(apply.record().state());
       case Mutation.Post post -> isSealed(post.metadata());
       case Mutation.Attended attended -> needsFormat3(attended.change());

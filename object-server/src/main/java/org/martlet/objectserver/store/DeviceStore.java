@@ -10,11 +10,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.protocol.FullCompaction;
+import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -201,6 +206,21 @@ public interface DeviceStore extends AutoCloseable {
       Predicate<ObjectClocks> filter,
       BooleanSupplier isOver)
       throws StoreFault;
+
+  /// The fragments in a range of hashes, in the order of their names.
+  ///
+  /// @param after the last name of the previous page
+  List<ListedFragment> fragments(
+      int policy, HashRange range, Optional<FragmentName> after, int limit) throws StoreFault;
+
+  /// The fragments of one body; usually one.
+  List<ListedFragment> fragments(int policy, BodyName body) throws StoreFault;
+
+  /// The digests of the fragments in a range of partitions, by partition and index.
+  ///
+  /// @param enough with so many digests, no further partition is begun
+  List<FragmentDigest> fragmentDigests(
+      int policy, int partPower, PartitionId first, PartitionId last, int enough) throws StoreFault;
 
   /// Counts of one policy; zeros if the device has no data of it.
   PolicyStatistics statistics(int policy);

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server;
 
+import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
@@ -105,6 +107,9 @@ public final class ObjectNode implements AutoCloseable {
   /// The device of the container's replica with a number.
   public volatile IntFunction<String> containerDevice = replica -> "c" + replica;
 
+  /// Of the server, from its next start on.
+  Ticker ticker = Ticker.systemTicker();
+
   private DeviceStore store;
   private ObjectServer server;
   private HttpServer http;
@@ -160,7 +165,8 @@ public final class ObjectNode implements AutoCloseable {
                 new StoragePolicies(
                     List.of(
                         new StoragePolicy(0, "gold", true, false),
-                        new StoragePolicy(1, "silver", false, false))),
+                        new StoragePolicy(1, "silver", false, false)
+                            .withErasure(new Scheme(2, 1)))),
                 signature,
                 container ->
                     IntStream.range(0, containerReplicas)
@@ -189,7 +195,7 @@ public final class ObjectNode implements AutoCloseable {
                   }
                 }),
             new ObjectServerEnvironment(
-                client, budget, buffers, clock, new SecureRandom(), metrics),
+                client, budget, buffers, clock, ticker, new SecureRandom(), metrics),
             (at, name, row) -> own.store(at, name, row));
     server.devices().serve("sda", store);
     refused.forEach(server.devices()::refuse);

@@ -1,9 +1,15 @@
 package org.martlet.objectserver.server.device;
 
+import com.google.common.base.Ticker;
+import java.time.Duration;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.StoreFault;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A device, for requests.
 ///
@@ -13,6 +19,7 @@ import org.martlet.objectserver.store.DeviceStore;
 /// @param quarantined counts the objects that were found damaged since it was opened
 /// @param gaps what it has lost to damage, and not got back yet
 /// @param merged what other replicas have lately brought it
+/// @param fragments what it remembers about fragments
 public record Device(
     String name,
     DeviceStore store,
@@ -20,7 +27,17 @@ public record Device(
     RepairQueue repairs,
     QuarantineCounts quarantined,
     Gaps gaps,
-    MergedChanges merged) {
+    MergedChanges merged,
+    Fragments fragments) {
+  private static final Logger LOG = LoggerFactory.getLogger(Device.class);
+
+  /// Both are lost when the device is closed.
+  public record Fragments(BodyHolds holds, FragmentHints hints) {
+    public Fragments(Ticker ticker, Duration grace) {
+      this(new BodyHolds(ticker, grace), new FragmentHints());
+    }
+  }
+
   /// The threads for requests.
   public DeviceLane lane() {
     return lanes.requests();
@@ -51,6 +68,19 @@ public record Device(
   /// @throws Refused 507 if the device answers nothing now
   public void checkAnswersQuickly() {
     checkAnswers(store.lastStatus());
+  }
+
+  /// A peer's data of the newest format shows that the cluster is finalized. A disk that was added
+  /// later with an older format follows, or it would never be repaired. Blocks.
+  public void followFormat(int needed) {
+    if (needed == DeviceIdentity.FORMAT_VERSION && store.format() < needed) {
+      try {
+        store.raiseFormat();
+        LOG.info("device {} now has disk format {}, like its peers", name, needed);
+      } catch (StoreFault e) {
+        LOG.debug("device {} keeps its format, and so refuses the record", name, e);
+      }
+    }
   }
 
   private Refused unavailable(String how) {

@@ -59,8 +59,8 @@ final class PutHandler {
       Standings.mustBePrimary(primaries, call);
     }
     DueTargets due = listings.due(call);
-    return new PutReception(request, due, budget, buffers, gate)
-        .receive(standings.of(call.object()))
+    return new PutReception(request, due, gate, standings.of(call.object()))
+        .receive(budget, buffers)
         .thenCompose(outcome -> answer(call, due, outcome));
   }
 

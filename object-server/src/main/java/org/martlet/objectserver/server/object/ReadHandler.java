@@ -232,7 +232,8 @@ public final class ReadHandler {
   private Response body(
       int status, Headers headers, ObjectCall call, OpenObject object, BodyLayout layout)
       throws StoreFault {
-    return new Response(status, headers, bodies.of(call, object, layout, headers));
+    return new Response(
+        status, headers, bodies.of(call.server(), call.device(), object, layout, headers));
   }
 
   /// Only the reader of an encrypted object can know its ETag, on which dates depend, too.

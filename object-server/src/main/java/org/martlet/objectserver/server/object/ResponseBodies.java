@@ -4,11 +4,13 @@ import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.MessageLimits;
+import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.wire.PipedChunk;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.runtime.Pipes;
 import org.martlet.objectserver.server.device.BodyLayout;
+import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.device.StoredBody;
 import org.martlet.objectserver.store.OpenObject;
@@ -27,23 +29,19 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
   /// Called on one of the device's threads; takes the ownership of the object.
   ///
   /// @param headers of the response; they get the checksums that the reader needs
-  Body of(ObjectCall call, OpenObject object, BodyLayout layout, Headers headers)
+  public Body of(
+      ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
       throws StoreFault {
     Optional<OpenObject.Unverified> unverified =
-        call.server().takesPipes()
-                && call.headers().contains(BackendHeaders.VERIFIES)
+        server.takesPipes()
+                && server.request().headers().contains(BackendHeaders.VERIFIES)
                 && haveRoom(headers)
             ? unverified(object, layout)
             : Optional.empty();
     unverified.ifPresent(
         blocks -> headers.set(BackendHeaders.BLOCK_SUMS, BlockSums.encode(blocks.checksums())));
     return new StoredBody(
-        object,
-        layout,
-        call.device().lane(),
-        buffers,
-        chunkBytes,
-        unverified.map(this::throughPipes));
+        object, layout, device.lane(), buffers, chunkBytes, unverified.map(this::throughPipes));
   }
 
   private StoredBody.Shortcut throughPipes(OpenObject.Unverified blocks) {

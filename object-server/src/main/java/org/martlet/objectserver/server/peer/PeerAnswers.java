@@ -5,14 +5,14 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 
 /// Answers in the forms of `org.martlet.common.replication`.
-final class PeerAnswers {
+public final class PeerAnswers {
   private PeerAnswers() {}
 
   static Headers binary() {
     return Headers.of("Content-Type", "application/octet-stream");
   }
 
-  static Response of(byte[] content) {
+  public static Response of(byte[] content) {
     return of(binary(), content);
   }
 

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
@@ -30,8 +29,6 @@ import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.PeerRecord;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Decides which records from peers to accept, and merges them.
 ///
@@ -45,7 +42,6 @@ import org.slf4j.LoggerFactory;
 /// their next interval. The clock of a tombstone does not say when it was made: if an object
 /// expired, it is the time of the expiry.
 public final class RecordMerger {
-  private static final Logger LOG = LoggerFactory.getLogger(RecordMerger.class);
 
   /// After this time, replicas of a listing have agreed. It is well above their interval and the
   /// difference between clocks.
@@ -155,27 +151,13 @@ public final class RecordMerger {
             .coded()
             .map(named -> NewBody.inFragments(named.size(), named.crc32c()));
     Mutation.Apply merge = new Mutation.Apply(record, coded.or(() -> body), Precondition.NONE, due);
-    raiseFormatFor(merge, device);
+    device.followFormat(Admission.formatNeeded(merge));
     return device
         .merged()
         .whileSubmitting(
             merge.key(),
             merge.record().state().clocks(),
             () -> device.store().submit(merge).thenApply(outcome -> result(device, due, outcome)));
-  }
-
-  /// A peer's record of the newest format shows that the cluster is finalized. A disk that was
-  /// added later with an older format follows, or it would never get its replicas.
-  private static void raiseFormatFor(Mutation.Apply merge, Device device) {
-    int newest = DeviceIdentity.FORMAT_VERSION;
-    if (device.store().format() < newest && Admission.formatNeeded(merge) == newest) {
-      try {
-        device.store().raiseFormat();
-        LOG.info("device {} now has disk format {}, like its peers", device.name(), newest);
-      } catch (StoreFault e) {
-        LOG.debug("device {} keeps its format, and so refuses the record", device.name(), e);
-      }
-    }
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark stays until its update is delivered

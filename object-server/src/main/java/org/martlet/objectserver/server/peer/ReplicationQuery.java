@@ -1,6 +1,7 @@
 package org.martlet.objectserver.server.peer;
 
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
@@ -10,19 +11,19 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.RecordRange;
 
 /// The query of a request between replicas. Invalid values get 400.
-final class ReplicationQuery {
+public final class ReplicationQuery {
   private final QueryString query;
 
-  ReplicationQuery(String raw) {
+  public ReplicationQuery(String raw) {
     this.query = QueryString.parse(raw);
   }
 
   /// The unchanged text; null if there is none.
-  @Nullable String text(String name) {
+  public @Nullable String text(String name) {
     return query.get(name);
   }
 
-  String required(String name) {
+  public String required(String name) {
     String text = query.get(name);
     if (text == null) {
       throw new Refused(400, "The query has no " + name);
@@ -30,7 +31,7 @@ final class ReplicationQuery {
     return text;
   }
 
-  long number(String name, long min, long max) {
+  public long number(String name, long min, long max) {
     return parse(name, required(name), min, max);
   }
 
@@ -50,11 +51,20 @@ final class ReplicationQuery {
     return Long.parseLong(digits);
   }
 
-  int partPower() {
+  public int partPower() {
     return (int) number("part_power", 0, 30);
   }
 
-  ObjectHash hash(String name) {
+  /// @param parser throws an [IllegalArgumentException] that says what is wrong
+  public <T> T parsed(String name, Function<String, T> parser) {
+    try {
+      return parser.apply(required(name));
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, "The query's " + name + " is not understood: " + e.getMessage());
+    }
+  }
+
+  public ObjectHash hash(String name) {
     String text = required(name);
     try {
       return ObjectHash.parse(text);

@@ -20,7 +20,7 @@ public final class WholeBody {
   ///
   /// @param limit a larger body gets 413, before it arrives if its length is known
   /// @param then the next step; if it throws [IllegalArgumentException], the answer is 400
-  <T> CompletableFuture<T> read(
+  public <T> CompletableFuture<T> read(
       Device device, Body body, int limit, Function<byte[], CompletableFuture<T>> then) {
     if (body.length() > limit) {
       body.close();

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.Facet;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -78,6 +80,7 @@ final class GroupLog {
     boolean isClear =
         hasBody
             && data.get(Attributes.CRYPTO) == null
+            && FragmentRecords.body(record).filter(CodedBody::isEncrypted).isEmpty()
             && (state.data().size() > 0 || hasSecrets(data));
     return (isClear || hasSecrets(state.metadata().headers()))
         && UploadNames.isOfTenant(record.path().account());

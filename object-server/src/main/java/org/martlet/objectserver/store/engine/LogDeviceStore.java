@@ -25,11 +25,16 @@ import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskLock;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.FullCompaction;
+import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
@@ -577,6 +582,24 @@ public final class LogDeviceStore implements DeviceStore {
         .map(clocks -> new IndexedObject(found.key(), clocks, entry.sequence(), entry.due() != 0));
   }
 
+  @Override
+  public List<ListedFragment> fragments(
+      int policy, HashRange range, Optional<FragmentName> after, int limit) throws StoreFault {
+    return query(index -> index.fragmentIndex().list(policy, range, after, limit));
+  }
+
+  @Override
+  public List<ListedFragment> fragments(int policy, BodyName body) throws StoreFault {
+    return query(index -> index.fragmentIndex().of(policy, body));
+  }
+
+  @Override
+  public List<FragmentDigest> fragmentDigests(
+      int policy, int partPower, PartitionId first, PartitionId last, int enough)
+      throws StoreFault {
+    return query(index -> index.fragmentIndex().digests(policy, partPower, first, last, enough));
+  }
+
   private interface Query<T> {
     T ask(ObjectIndex index) throws KeyValueFault;
   }
@@ -595,7 +618,12 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public PolicyStatistics statistics(int policy) {
     PolicyCounts counts = parts.index().counts(policy);
-    return new PolicyStatistics(counts.objects(), counts.bytes(), counts.tombstones());
+    return new PolicyStatistics(
+        counts.objects(),
+        counts.bytes(),
+        counts.tombstones(),
+        counts.fragments(),
+        counts.fragmentBytes());
   }
 
   @Override

@@ -80,7 +80,8 @@ class BlobSinkIT {
             new RepairQueue(0),
             new QuarantineCounts(),
             new Gaps(),
-            new MergedChanges(Ticker.systemTicker()));
+            new MergedChanges(Ticker.systemTicker()),
+            new Device.Fragments(Ticker.systemTicker(), Duration.ZERO));
   }
 
   @AfterEach

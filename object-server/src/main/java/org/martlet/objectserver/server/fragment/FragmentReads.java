@@ -1,0 +1,131 @@
+package org.martlet.objectserver.server.fragment;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentLists;
+import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.FragmentsHere;
+import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.http.ByteRange;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.RangeSelection;
+import org.martlet.common.http.Refused;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.replication.HashRange;
+import org.martlet.objectserver.server.device.BodyLayout;
+import org.martlet.objectserver.server.object.ResponseBodies;
+import org.martlet.objectserver.server.peer.PeerAnswers;
+import org.martlet.objectserver.server.peer.ReplicationQuery;
+import org.martlet.objectserver.state.FragmentRecords;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.StoredObject;
+
+/// Reads fragments, their descriptions, names and digests.
+///
+/// - Threads: the device's.
+record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
+  private static final int MAX_ITEMS = FragmentLists.MAX_ITEMS;
+
+  Response get(FragmentCall call) throws StoreFault {
+    FragmentName name = call.query().parsed("name", FragmentName::parse);
+    OpenObject open =
+        call.store()
+            .open(call.key(name))
+            .orElseThrow(() -> new Refused(404, "The device has no such fragment"));
+    long size = open.size();
+    Headers headers = Headers.of(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(open.crc32c()));
+    RangeSelection selection =
+        RangeSelection.of(call.server().request().headers().get("Range"), size);
+    boolean isWhole = selection instanceof RangeSelection.Whole;
+    ByteRange range;
+    if (isWhole && size > 0) {
+      range = new ByteRange(0, size);
+    } else if (selection instanceof RangeSelection.Parts parts && parts.ranges().size() == 1) {
+      range = parts.ranges().getFirst();
+      headers.set("Content-Range", range.contentRange(size));
+    } else {
+      open.close();
+      return isWhole
+          ? Response.empty(200, headers)
+          : Response.text(416, "Ask for one range of " + size + " bytes\n");
+    }
+    OpenObject read = new OpenFragment(open, call.holds(), name.body());
+    return new Response(
+        isWhole ? 200 : 206,
+        headers,
+        bodies.of(call.server(), call.device(), read, BodyLayout.of(range), headers));
+  }
+
+  Response look(FragmentCall call) throws StoreFault {
+    BodyName body = call.query().parsed("name", BodyName::parse);
+    List<Integer> indexes = new ArrayList<>();
+    Optional<FragmentsHere.Described> described = Optional.empty();
+    for (ListedFragment listed : call.store().fragments(call.policy(), body)) {
+      Optional<FragmentsHere.Described> found = describe(call, listed.name());
+      if (found.isPresent()) {
+        indexes.add(listed.name().index());
+        described = found;
+      }
+    }
+    return Response.empty(
+        204, new FragmentsHere(indexes, homes.index(call, body.hash()), described).headers());
+  }
+
+  private static Optional<FragmentsHere.Described> describe(FragmentCall call, FragmentName name)
+      throws StoreFault {
+    try {
+      return call.store()
+          .read(call.key(name))
+          .map(StoredObject::record)
+          .flatMap(
+              record ->
+                  FragmentRecords.body(record)
+                      .map(body -> new FragmentsHere.Described(record.path(), body)));
+    } catch (StoreFault.Damaged quarantined) {
+      return Optional.empty();
+    }
+  }
+
+  Response list(FragmentCall call) throws StoreFault {
+    ReplicationQuery query = call.query();
+    HashRange range =
+        query.parsed("to", to -> new HashRange(query.hash("from"), ObjectHash.parse(to)));
+    Optional<FragmentName> after =
+        query.text("after") == null
+            ? Optional.empty()
+            : Optional.of(query.parsed("after", FragmentName::parse));
+    int limit = (int) query.number("limit", 1, MAX_ITEMS);
+    return PeerAnswers.of(
+        FragmentLists.LISTED.encode(call.store().fragments(call.policy(), range, after, limit)));
+  }
+
+  Response digests(FragmentCall call) throws StoreFault {
+    int partPower = call.query().partPower();
+    PartitionId last = ObjectHash.MAX.partition(partPower);
+    PartitionId first = new PartitionId((int) call.query().number("first", 0, last.value()));
+    return PeerAnswers.of(
+        FragmentLists.DIGESTS.encode(
+            call.store().fragmentDigests(call.policy(), partPower, first, last, MAX_ITEMS)));
+  }
+
+  Response digests(FragmentCall call, List<PartitionId> partitions) throws StoreFault {
+    int partPower = call.query().partPower();
+    List<FragmentDigest> digests = new ArrayList<>();
+    for (PartitionId partition : partitions) {
+      if (partition.value() >>> partPower != 0) {
+        throw new Refused(400, "There is no partition " + partition);
+      }
+      digests.addAll(
+          call.store().fragmentDigests(call.policy(), partPower, partition, partition, MAX_ITEMS));
+    }
+    return PeerAnswers.of(FragmentLists.DIGESTS.encode(digests));
+  }
+}

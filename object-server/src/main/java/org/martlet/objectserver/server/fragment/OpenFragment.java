@@ -1,0 +1,63 @@
+package org.martlet.objectserver.server.fragment;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.objectserver.server.device.BodyHolds;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.StoredObject;
+
+/// A fragment that counts as being read until it is closed.
+final class OpenFragment implements OpenObject {
+  private final OpenObject open;
+  private final BodyHolds holds;
+  private final BodyName body;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  OpenFragment(OpenObject open, BodyHolds holds, BodyName body) {
+    this.open = open;
+    this.holds = holds;
+    this.body = body;
+    holds.beginRead(body);
+  }
+
+  @Override
+  public StoredObject object() {
+    return open.object();
+  }
+
+  @Override
+  public long size() {
+    return open.size();
+  }
+
+  @Override
+  public int crc32c() {
+    return open.crc32c();
+  }
+
+  @Override
+  public boolean isInMemory() {
+    return open.isInMemory();
+  }
+
+  @Override
+  public int read(long offset, ByteBuffer into) throws StoreFault {
+    return open.read(offset, into);
+  }
+
+  @Override
+  public Optional<OpenObject.Unverified> unverified(int firstBlock, int blocks) {
+    return open.unverified(firstBlock, blocks);
+  }
+
+  @Override
+  public void close() {
+    if (!closed.getAndSet(true)) {
+      holds.endRead(body);
+      open.close();
+    }
+  }
+}
