@@ -8,13 +8,15 @@ import { shown, sizeText } from './words.js';
 const isPlace = one => one.place.role.startsWith('primary');
 const isRight = one => (one.newest ?? one.agrees) && one.sound !== false;
 
-export function outcome({ kind, healthy, copies, listings }) {
+export function outcome({ kind, healthy, copies, listings, body, verdict }) {
+  if (body?.fragments.some(one => fragmentInWords(one)[1])) return verdict[0];
   const all = [...copies, ...listings], places = all.filter(isPlace), newest = all.find(one => one.newest ?? one.agrees);
   if (!newest) return all.some(one => one.state === 'unknown') ? 'No disk that answers has it.' : 'No disk has it.';
   if (newest.state === 'deleted') return healthy ? 'It is deleted.' : 'It is deleted, but not everywhere yet.';
   const right = places.filter(isRight).length;
   if (right < places.length) return `Only ${right} of ${places.length} replicas ${right === 1 ? 'is' : 'are'} in place and sound.`;
   if (!healthy) return `All ${places.length} replicas are right, but not the listings.`;
+  if (body) return 'Its record and all fragments of its body are in place and sound.';
   if (places.length === 1) return kind === 'object' ? 'Its only replica is in place and sound.' : 'There is one replica of its listing.';
   return kind === 'object' ? `All ${places.length} replicas are in place and sound.` : `All ${places.length} replicas of its listing agree.`;
 }
@@ -25,6 +27,20 @@ function inWords(one) {
   if (one.state === 'live') return isRight(one) ? [one.sound ? 'newest, sound' : 'newest', false] : ['older', true];
   if (one.state === 'deleted') return [isRight(one) ? 'deleted' : 'deleted earlier', !isRight(one)];
   return isPlace(one) ? ['missing', true] : ['nothing', false];
+}
+
+function fragmentInWords({ home, index, fault, damage }) {
+  if (fault) return ['does not answer', home !== null];
+  if (index === null) return home === null ? ['nothing', false] : ['missing', true];
+  if (damage.length) return [`${index}, damaged`, true];
+  return index === home ? [`${index}, sound`, false] : [`${index}, for another disk`, home !== null];
+}
+
+function Fragments({ fragments, fragment_bytes }) {
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Fragments"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th class="wide">Zone</th><th>Role</th><th>Fragment</th><th class="num">Size</th></tr></thead>
+    <tbody>${fragments.map(one => { const [state, wrong] = fragmentInWords(one); return html`
+      <tr><td>${one.place.node}</td><td>${one.place.device}</td><td class="wide">${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
+        <td class="num">${one.index !== null && sizeText(fragment_bytes)}</td></tr>`; })}</tbody></table></div>`;
 }
 
 function Copies({ kind, copies, listings }) {
@@ -54,5 +70,6 @@ export function Where({ place }) {
     ${wrong && html`<pre class="wrong" role="alert">${wrong}</pre>`}
     ${asked && !found && !wrong && html`<p class="soft late" role="status">Every disk that should have it reads the whole object and compares its checksums. Large objects take a while.</p>`}
     ${found && html`<ul class="verdict">${found.verdict.map(line => html`<li>${shown(line).replace(': try --policy.', '.')}</li>`)}</ul><${Copies} ...${found} />
+      ${found.body && html`<${Fragments} ...${found.body} />`}
       <p class="soft">Partition ${found.partition} of the ring ${found.ring}, version ${found.ring_version}.</p>`}`;
 }

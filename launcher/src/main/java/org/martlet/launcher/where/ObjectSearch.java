@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
@@ -34,7 +35,10 @@ final class ObjectSearch {
 
   static List<Copy> copies(Asking asking, List<Place> places, ObjectPath path, int policy) {
     QueryString query =
-        QueryString.empty().add("path", path.toString()).add("policy", Integer.toString(policy));
+        QueryString.empty()
+            .add("path", path.toString())
+            .add("policy", Integer.toString(policy))
+            .add("current", "true");
     Map<Place, NodeClient.Reply> replies =
         asking.ask(
             places,
@@ -76,7 +80,8 @@ final class ObjectSearch {
         null,
         null,
         false,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static Copy copy(Place place, ObjectFacts facts) {
@@ -97,11 +102,23 @@ final class ObjectSearch {
         facts.checks().isEmpty() ? null : (Boolean) damage.isEmpty(),
         damage,
         content == null ? null : (Long) content.length(),
-        content == null ? null : content.etag(),
+        content == null
+            ? null
+            : content.dataHeaders().getOrDefault(Attributes.CONTENT_ETAG, content.etag()),
         content == null ? null : content.contentType(),
-        kept(facts.body(), record),
+        facts.body() == null && content != null ? "in fragments" : kept(facts.body(), record),
         content != null && isListedOtherwise(content),
-        record == null ? List.of() : record.due());
+        record == null ? List.of() : record.due(),
+        content == null ? null : form(content));
+  }
+
+  /// @throws IllegalArgumentException if it names a body in an unknown way
+  private static WhereReport.Form form(ObjectFacts.Content content) {
+    @Nullable String coded = content.dataHeaders().get(Attributes.CODED);
+    return new WhereReport.Form(
+        content.etag(),
+        content.dataHeaders().get(Attributes.STORAGE_CLASS),
+        coded == null ? null : CodedBody.parse(coded).text());
   }
 
   private static boolean isListedOtherwise(ObjectFacts.Content content) {
@@ -149,7 +166,7 @@ final class ObjectSearch {
                   clocks != null
                       && copy.state().equals(winner.state())
                       && clocks.data().equals(won.data())
-                      && Objects.equals(copy.etag(), winner.etag())
+                      && Objects.equals(copy.form(), winner.form())
                       && Objects.equals(copy.size(), winner.size())
                       && clocks.contentType().equals(contentType)
                       && clocks.metadata().equals(metadata);
@@ -166,7 +183,7 @@ final class ObjectSearch {
         .max(
             Comparator.comparing(ObjectSearch::data)
                 .thenComparing(copy -> copy.state().equals("deleted"))
-                .thenComparing(copy -> Objects.requireNonNullElse(copy.etag(), ""))
+                .thenComparing(copy -> copy.form() == null ? "" : copy.form().etag())
                 .thenComparing(copy -> Objects.requireNonNullElse(copy.size(), 0L)))
         .orElse(null);
   }
@@ -200,6 +217,7 @@ final class ObjectSearch {
         copy.contentType(),
         copy.kept(),
         copy.listedOtherwise(),
-        copy.dueListings());
+        copy.dueListings(),
+        copy.form());
   }
 }

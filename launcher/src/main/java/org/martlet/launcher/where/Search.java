@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.fragment.BodyName;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicy;
@@ -43,6 +46,12 @@ record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs) {
         ListingSearch.rows(
             asking, listing, container, String.valueOf(path.object()), expected(winner));
     Verdict verdict = Verdict.ofObject(copies, rows);
+    Optional<WhereReport.Body> body =
+        Optional.ofNullable(winner)
+            .map(Copy::form)
+            .map(WhereReport.Form::coded)
+            .map(coded -> body(hash, CodedBody.parse(coded)));
+    body.map(BodyVerdict::new).ifPresent(verdict::body);
     if (told == null && winner == null) {
       verdict.policyGuessed(policy.index());
     }
@@ -59,7 +68,21 @@ record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs) {
         verdict.lines(),
         copies,
         List.of(),
-        rows);
+        rows,
+        body.orElse(null));
+  }
+
+  private WhereReport.Body body(ObjectHash hash, CodedBody coded) {
+    StoragePolicy policy = policy(coded.policy());
+    Places places = places(cluster.bodyRing(policy), hash);
+    return new WhereReport.Body(
+        coded.id().text(),
+        policy.index(),
+        policy.bodyRingName(),
+        places.partition().value(),
+        coded.scheme().data(),
+        coded.fragmentLength(),
+        new FragmentSearch(asking, new BodyName(hash, coded.id()), coded).in(places));
   }
 
   private static ListingSearch.Expected expected(@Nullable Copy winner) {
@@ -122,7 +145,8 @@ record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs) {
         verdict.lines(),
         List.of(),
         listings,
-        rows);
+        rows,
+        null);
   }
 
   /// Accounts get counts some seconds after changes, so these are shown, but not judged.

@@ -35,6 +35,17 @@ final class Verdict {
             + " was searched. The object may be in another one: try --policy.");
   }
 
+  /// What is wrong with the body comes before all else.
+  void body(BodyVerdict body) {
+    if (body.healthy()) {
+      lines.addAll(body.lines());
+      return;
+    }
+    healthy = false;
+    lines.replaceAll(line -> line.replace("; nothing to do.", "."));
+    lines.addAll(0, body.lines());
+  }
+
   /// @param copies judged
   static Verdict ofObject(List<Copy> copies, List<Row> rows) {
     Verdict verdict = new Verdict();

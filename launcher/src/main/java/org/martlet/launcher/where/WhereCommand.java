@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
       "Find an object, a container or an account: ask every replica, and the same number of"
           + " handoffs, what they have. Show their timestamps, which replica is the newest, whether"
           + " all checksums are right and whether it is listed, and explain the result.",
-      "Each device reads and verifies the whole object. Nothing is changed."
+      "Each device reads and verifies the whole object, or its fragment. Nothing is changed."
     },
     footer = {
       "",

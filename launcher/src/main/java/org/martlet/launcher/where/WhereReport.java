@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param copies of an object; empty for others
 /// @param listings of a container or account; empty for an object
 /// @param rows of the object in its container's listings, or of the container in its account's
+/// @param body null unless the object's body is in fragments
 record WhereReport(
     int format,
     String path,
@@ -29,7 +30,8 @@ record WhereReport(
     List<String> verdict,
     List<Copy> copies,
     List<Listing> listings,
-    List<Row> rows) {
+    List<Row> rows,
+    @Nullable Body body) {
   static final int FORMAT = 1;
 
   /// A device that was asked.
@@ -57,6 +59,7 @@ record WhereReport(
   /// @param kept the place of the body
   /// @param listedOtherwise whether its rows have another size and ETag (large objects)
   /// @param dueListings the container replicas that still need an update
+  /// @param form null if there is no body
   record Copy(
       Place place,
       String state,
@@ -70,7 +73,48 @@ record WhereReport(
       @Nullable String contentType,
       @Nullable String kept,
       boolean listedOtherwise,
-      List<Integer> dueListings) {}
+      List<Integer> dueListings,
+      @Nullable Form form) {}
+
+  /// How a device stores a write.
+  ///
+  /// @param etag the stored one, which orders the forms of one write
+  /// @param storageClass null for `STANDARD`
+  /// @param coded the text that describes a body in fragments
+  record Form(String etag, @Nullable String storageClass, @Nullable String coded) {}
+
+  /// A body in fragments.
+  ///
+  /// @param needed so many fragments give the body; 1 if they are whole copies
+  /// @param fragments one for each that was found, and for each device that has none
+  record Body(
+      String id,
+      int policy,
+      String ring,
+      int partition,
+      int needed,
+      long fragmentBytes,
+      List<Fragment> fragments) {}
+
+  /// @param home the index that the device should have; null if it is no primary
+  /// @param index null if it has no fragment, or does not answer
+  /// @param fault why it does not answer
+  /// @param damage the failed checks
+  record Fragment(
+      Place place,
+      @Nullable Integer home,
+      @Nullable Integer index,
+      @Nullable String fault,
+      List<String> damage,
+      @Nullable String kept) {
+    boolean verified() {
+      return index != null && fault == null && damage.isEmpty();
+    }
+
+    boolean atHome() {
+      return index != null && index.equals(home);
+    }
+  }
 
   /// Timestamps in Swift's internal form.
   record Clocks(String data, String contentType, String metadata) {}

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.martlet.launcher.terminal.Paint;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.Words;
@@ -27,9 +28,23 @@ record WhereSheet(WhereReport report, Paint paint) {
     rows.put(
         "partition",
         report.partition() + " of ring " + report.ring() + ", version " + report.ringVersion());
+    Optional.ofNullable(ObjectSearch.winner(report.copies()))
+        .map(WhereReport.Copy::form)
+        .map(WhereReport.Form::storageClass)
+        .ifPresent(name -> rows.put("storage class", name));
+    WhereReport.Body body = report.body();
+    if (body != null) {
+      rows.put(
+          "body",
+          "%s in policy %d, partition %d of ring %s"
+              .formatted(body.id(), body.policy(), body.partition(), body.ring()));
+    }
     sheet.section(Sheet.shown(report.path())).rows(rows);
     if (!report.copies().isEmpty()) {
       sheet.section("Replicas").table(copies());
+    }
+    if (body != null) {
+      sheet.section("Fragments").table(fragments(body));
     }
     if (!report.listings().isEmpty()) {
       sheet.section("Replicas").table(listings());
@@ -73,6 +88,20 @@ record WhereSheet(WhereReport report, Paint paint) {
       row.add(copy.size() == null ? "-" : Long.toString(copy.size()));
       row.add(Objects.requireNonNullElse(copy.etag(), "-"));
       row.add(Objects.requireNonNullElse(copy.kept(), "-"));
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private static List<List<String>> fragments(WhereReport.Body body) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("role", "node", "device", "zone", "fragment", "checked", "size", "kept"));
+    for (WhereReport.Fragment one : body.fragments()) {
+      List<String> row = new ArrayList<>(place(one.place()));
+      row.add(one.fault() != null ? "NO ANSWER" : Objects.toString(one.index(), "absent"));
+      row.add(one.index() == null ? "-" : one.verified() ? "sound" : "DAMAGED");
+      row.add(one.index() == null ? "-" : Long.toString(body.fragmentBytes()));
+      row.add(Objects.requireNonNullElse(one.kept(), "-"));
       rows.add(row);
     }
     return rows;

@@ -43,7 +43,8 @@ final class VerdictTest {
         null,
         null,
         false,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static Verdict of(Copy... copies) {
@@ -230,5 +231,42 @@ final class VerdictTest {
 
   private static List<Place> newest(List<Copy> copies) {
     return ObjectSearch.judged(copies).stream().filter(Copy::newest).map(Copy::place).toList();
+  }
+
+  /// The verdict on a sound record and its body. Three primaries come first.
+  ///
+  /// @param indexes what each device has; -1 for nothing
+  private static Verdict ofBody(int needed, int damaged, int... indexes) {
+    List<WhereReport.Fragment> found = new ArrayList<>();
+    for (int n = 0; n < indexes.length; n++) {
+      found.add(
+          new WhereReport.Fragment(
+              place(n < 3 ? "primary " + n : "handoff", n),
+              n < 3 ? Integer.valueOf(needed == 1 ? 0 : n) : null,
+              indexes[n] < 0 ? null : indexes[n],
+              null,
+              n == damaged ? List.of("block 3") : List.of(),
+              null));
+    }
+    Verdict verdict = of(copy(place("primary 0", 1), "live", LATE, true));
+    verdict.body(new BodyVerdict(new WhereReport.Body("id", 1, "ring", 0, needed, 9, found)));
+    return verdict;
+  }
+
+  @Test
+  void aBodyIsJudgedByItsDistinctSoundFragments() {
+    assertThat(ofBody(2, -1, 0, 1, 2, -1).healthy()).isTrue();
+    assertThat(ofBody(1, -1, 0, 0, 0).lines())
+        .contains("3 of 3 replicas of its body are sound and in place; it can lose 2 more.");
+    assertThat(ofBody(2, -1, 0, -1, 2, 1).lines())
+        .containsExactly(
+            "2 of 3 fragments of its body are sound and in place; it can lose 1 more.",
+            "10.0.0.1:6200 d1 lacks fragment 1: repair restores it.",
+            "10.0.0.3:6200 d3 has fragment 1 of another device: it will hand it over.",
+            "1 of 1 primaries have the newest state.");
+    Verdict lost = ofBody(2, 2, 0, -1, 2, 0);
+    assertThat(lost.healthy()).isFalse();
+    assertThat(lost.lines().getFirst()).contains("CANNOT be read", "and has 1");
+    assertThat(lost.lines()).anyMatch(line -> line.contains("damaged fragment 2 (block 3)"));
   }
 }

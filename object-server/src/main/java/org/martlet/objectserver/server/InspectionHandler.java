@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
@@ -16,12 +17,13 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.server.device.Device;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `GET /<device>/inspection`: describes a device and its content. With `?path=/a/c/o[&policy=0]`,
-/// it describes one object, and verifies every checksum. Requests must be signed, since the answer
-/// has names and metadata.
+/// it describes one object, and verifies every checksum; with `?fragment=NAME`, one fragment.
+/// Requests must be signed, since the answer has names and metadata.
 ///
 /// - Bounds: one inspection at a time for each device, on a thread of its own beside those for
 ///   clients. A few may wait; all others get 503.
@@ -72,12 +74,28 @@ final class InspectionHandler {
     if (lane == null) {
       throw new Refused(507, "Drive " + device.name() + " is closed");
     }
+    @Nullable String fragment = query.get("fragment");
+    if (fragment != null) {
+      ObjectKey key =
+          FragmentRecords.key(policy.check(query.getOr("policy", "0")), fragment(fragment));
+      return lane.call(() -> answer(device.store().inspect(key)));
+    }
     if (path == null) {
       return lane.call(() -> answer(device.store().describe()));
     }
     int index = policy.check(query.getOr("policy", "0"));
-    ObjectKey key = ObjectKey.whole(index, hasher.hash(object(path)));
-    return lane.call(() -> answer(device.store().inspect(key)));
+    ObjectKey own = ObjectKey.whole(index, hasher.hash(object(path)));
+    boolean isOfCurrent = "true".equals(query.get("current"));
+    return lane.call(
+        () -> answer(device.store().inspect(isOfCurrent ? device.store().current(own) : own)));
+  }
+
+  private static FragmentName fragment(String name) {
+    try {
+      return FragmentName.parse(name);
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, "Invalid fragment: " + e.getMessage());
+    }
   }
 
   /// Knows the storage policies.

@@ -174,7 +174,8 @@ final class ObjectInspection {
       }
       switch (entry.body()) {
         case BodyLocation.None none -> {}
-        case BodyLocation.InFragments fragments -> {}
+        case BodyLocation.InFragments fragments ->
+            remarks.add("The body is in fragments: 'martlet where' finds and verifies them.");
         case BodyLocation.InRecord other -> {
           if (!bodyIsHere) {
             record(other.at(), true, "body's ");
@@ -201,6 +202,10 @@ final class ObjectInspection {
       if (envelope != null
           && envelope.record().state().data().headers().get(Attributes.CRYPTO) != null) {
         remarks.add("The body is encrypted: size and ETag are not those that clients see.");
+        return;
+      }
+      if (key.variant() != ObjectKey.WHOLE) {
+        // A fragment has no MD5.
         return;
       }
       String etag =
@@ -271,7 +276,7 @@ final class ObjectInspection {
         record.path().toString(),
         state.contentType().value(),
         state.data().size(),
-        Forms.shownEtag(state.data()),
+        state.data().etag().toString(),
         HexFormat.of().toHexDigits(envelope.bodyCrc()),
         state.data().headers().entries(),
         state.metadata().headers().entries());
