@@ -1,7 +1,9 @@
 package org.martlet.common.ring;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// The current ring, and previous ones that may still be needed.
 ///
@@ -21,6 +23,9 @@ public final class RingHolder {
 
   private volatile State state;
 
+  /// One device of each server that a ring here has had, by its address for replication.
+  private final Map<String, RingDevice> servers = new LinkedHashMap<>();
+
   public RingHolder(Ring first) {
     this(first, List.of());
   }
@@ -28,6 +33,7 @@ public final class RingHolder {
   /// @param previous the rings from before a restart, the newest first
   RingHolder(Ring first, List<Ring> previous) {
     this.state = new State(first, List.copyOf(previous));
+    previous.forEach(this::noteServers);
   }
 
   public Ring current() {
@@ -40,9 +46,22 @@ public final class RingHolder {
     return state.previous;
   }
 
+  /// One device of each server that earlier rings had, and the current one lacks. They are still
+  /// known after [#settled], which may speak only for this process.
+  public synchronized List<RingDevice> formerServers() {
+    Map<String, RingDevice> former = new LinkedHashMap<>(servers);
+    current().devices().forEach(device -> former.remove(device.replicationAddress()));
+    return List.copyOf(former.values());
+  }
+
+  private void noteServers(Ring ring) {
+    ring.devices().forEach(device -> servers.put(device.replicationAddress(), device));
+  }
+
   /// Makes a new ring the current one.
   public synchronized void replace(Ring ring) {
     State old = state;
+    noteServers(old.current);
     state = new State(ring, old.previousOf(ring));
   }
 

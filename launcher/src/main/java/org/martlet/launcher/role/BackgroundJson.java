@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.ServiceStatus;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.ReplicationStatus;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
@@ -28,9 +29,14 @@ final class BackgroundJson {
       rings.put(
           space.toString(),
           Map.of(
-              "version", version,
-              "settled", status.isSettled(space, version),
-              "complete", status.isComplete(space, version)));
+              "version",
+              version,
+              "former_servers",
+              service.formerServers(space).stream().map(BackgroundJson::server).toList(),
+              "settled",
+              status.isSettled(space, version),
+              "complete",
+              status.isComplete(space, version)));
     }
     json.put("rings", rings);
     List<FragmentStatus> used = status.fragments().stream().filter(of -> !of.isUnused()).toList();
@@ -80,6 +86,10 @@ final class BackgroundJson {
     json.put("last_pass", text(service.lastPass()));
     json.put("last_error", service.lastError().orElse(null));
     return json;
+  }
+
+  private static Map<String, Object> server(RingDevice device) {
+    return Map.of("ip", device.replicationIp(), "port", device.replicationPort());
   }
 
   private static Map<String, @Nullable Object> holding(HoldingStatus holding) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.AccountReaper;
@@ -46,7 +45,6 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.tls.Trust;
@@ -76,7 +74,7 @@ import org.martlet.replicator.run.http.HttpRepairSource;
 final class BackgroundService implements AutoCloseable, RingMoves {
   private final Replicator replicator;
   private final ServiceLoops services;
-  private final Map<Space, Supplier<Ring>> rings;
+  private final Map<Space, RingHolder> rings;
   private final Budget budget;
   private final ReportService reports;
   private final String address;
@@ -84,7 +82,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private BackgroundService(
       Replicator replicator,
       ServiceLoops services,
-      Map<Space, Supplier<Ring>> rings,
+      Map<Space, RingHolder> rings,
       Budget budget,
       ReportService reports,
       String address) {
@@ -139,7 +137,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     List<Service> made = wiring.services(config, services, runtime, reports, etags);
     if (services.objects() != null) {
       var sweeper =
-          new SweepService(cluster, wiring::peer, replication.reclaimAge(), runtime.clock());
+          new SweepService(cluster, wire, wiring::peer, replication.reclaimAge(), runtime.clock());
       made.add(sweeper);
       wiring.followObjects(services.objects(), sweeper, runtime.codecs());
     }
@@ -160,7 +158,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     private final Cluster cluster;
     private final CallEnvironment wire;
     private final Replicator replicator;
-    private final Map<Space, Supplier<Ring>> rings = new TreeMap<>();
+    private final Map<Space, RingHolder> rings = new TreeMap<>();
     private final List<Sources<?>> sources = new ArrayList<>();
 
     /// The open devices of a server, as one of the background services asks them for work.
@@ -180,10 +178,9 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     void followObjects(LocalServer server, SweepService sweeper, Codecs codecs) {
       FragmentWiring fragments = new FragmentWiring(cluster, codecs, this::peer);
       for (StoragePolicy policy : cluster.policies().all()) {
-        rings.put(Space.objects(policy.index()), cluster.objectRing(policy)::current);
+        rings.put(Space.objects(policy.index()), cluster.objectRing(policy));
         if (policy.erasure().isPresent()) {
-          rings.put(
-              new Space(Space.Kind.FRAGMENTS, policy.index()), cluster.bodyRing(policy)::current);
+          rings.put(new Space(Space.Kind.FRAGMENTS, policy.index()), cluster.bodyRing(policy));
         }
       }
       server
@@ -204,8 +201,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
 
     /// Both services have the same devices.
     void followListings(LocalServer containers, LocalServer accounts) {
-      rings.put(Space.CONTAINERS, cluster.containerRing()::current);
-      rings.put(Space.ACCOUNTS, cluster.accountRing()::current);
+      rings.put(Space.CONTAINERS, cluster.containerRing());
+      rings.put(Space.ACCOUNTS, cluster.accountRing());
       containers
           .devices()
           .follow(
@@ -345,8 +342,13 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   }
 
   long ringVersion(Space space) {
-    Supplier<Ring> ring = rings.get(space);
-    return ring == null ? 0 : ring.get().version();
+    RingHolder ring = rings.get(space);
+    return ring == null ? 0 : ring.current().version();
+  }
+
+  List<RingDevice> formerServers(Space space) {
+    RingHolder ring = rings.get(space);
+    return ring == null ? List.of() : ring.formerServers();
   }
 
   /// A ring whose devices all belong to other processes is always settled here.

@@ -10,12 +10,14 @@ import org.martlet.background.Service;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.fragment.HttpBodyReferences;
 import org.martlet.common.fragment.HttpDeviceFragments;
+import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceWork;
+import org.martlet.replicator.sweep.HttpHandoverReports;
 import org.martlet.replicator.sweep.Sweeper;
 import org.martlet.replicator.sweep.SweptCluster;
 
@@ -33,6 +35,7 @@ final class SweepService implements Service {
 
   SweepService(
       Cluster cluster,
+      CallEnvironment wire,
       Function<RingDevice, DeviceCalls> peers,
       Duration reclaimAge,
       InstantSource clock) {
@@ -44,6 +47,7 @@ final class SweepService implements Service {
             policy -> cluster.policies().find(policy).map(cluster::bodyRing),
             peers.andThen(HttpBodyReferences::new),
             peers.andThen(HttpDeviceFragments::new),
+            new HttpHandoverReports(wire),
             cluster.erasureTimes(),
             reclaimAge);
     this.sweeper =

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
@@ -33,11 +34,14 @@ final class Inquiry {
   private final Batches batches;
   private final InstantSource clock;
   private final RemovalRule rule;
+  private final LongSupplier nanos;
+  private final Map<Integer, Handover> handovers = new HashMap<>();
 
-  Inquiry(SweptCluster cluster, Batches batches, InstantSource clock) {
+  Inquiry(SweptCluster cluster, Batches batches, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
     this.batches = batches;
     this.clock = clock;
+    this.nanos = nanos;
     this.rule = new RemovalRule(cluster.reclaimAge());
   }
 
@@ -50,7 +54,10 @@ final class Inquiry {
       if (suspect.isYoung(now)) {
         found.put(suspect, Finding.Kept.YOUNG);
       } else {
-        restingRing(suspect).ifPresent(ring -> hearings.add(hearing(suspect, ring)));
+        restingRing(suspect)
+            .filter(
+                ring -> suspect.note().isPresent() || isHandedOver(suspect.recordPolicy(), ring))
+            .ifPresent(ring -> hearings.add(hearing(suspect, ring)));
       }
     }
     // Most bodies are named, and one primary is enough to learn that.
@@ -78,6 +85,16 @@ final class Inquiry {
         .apply(suspect.recordPolicy())
         .filter(rings -> rings.previous().isEmpty())
         .map(RingHolder::current);
+  }
+
+  private boolean isHandedOver(int policy, Ring ring) {
+    Handover handover = handovers.get(policy);
+    if (handover == null || !handover.isOf(ring)) {
+      handover =
+          new Handover(ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
+      handovers.put(policy, handover);
+    }
+    return handover.isComplete(nanos);
   }
 
   private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {

@@ -82,7 +82,7 @@ public final class Sweeper {
     this.nanos = nanos;
     this.random = random;
     this.pace = new SweepPace(cluster.times());
-    this.inquiry = new Inquiry(cluster, new Batches(executor, nanos, pace), clock);
+    this.inquiry = new Inquiry(cluster, new Batches(executor, nanos, pace), clock, nanos);
     this.drops = new Drops(cluster, new Batches(executor, nanos, pace));
   }
 

@@ -19,5 +19,6 @@ public record SweptCluster(
     Function<Integer, Optional<RingHolder>> bodyRings,
     Function<RingDevice, BodyReferences> references,
     Function<RingDevice, DeviceFragments> fragments,
+    HandoverReports handovers,
     ErasureTimes times,
     Duration reclaimAge) {}

@@ -2,13 +2,16 @@ package org.martlet.replicator.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,18 +24,22 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.ManualClock;
+import org.martlet.replicator.sweep.HandoverReports.Report;
 
 /// Records are on devices 0 to 2, fragments on 0, 3 and 4. The sweeper works for device 0.
 class SweeperTest {
   private static final int MINUTE = 60;
   private static final int HOUR = 3600;
+  private static final Set<String> ALL = Set.of("d0", "d1", "d2", "d3", "d4");
 
   private final ManualClock wall = new ManualClock(Instant.parse("2027-01-01T00:00:00Z"));
   private final ManualClock nanos = new ManualClock();
@@ -41,6 +48,8 @@ class SweeperTest {
   private final SweptDevice local = devices.getFirst();
   private final RingHolder records = new RingHolder(ring(1, 0, 1, 2));
   private final RingHolder bodies = new RingHolder(ring(1, 0, 3, 4));
+  private final Map<Integer, Report> reports =
+      new HashMap<>(Map.of(6200, new Report(1, ALL, Set.of(), Set.of())));
   private final Sweeper sweeper =
       new Sweeper(
           new SweptCluster(
@@ -48,6 +57,9 @@ class SweeperTest {
               policy -> Optional.of(bodies),
               device -> devices.get(device.id().value()),
               device -> devices.get(device.id().value()),
+              (server, policy) ->
+                  Optional.ofNullable(reports.get(server.port()))
+                      .orElseThrow(() -> new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "away")),
               new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1)),
               Duration.ofHours(3)),
           wall,
@@ -183,6 +195,43 @@ class SweeperTest {
     }
     assertThat(after(58)).isEqualTo(3);
     assertThat(after(2 * MINUTE)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"moving", "offline", "old ring", "silent", "removed"})
+  void newPrimariesAreNotBelievedWhileAnotherDeviceMayHaveTheRecord(String other) {
+    local.verdicts.put(withoutNote(), Verdict.NAMED);
+    after(10 * MINUTE);
+    records.replace(ring(2, 3, 4));
+    records.settled(records.previous());
+    switch (other) {
+      case "moving" -> reports.put(6200, new Report(2, ALL, Set.of("d9"), Set.of()));
+      case "offline" -> reports.put(6200, new Report(2, Set.of("d3", "d4"), Set.of(), Set.of()));
+      case "silent" -> reports.clear();
+      case "removed" -> {
+        reports.put(6200, new Report(2, ALL, Set.of(), Set.of(new Endpoint("127.0.0.1", 6201))));
+        reports.put(6201, new Report(2, Set.of(), Set.of("d9"), Set.of()));
+      }
+      default -> {}
+    }
+    assertThat(after(5 * HOUR)).isEqualTo(3);
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
+    reports.remove(6201);
+    assertThat(after(70 * MINUTE)).isEqualTo(2);
+  }
+
+  @Test
+  void aDeviceHasSettledOnlyByTheRingInQuestion() {
+    String json =
+        """
+        {"rings": {"object": {"version": 2, "former_servers": [{"ip": "127.0.0.1", "port": 7}]}},
+         "holdings": [{"space": "object", "device": "a", "ring": {"version": 2, "settled": true}},
+           {"space": "object", "device": "b", "ring": {"version": 1, "settled": true}},
+           {"space": "object", "device": "c", "ring": {"version": 2, "settled": false}},
+           {"space": "account", "device": "d", "ring": {"version": 2, "settled": true}}]}""";
+    assertThat(HttpHandoverReports.read(json.getBytes(StandardCharsets.UTF_8), "object"))
+        .isEqualTo(
+            new Report(2, Set.of("a"), Set.of("b", "c"), Set.of(new Endpoint("127.0.0.1", 7))));
   }
 
   @Test

@@ -1,0 +1,99 @@
+package org.martlet.replicator.sweep;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.sweep.HandoverReports.Report;
+
+/// Collects the proof that all coded records are on their primaries by one ring.
+///
+/// A node forgets its previous ring when its own devices are done. So new primaries may deny a
+/// record that is still on its way to them. Coded records never go to handoffs, so each device has
+/// to report only once.
+final class Handover {
+  /// How long a silent server that has left the ring is waited for, as by proxies.
+  private static final Duration GIVEN_UP = Duration.ofHours(1);
+
+  private final Ring ring;
+  private final int policy;
+  private final HandoverReports reports;
+  private final Duration retry;
+
+  /// The servers that have not reported yet, with their devices in the ring.
+  private final Map<Endpoint, Set<String>> awaited = new LinkedHashMap<>();
+
+  private final Set<Endpoint> done = new HashSet<>();
+
+  /// When a server that has left the ring was first named, or last heard.
+  private final Map<Endpoint, Long> former = new HashMap<>();
+
+  private Optional<Long> lastTry = Optional.empty();
+
+  Handover(Ring ring, int policy, HandoverReports reports, Duration retry) {
+    this.ring = ring;
+    this.policy = policy;
+    this.reports = reports;
+    this.retry = retry;
+    for (RingDevice device : ring.devices()) {
+      awaited
+          .computeIfAbsent(
+              new Endpoint(device.replicationIp(), device.replicationPort()),
+              server -> new HashSet<>())
+          .add(device.device());
+    }
+  }
+
+  boolean isOf(Ring other) {
+    return ring.equals(other);
+  }
+
+  /// Asks the servers that are still awaited, up to the first that is not done.
+  boolean isComplete(LongSupplier nanos) {
+    if (lastTry.filter(last -> nanos.getAsLong() - last < retry.toNanos()).isPresent()) {
+      return false;
+    }
+    while (!awaited.isEmpty()) {
+      Endpoint server = awaited.keySet().iterator().next();
+      if (!isDone(server, nanos.getAsLong())) {
+        lastTry = Optional.of(nanos.getAsLong());
+        return false;
+      }
+      awaited.remove(server);
+      done.add(server);
+    }
+    return true;
+  }
+
+  private boolean isDone(Endpoint server, long now) {
+    Optional<Report> said = report(server);
+    if (said.isEmpty()) {
+      return now - former.getOrDefault(server, now) >= GIVEN_UP.toNanos();
+    }
+    former.replace(server, now);
+    for (Endpoint other : said.get().formerServers()) {
+      if (!done.contains(other) && awaited.putIfAbsent(other, Set.of()) == null) {
+        former.put(other, now);
+      }
+    }
+    return said.get().unsettled().isEmpty()
+        && said.get().settled().containsAll(awaited.getOrDefault(server, Set.of()));
+  }
+
+  private Optional<Report> report(Endpoint server) {
+    try {
+      return Optional.of(reports.of(server, policy))
+          .filter(said -> said.version() == ring.version());
+    } catch (ReplicaFault e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package org.martlet.replicator.sweep;
+
+import java.util.Set;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.peer.ReplicaFault;
+
+/// Asks servers how far they have handed over the records that a ring places elsewhere.
+public interface HandoverReports {
+  /// @param version of the server's ring
+  /// @param settled its open devices that have nothing to hand over by that ring
+  /// @param unsettled its other open devices
+  /// @param formerServers those of earlier rings that it knows, which this one lacks
+  record Report(
+      long version, Set<String> settled, Set<String> unsettled, Set<Endpoint> formerServers) {}
+
+  /// @param server by its address for replication
+  Report of(Endpoint server, int policy) throws ReplicaFault;
+}
