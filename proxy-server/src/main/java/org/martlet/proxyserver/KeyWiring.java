@@ -67,7 +67,7 @@ record KeyWiring(
     ClusterView view =
         new ClusterView(
             usual.rings(),
-            policies(consistency),
+            StoragePolicies.following(() -> policies(consistency)),
             usual.hasher(),
             usual.signature(),
             usual.reclaimAge());
@@ -78,7 +78,11 @@ record KeyWiring(
             new ProxyClusterView(view, cluster.secret(), cluster.sealing(), Set.of()),
             // The services for clients have metrics of the same names.
             new ServiceEnvironment(
-                process.client(), process.clock(), process.timestamps(), process.codecs(), new SimpleMeterRegistry()),
+                process.client(),
+                process.clock(),
+                process.timestamps(),
+                process.codecs(),
+                new SimpleMeterRegistry()),
             view.client(process.client(), backend, limiter, missed, process.clock()),
             Optional.empty())
         .own();

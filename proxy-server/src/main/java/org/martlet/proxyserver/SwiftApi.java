@@ -67,7 +67,7 @@ final class SwiftApi {
         new ListEndpoints(rules.endpoints(), storage::placeAny, cache),
         new QuotedEtags(cache, api.quotedEtags(), process.clock()),
         new InfoPage(
-            InfoSections.of(config, cluster.policies(), services.keys(), process.version()),
+            () -> InfoSections.of(config, cluster.policies(), services.keys(), process.version()),
             api.exposeInfo(),
             api.adminKey().reveal(),
             process.clock()),

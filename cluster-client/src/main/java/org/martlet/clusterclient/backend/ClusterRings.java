@@ -43,7 +43,7 @@ public record ClusterRings(
   /// The rings whose devices belong to object servers, by the names under which servers report.
   Map<String, RingHolder> ofObjectServers() {
     Map<String, RingHolder> named = new HashMap<>();
-    objects.forEach((policy, ring) -> named.put(policy == 0 ? "object" : "object-" + policy, ring));
+    objects.forEach((policy, ring) -> named.put(StoragePolicy.ringName(policy), ring));
     fragments.forEach((policy, ring) -> named.put(StoragePolicy.fragmentRingName(policy), ring));
     return named;
   }

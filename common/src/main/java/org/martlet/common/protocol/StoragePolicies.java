@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster's storage policies. There is always one with index 0, and exactly one default.
@@ -13,12 +14,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Threads: any.
 public final class StoragePolicies {
-  private volatile List<StoragePolicy> policies;
+  private final Supplier<List<StoragePolicy>> policies;
+
+  private StoragePolicies(Supplier<List<StoragePolicy>> policies) {
+    this.policies = policies;
+  }
 
   /// @throws IllegalArgumentException if two share an index or a name, or index 0 or the default is
   ///     missing
   public StoragePolicies(List<StoragePolicy> policies) {
-    this.policies = List.copyOf(policies);
+    List<StoragePolicy> fixed = List.copyOf(policies);
+    this.policies = () -> fixed;
     if (policies.stream().mapToInt(StoragePolicy::index).distinct().count() != policies.size()) {
       throw new IllegalArgumentException("two storage policies have the same index");
     }
@@ -38,9 +44,9 @@ public final class StoragePolicies {
     }
   }
 
-  /// Puts other policies in force, for all who share this object. Their rings must be there.
-  public void change(StoragePolicies next) {
-    policies = next.policies;
+  /// A view of the policies that are in force at each moment.
+  public static StoragePolicies following(Supplier<StoragePolicies> current) {
+    return new StoragePolicies(() -> current.get().all());
   }
 
   /// The only policy of a cluster that defines none.
@@ -49,11 +55,11 @@ public final class StoragePolicies {
   }
 
   public List<StoragePolicy> all() {
-    return policies;
+    return policies.get();
   }
 
   public Optional<StoragePolicy> find(int index) {
-    for (StoragePolicy policy : policies) {
+    for (StoragePolicy policy : all()) {
       if (policy.index() == index) {
         return Optional.of(policy);
       }
@@ -62,25 +68,25 @@ public final class StoragePolicies {
   }
 
   public Optional<StoragePolicy> find(String name) {
-    return policies.stream().filter(policy -> policy.name().equalsIgnoreCase(name)).findFirst();
+    return all().stream().filter(policy -> policy.name().equalsIgnoreCase(name)).findFirst();
   }
 
   public StoragePolicy byDefault() {
-    return policies.stream().filter(StoragePolicy::isDefault).findFirst().orElseThrow();
+    return all().stream().filter(StoragePolicy::isDefault).findFirst().orElseThrow();
   }
 
   /// The policy that a storage class names; none for `STANDARD`.
   public Optional<StoragePolicy> ofClass(String name) {
-    return policies.stream().filter(p -> p.storageClass().equals(Optional.of(name))).findFirst();
+    return all().stream().filter(p -> p.storageClass().equals(Optional.of(name))).findFirst();
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof StoragePolicies that && policies.equals(that.policies);
+    return other instanceof StoragePolicies that && all().equals(that.all());
   }
 
   @Override
   public int hashCode() {
-    return policies.hashCode();
+    return all().hashCode();
   }
 }

@@ -126,6 +126,10 @@ public record StoragePolicy(
 
   /// The base name of this policy's ring file.
   public String ringName() {
+    return ringName(index);
+  }
+
+  public static String ringName(int index) {
     return index == 0 ? "object" : "object-" + index;
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public final class RingFileException extends IOException {
   private static final long serialVersionUID = 1;
 
-  RingFileException(Path file, String fault) {
+  public RingFileException(Path file, String fault) {
     super(file + ": " + fault);
   }
 

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /// Receives ring files from other machines into a directory that [RingWatcher]s watch. It verifies
 /// each file first, and replaces the old one whole or not at all.
@@ -32,9 +33,9 @@ public final class RingInbox {
   private final Map<String, RingWatcher> rings;
   private final RingSeal seal;
 
-  /// @param rings by name, without `.ring.gz`
+  /// @param rings by name, without `.ring.gz`; the caller may add more later
   public RingInbox(Map<String, RingWatcher> rings, RingSeal seal) {
-    this.rings = new TreeMap<>(rings);
+    this.rings = Collections.unmodifiableMap(rings);
     this.seal = seal;
   }
 
@@ -151,6 +152,10 @@ public final class RingInbox {
       arrived = loaded(arriving, sealed.name());
       if (isInForce(arrived, sealed, watcher.loaded())) {
         return Result.SAME;
+      }
+      Optional<String> fault = watcher.rule().fault(arrived.ring());
+      if (fault.isPresent()) {
+        throw new Refused(fault.get(), false);
       }
       watcher.keepBefore(arrived.ring());
       replace(arriving, target);

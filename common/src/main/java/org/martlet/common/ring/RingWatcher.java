@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ public final class RingWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(RingWatcher.class);
 
   private final Path file;
+  private final RingRule rule;
   private final PreviousRingFiles before;
   private final RingHolder holder;
   private volatile Stamp seen;
@@ -48,8 +50,14 @@ public final class RingWatcher {
   private Consumer<RingFile.Loaded> listener = ring -> {};
 
   private RingWatcher(
-      Path file, PreviousRingFiles before, RingHolder holder, Stamp seen, RingFile.Loaded loaded) {
+      Path file,
+      RingRule rule,
+      PreviousRingFiles before,
+      RingHolder holder,
+      Stamp seen,
+      RingFile.Loaded loaded) {
     this.file = file;
+    this.rule = rule;
     this.before = before;
     this.holder = holder;
     this.seen = seen;
@@ -61,11 +69,29 @@ public final class RingWatcher {
   ///
   /// @throws RingFileException if there is no usable ring: a server cannot start without one
   public static RingWatcher open(Path file) throws RingFileException {
+    return open(file, RingRule.ANY);
+  }
+
+  /// The same for a ring that must follow a rule, now and after each change.
+  public static RingWatcher open(Path file, RingRule rule) throws RingFileException {
     Stamp stamp = stamp(file);
-    RingFile.Loaded loaded = RingFile.load(file);
+    RingFile.Loaded loaded = load(file, rule);
     PreviousRingFiles before = new PreviousRingFiles(file);
     RingHolder holder = new RingHolder(loaded.ring(), before.read(loaded.ring()));
-    return new RingWatcher(file, before, holder, stamp, loaded);
+    return new RingWatcher(file, rule, before, holder, stamp, loaded);
+  }
+
+  private static RingFile.Loaded load(Path file, RingRule rule) throws RingFileException {
+    RingFile.Loaded loaded = RingFile.load(file);
+    Optional<String> fault = rule.fault(loaded.ring());
+    if (fault.isPresent()) {
+      throw new RingFileException(file, fault.get());
+    }
+    return loaded;
+  }
+
+  RingRule rule() {
+    return rule;
   }
 
   public Path file() {
@@ -118,7 +144,7 @@ public final class RingWatcher {
         forgetSettled();
         return false;
       }
-      RingFile.Loaded arrived = RingFile.load(file);
+      RingFile.Loaded arrived = load(file, rule);
       holder.replace(arrived.ring());
       keepPrevious();
       seen = now;

@@ -112,7 +112,8 @@ public final class AdoptCommand extends LayoutCommand {
               Map<String, RingBuilder> builders = new TreeMap<>();
               rings.forEach(
                   (name, ring) -> builders.put(name, builder(known, name, ring, files, sources)));
-              Layout adopted = Adoption.of(known, builders, device -> size(sizes, device));
+              Layout adopted =
+                  Adoption.of(known, builders, cluster::schemeOf, device -> size(sizes, device));
               return added.map(server -> with(adopted, server, disks)).orElse(adopted);
             });
     Sheet sheet = new Sheet().section("Builders").rows(sources).section("Machines");

@@ -6,13 +6,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.layout.ErasureWish;
 import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `martlet cluster apply`: turns what is pending into rings, and waits for the data.
@@ -26,7 +31,7 @@ import picocli.CommandLine.Option;
     },
     footer = {"", "Exit code: 0 all data is in its place; 1 it is not."})
 public final class ApplyCommand extends LayoutCommand {
-  private static final int MOST_REPLICAS = 9;
+  static final int MOST_REPLICAS = 9;
 
   @Option(
       names = {"-y", "--yes"},
@@ -62,9 +67,13 @@ public final class ApplyCommand extends LayoutCommand {
       description = "After remove --dead --force: change the record without a majority.")
   private boolean force;
 
+  @Mixin private ErasureOptions erasure = new ErasureOptions();
+
   @Override
   void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
     checkOptions();
+    Optional<ErasureWish> policy = erasure.wish();
+    UnaryOperator<Layout> wished = layout -> wished(layout, policy, cluster.config().policies());
     PrintWriter progress = json ? err : out;
     LayoutStore usual = new LayoutStore(cluster, client);
     LayoutStore store = force ? usual.withoutMajority() : usual;
@@ -74,20 +83,30 @@ public final class ApplyCommand extends LayoutCommand {
       rollout.awaitMachines(machines);
     }
     while (true) {
-      Layout layout = wished(store.read());
+      Layout stored = store.read();
+      Layout layout = wished.apply(stored);
+      boolean unchanged = LayoutFormat.same(stored, layout);
       DiskSurvey disks = DiskSurvey.of(cluster, client, layout);
       Plan plan = Plan.of(layout, disks.data(), Instant.now());
       if (!json) {
         out.println(plan.steps() == 0 ? "Nothing is pending." : plan.text());
       }
+      check(force ? List.of() : plan.unfit());
       check(rollout.obstacles(layout, disks, plan));
       if (!dryRun) {
         confirm(plan);
-        if (!rollout.run(replicas == null ? layout : store.change(this::wished), plan)) {
+        if (!rollout.run(unchanged ? layout : store.change(wished), plan)) {
           progress.println("Somebody has changed the cluster's record, so there is a new plan.\n");
           continue;
         }
+        if (!plan.unfit().isEmpty()) {
+          throw new UserMistake("the replicas are in their places, but " + plan.unfit().getFirst());
+        }
         progress.println("All data is in its place.");
+        if (policy.isPresent()) {
+          progress.println(
+              "New buckets get the policy " + cluster.policies().byDefault().name() + ".");
+        }
       }
       if (json) {
         out.println(plan.json().toPrettyString());
@@ -96,13 +115,21 @@ public final class ApplyCommand extends LayoutCommand {
     }
   }
 
-  private Layout wished(Layout layout) {
-    return replicas == null ? layout : layout.wanting(replicas);
+  private Layout wished(Layout layout, Optional<ErasureWish> policy, StoragePolicies ofFile) {
+    try {
+      Layout with = policy.map(wish -> wish.in(layout, ofFile)).orElse(layout);
+      return replicas == null ? with : with.wanting(replicas);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
   }
 
   private void checkOptions() {
     if (replicas != null && (replicas < 1 || replicas > MOST_REPLICAS)) {
       throw new UserMistake("--replicas " + replicas + ": is not in 1.." + MOST_REPLICAS);
+    }
+    if (replicas != null && erasure.wish().flatMap(ErasureWish::recordReplicas).isPresent()) {
+      throw new UserMistake("--replicas and --record-replicas exclude each other");
     }
     if (machines < 0 || (timeout != null && timeout < 0)) {
       throw new UserMistake("--machines and --timeout take no negative number");

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -144,10 +145,12 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   }
 
   private Proposal propose(Layout layout, Optional<Wish> wish) {
-    Layout wished = wish.map(one -> removal(one).marked(layout, client)).orElse(layout);
+    Layout wished = wish.map(one -> removal(one).marked(layout, client, false)).orElse(layout);
     DiskSurvey survey = DiskSurvey.of(cluster, client, wished);
     Plan plan = Plan.of(wished, survey.data(), Instant.now());
-    return new Proposal(wished, plan, rollout().obstacles(wished, survey, plan));
+    List<String> obstacles = new ArrayList<>(plan.unfit());
+    obstacles.addAll(rollout().obstacles(wished, survey, plan));
+    return new Proposal(wished, plan, obstacles);
   }
 
   private static Removal removal(Wish wish) {

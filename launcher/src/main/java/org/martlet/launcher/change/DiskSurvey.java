@@ -27,9 +27,9 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
     Map<Endpoint, JsonNode> reports = reports(client, layout.living());
     Map<String, Long> data = new TreeMap<>();
     for (StoragePolicy policy : cluster.policies().all()) {
-      layout
-          .ring(policy.ringName())
-          .ifPresent(ring -> data.put(ring.name(), data(layout, ring, policy, reports)));
+      policy.ringNames().stream()
+          .flatMap(name -> layout.ring(name).stream())
+          .forEach(ring -> data.put(ring.name(), data(layout, ring, policy, reports)));
     }
     List<String> offline = new ArrayList<>();
     for (Member member : layout.living()) {
@@ -39,7 +39,10 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
             member.presenceOf(disk) == Presence.STAYING
                 || (member.presenceOf(disk) == Presence.DRAINING && layout.isInRings(member, disk));
         // A disk that has only listings is no device of the object server.
-        boolean hasObjects = disk.weights().getOrDefault(Layout.OBJECT, 1.0) > 0;
+        boolean hasObjects =
+            layout.rings().stream()
+                .filter(LayoutRing::hasObjects)
+                .anyMatch(ring -> disk.weights().getOrDefault(ring.name(), 1.0) > 0);
         boolean answers = report != null && report.has("devices");
         if (needed && hasObjects && answers && online(reports, member, disk).isEmpty()) {
           offline.add(
@@ -69,7 +72,11 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
       for (Disk disk : member.disks()) {
         JsonNode device = online(reports, member, disk).orElse(null);
         if (device != null) {
-          bytes += device.path("policies").path("" + policy.index()).path("bytes").asLong(0);
+          JsonNode stored = device.path("policies").path("" + policy.index());
+          long fragments =
+              policy.erasure().isPresent() ? stored.path("fragment_bytes").asLong(0) : 0;
+          bytes +=
+              ring.scheme().isPresent() ? fragments : stored.path("bytes").asLong(0) - fragments;
           shares += ring.shareOf(member, disk);
         }
       }

@@ -5,12 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.martlet.launcher.layout.AddedPolicy;
 import org.martlet.launcher.layout.Disk;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutRing;
 import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.layout.Outage;
 import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.layout.SchemeOffer;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.Words;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,20 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// A record for people and for scripts. Shares, replicas and room are those of the first storage
 /// policy.
 record Overview(Layout layout) {
-  private LayoutRing objects() {
-    return layout.ring(Layout.OBJECT).orElse(layout.rings().getLast());
-  }
-
-  /// The bytes of objects at which the first disk is full.
-  private long room() {
-    double room = Double.MAX_VALUE;
-    for (Member member : layout.members()) {
-      for (Disk disk : member.disks()) {
-        room = Math.min(room, disk.bytes() / objects().shareOf(member, disk));
-      }
-    }
-    return Math.round(room);
-  }
 
   /// Adds a table of the disks.
   void machines(Sheet sheet) {
@@ -45,7 +34,7 @@ record Overview(Layout layout) {
         rows.add(List.of(member.name(), zone, "-", "-", "-"));
       }
       for (Disk disk : member.disks()) {
-        String share = Words.percent(objects().shareOf(member, disk));
+        String share = Words.percent(layout.objects().shareOf(member, disk));
         rows.add(List.of(member.name(), zone, disk.name(), Words.size(disk.bytes()), share));
       }
     }
@@ -54,10 +43,45 @@ record Overview(Layout layout) {
 
   Map<String, String> facts() {
     Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("replicas", Pending.number(objects().replicas()));
-    facts.put("room for", Words.size(room()) + " of objects");
+    facts.put("replicas", Pending.number(layout.objects().replicas()));
+    facts.put("room for", Words.size(layout.room(layout.objects())) + " of objects");
     outages().forEach((what, outage) -> facts.put("if a " + what + " fails", outage.inWords()));
+    for (LayoutRing ring : fragmentRings()) {
+      String gives = SchemeOffer.of(layout, ring).inWords();
+      policyOf(ring)
+          .ifPresentOrElse(
+              policy ->
+                  facts.put(
+                      "policy " + policy.name(),
+                      gives
+                          + "; class "
+                          + policy.storageClass()
+                          + (policy.isDefault() ? "; the default" : "")),
+              () -> facts.put("ring " + ring.name(), gives));
+    }
+    offer().ifPresent(offer -> facts.put("erasure coding", offer.advice()));
     return facts;
+  }
+
+  private List<LayoutRing> fragmentRings() {
+    return layout.rings().stream().filter(ring -> ring.scheme().isPresent()).toList();
+  }
+
+  private Optional<AddedPolicy> policyOf(LayoutRing ring) {
+    return layout.policies().stream()
+        .filter(one -> one.fragmentRing().equals(ring.name()))
+        .findFirst();
+  }
+
+  private Optional<SchemeOffer> offer() {
+    return layout.schemes().isEmpty() ? SchemeOffer.best(layout) : Optional.empty();
+  }
+
+  private static ObjectNode put(SchemeOffer offer, ObjectNode to) {
+    return to.put("scheme", offer.scheme().toString())
+        .put("room_bytes", offer.room())
+        .put("survives_disks", offer.scheme().parity())
+        .put("survives_machines", offer.machines());
   }
 
   private Map<String, Outage> outages() {
@@ -92,7 +116,7 @@ record Overview(Layout layout) {
             .put("bytes", disk.bytes())
             .put("presence", member.presenceOf(disk).name().toLowerCase(Locale.ROOT))
             .put("in_rings", layout.isInRings(member, disk))
-            .put("share", objects().shareOf(member, disk));
+            .put("share", layout.objects().shareOf(member, disk));
       }
     }
     Pending.of(layout).lines().forEach(json.putArray("pending")::add);
@@ -101,7 +125,20 @@ record Overview(Layout layout) {
 
   ObjectNode json() {
     ObjectNode json = machinesJson();
-    json.put("replicas", objects().replicas()).put("room_bytes", room());
+    json.put("replicas", layout.objects().replicas())
+        .put("room_bytes", layout.room(layout.objects()));
+    ArrayNode schemes = json.putArray("erasure");
+    for (LayoutRing ring : fragmentRings()) {
+      ObjectNode node =
+          put(SchemeOffer.of(layout, ring), schemes.addObject().put("ring", ring.name()));
+      policyOf(ring)
+          .ifPresent(
+              policy ->
+                  node.put("policy", policy.name())
+                      .put("storage_class", policy.storageClass())
+                      .put("default", policy.isDefault()));
+    }
+    offer().ifPresent(offer -> put(offer, json.putObject("erasure_offer")));
     ObjectNode failures = json.putObject("failure_of");
     outages()
         .forEach(

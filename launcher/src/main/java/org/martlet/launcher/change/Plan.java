@@ -9,6 +9,7 @@ import org.martlet.launcher.layout.Forecast;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Outage;
 import org.martlet.launcher.layout.Pending;
+import org.martlet.launcher.layout.SchemeFit;
 import org.martlet.launcher.layout.Steps;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
@@ -23,13 +24,15 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param data by ring, the bytes of one replica of all objects
 /// @param meanwhile what the failure of a machine costs while the data moves
 /// @param after the cluster in the end
+/// @param unfit why the machines and disks would not fit a scheme
 record Plan(
     List<String> changes,
     int steps,
     Forecast forecast,
     Map<String, Long> data,
     Outage meanwhile,
-    Overview after) {
+    Overview after,
+    List<String> unfit) {
   private static final long RATE = ReplicatorConfig.DEFAULT.bytesPerSecond().bytes();
 
   /// @param data by ring, the bytes of one replica of all objects
@@ -48,7 +51,8 @@ record Plan(
         Forecast.of(layout, steps, data),
         data,
         Outage.ofMachineDuring(layout, steps),
-        new Overview(steps.isEmpty() ? layout : steps.getLast()));
+        new Overview(steps.isEmpty() ? layout : steps.getLast()),
+        SchemeFit.faults(layout, steps));
   }
 
   /// In words, if the disks have no room for the data in the end.
@@ -57,7 +61,10 @@ record Plan(
     if (fullest <= 1 || forecast.bytes() == 0) {
       return Optional.empty();
     }
-    long all = data.values().stream().mapToLong(Long::longValue).sum();
+    long all =
+        after.layout().rings().stream()
+            .mapToLong(ring -> data.getOrDefault(ring.name(), 0L) * ring.width())
+            .sum();
     return Optional.of(
         "there are %s of objects, and there would be room for %s: add disks first"
             .formatted(Words.size(all), Words.size(Math.round(all / fullest))));
@@ -79,7 +86,11 @@ record Plan(
             : "%s at %s/s from each machine; longer while clients keep them busy"
                 .formatted(Words.roughly(seconds()), Words.size(RATE)));
     if (forecast.lost() > 0) {
-      cost.put("LOST", Words.percent(forecast.lost()) + " of the data: it has no replica left");
+      cost.put(
+          "LOST",
+          Words.percent(forecast.lost())
+              + " of the data: it has no replica left"
+              + (after.layout().schemes().isEmpty() ? "" : ", or too few fragments"));
     }
     sheet.section("Cost").rows(cost);
     after.machines(sheet.section("Machines afterwards"));

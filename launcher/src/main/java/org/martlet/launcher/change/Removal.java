@@ -17,9 +17,10 @@ import org.martlet.launcher.terminal.UserMistake;
 /// @param machines as operators name them
 /// @param disk empty for whole machines
 record Removal(List<String> machines, Optional<String> disk, Presence presence) {
+  /// @param forced whether fragments may have to wait for new machines
   /// @throws IllegalArgumentException if the cluster cannot be like that
   /// @throws UserMistake if something that is called dead answers
-  Layout marked(Layout layout, NodeClient client) {
+  Layout marked(Layout layout, NodeClient client, boolean forced) {
     Layout marked = layout;
     for (String name : machines) {
       Member member = layout.named(name);
@@ -30,8 +31,12 @@ record Removal(List<String> machines, Optional<String> disk, Presence presence) 
       }
       marked = marked.changing(member.endpoint(), this::marked);
     }
-    // Refuses what no step could do.
-    Steps.next(marked, Instant.now());
+    if (forced || presence == Presence.STAYING) {
+      // Refuses what no step could do.
+      Steps.next(marked, Instant.now());
+    } else {
+      Steps.check(marked, Instant.now());
+    }
     return marked;
   }
 

@@ -59,7 +59,7 @@ public final class RemoveCommand extends LayoutCommand {
     Removal removal = new Removal(names, Optional.ofNullable(disk), presence);
     LayoutStore store = new LayoutStore(cluster, client);
     Layout layout =
-        (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client));
+        (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client, force));
     List<String> pending = Pending.of(layout).lines();
     if (pending.isEmpty()) {
       out.println("Nothing is pending.");

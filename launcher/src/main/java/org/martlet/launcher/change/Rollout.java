@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.audit.OperatorName;
 import org.martlet.launcher.cluster.Cluster;
@@ -14,6 +15,7 @@ import org.martlet.launcher.cluster.LayoutCopies;
 import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.cluster.Progress;
+import org.martlet.launcher.layout.AddedPolicy;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutRing;
 import org.martlet.launcher.layout.Member;
@@ -96,8 +98,22 @@ final class Rollout {
                 obstacles.add("the record lacks the ring " + ring + ": run martlet cluster adopt"));
     look.silent().forEach((server, why) -> obstacles.add(silence(layout, server, why)));
     obstacles.addAll(disks.offline());
+    if (!layout.policies().stream().allMatch(AddedPolicy::open)) {
+      obstacles.addAll(older(look));
+    }
     plan.lackOfRoom().ifPresent(obstacles::add);
     return obstacles.stream().distinct().toList();
+  }
+
+  /// The storage servers that could not read a record with erasure coding.
+  private List<String> older(RingLook look) {
+    List<Endpoint> servers = new ArrayList<>(look.processes());
+    servers.removeAll(cluster.separateProxies());
+    return Reports.of(client, servers, "martlet/node").entrySet().stream()
+        .filter(
+            node -> node.getValue().path("known_format").asInt(0) < DeviceIdentity.FORMAT_VERSION)
+        .map(node -> node.getKey() + " runs a release without erasure coding: upgrade it first")
+        .toList();
   }
 
   private static String silence(Layout layout, Endpoint server, String why) {
@@ -221,7 +237,8 @@ final class Rollout {
         client,
         copies.servers(layout),
         cluster.separateProxies(),
-        layout.rings().stream().collect(Collectors.toMap(LayoutRing::name, LayoutRing::ring)));
+        layout.movableRings().stream()
+            .collect(Collectors.toMap(LayoutRing::name, LayoutRing::ring)));
   }
 
   /// A rival's newer rings are no fault: they come with a newer record.

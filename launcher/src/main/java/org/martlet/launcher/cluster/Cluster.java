@@ -7,18 +7,14 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigFiles;
@@ -27,6 +23,7 @@ import org.martlet.common.config.DurationText;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.SharedKeys;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
@@ -66,7 +63,7 @@ public final class Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
   private final ClusterConfig config;
-  private final Map<String, RingWatcher> rings;
+  private final PolicyRings rings;
   private final RingInbox inbox;
   private final ClusterSecret secret;
   private final SealingKeys sealing;
@@ -75,15 +72,15 @@ public final class Cluster {
   private final Path file;
   private final ProgressBoard progress = new ProgressBoard();
 
-  private Cluster(Path file, ClusterConfig config, Map<String, RingWatcher> rings, ClientTls tls) {
+  private Cluster(Path file, ClusterConfig config, PolicyRings rings, ClientTls tls) {
     this.file = file;
     this.config = config;
     this.tls = tls;
     this.rings = rings;
     this.secret = secretOf(config.common());
     this.sealing = new SealingKeys(sealingKeys(config.common()));
-    this.inbox = new RingInbox(rings, ringSeal());
-    this.layout = new LayoutCopy(new LayoutFile(ringDirectory()), inbox, ringSeal());
+    this.inbox = new RingInbox(rings.byName(), ringSeal());
+    this.layout = new LayoutCopy(new LayoutFile(ringDirectory()), rings, inbox, ringSeal());
   }
 
   /// Reads a cluster file, all its rings, and its trusted authorities.
@@ -91,30 +88,20 @@ public final class Cluster {
       throws ConfigException, RingFileException, TlsProblem {
     ClusterConfig config =
         ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config();
-    Map<String, RingWatcher> rings = new HashMap<>();
-    List<RingFileException> broken = new ArrayList<>();
-    for (Map.Entry<String, Path> file : ringFiles(clusterFile, config).entrySet()) {
-      try {
-        rings.put(file.getKey(), RingWatcher.open(file.getValue()));
-      } catch (RingFileException e) {
-        broken.add(e);
-      }
-    }
-    if (!broken.isEmpty()) {
-      throw RingFileException.all(broken);
-    }
-    return new Cluster(
-        clusterFile.toAbsolutePath().normalize(), config, rings, ClientTls.of(config.tls()));
+    Cluster cluster =
+        new Cluster(
+            clusterFile.toAbsolutePath().normalize(),
+            config,
+            rings(clusterFile, config),
+            ClientTls.of(config.tls()));
+    cluster.rings.follow(cluster.layout());
+    return cluster;
   }
 
-  private static Map<String, Path> ringFiles(Path clusterFile, ClusterConfig config) {
-    Path directory =
-        clusterFile.toAbsolutePath().resolveSibling(config.common().ringDirectory()).normalize();
-    List<String> names = new ArrayList<>(List.of(ACCOUNT, CONTAINER));
-    config.policies().all().forEach(policy -> names.addAll(policy.ringNames()));
-    Map<String, Path> files = new TreeMap<>();
-    names.forEach(name -> files.put(name, directory.resolve(name + ".ring.gz")));
-    return files;
+  private static PolicyRings rings(Path clusterFile, ClusterConfig config) {
+    return new PolicyRings(
+        clusterFile.toAbsolutePath().resolveSibling(config.common().ringDirectory()).normalize(),
+        config);
   }
 
   /// Fetches the rings of a cluster file that are missing here or cannot be read: the first ones of
@@ -125,7 +112,7 @@ public final class Cluster {
       throws ConfigException, TlsProblem {
     ClusterConfig config =
         ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config();
-    Map<String, Path> missing = ringFiles(clusterFile, config);
+    Map<String, Path> missing = rings(clusterFile, config).files();
     missing.values().removeIf(Cluster::canBeRead);
     List<URI> urls = sources.isEmpty() ? config.common().ringSources().urls() : sources;
     return missing.isEmpty() || urls.isEmpty()
@@ -161,15 +148,21 @@ public final class Cluster {
         .format();
   }
 
-  /// Starts to watch the ring files for changes.
+  /// Starts to watch the ring files for changes. Every server does, and no command.
   @SuppressWarnings("FutureReturnValueIgnored") // checks report their own failures
   public void watch(ScheduledExecutorService scheduler) {
-    rings.values().forEach(ring -> ring.watch(scheduler));
+    rings.serve();
+    forEachRing((name, ring) -> ring.watch(scheduler));
+  }
+
+  /// Calls the listener with each ring that is there, and with each that is added later.
+  public void forEachRing(BiConsumer<String, RingWatcher> listener) {
+    rings.forEach(listener);
   }
 
   /// Checks now whether ring files have changed, and applies newer ones.
   public void checkRings() {
-    rings.values().forEach(RingWatcher::check);
+    rings.byName().values().forEach(RingWatcher::check);
   }
 
   /// Regularly forgets previous rings that this process no longer needs. Use this only without a
@@ -179,7 +172,7 @@ public final class Cluster {
   @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
   public void forgetSettled(
       ScheduledExecutorService scheduler, String server, SettledRings settled) {
-    rings.values().forEach(ring -> ring.recallSettled(server));
+    rings.byName().values().forEach(ring -> ring.recallSettled(server));
     // Soon: once proxies have forgotten these rings, a device that is new by them has no vote.
     long period = 250;
     scheduler.scheduleWithFixedDelay(
@@ -188,7 +181,7 @@ public final class Cluster {
 
   private void forgetSettled(String server, SettledRings settled) {
     try {
-      rings.forEach((name, ring) -> forgetSettled(name, ring, server, settled));
+      rings.byName().forEach((name, ring) -> forgetSettled(name, ring, server, settled));
     } catch (RuntimeException e) {
       LOG.error("cannot find out which rings have settled", e);
     }
@@ -276,30 +269,30 @@ public final class Cluster {
 
   /// The directory of the ring files.
   public Path ringDirectory() {
-    return Objects.requireNonNull(Objects.requireNonNull(rings.get(ACCOUNT)).file().getParent());
+    return rings.directory();
   }
 
   public RingHolder accountRing() {
-    return ring(ACCOUNT);
+    return rings.ring(ACCOUNT);
   }
 
   public RingHolder containerRing() {
-    return ring(CONTAINER);
+    return rings.ring(CONTAINER);
   }
 
   public RingHolder objectRing(StoragePolicy policy) {
-    return ring(policy.ringName());
+    return rings.ring(policy.ringName());
   }
 
   /// The ring of the bodies that lie apart from their records: the policy's fragment ring, or its
   /// object ring if it is replicated.
   public RingHolder bodyRing(StoragePolicy policy) {
-    return ring(policy.bodyRingName());
+    return rings.ring(policy.bodyRingName());
   }
 
   /// The object rings and fragment rings of all policies.
   public List<RingHolder> objectServerRings() {
-    return policies().all().stream().flatMap(p -> p.ringNames().stream()).map(this::ring).toList();
+    return policies().all().stream().flatMap(p -> p.ringNames().stream()).map(rings::ring).toList();
   }
 
   public ErasureTimes erasureTimes() {
@@ -308,31 +301,20 @@ public final class Cluster {
 
   /// The cluster as the clients of its storage servers see it: proxies and background services.
   public ClusterView view(InstantSource clock) {
-    Map<Integer, RingHolder> objects = new HashMap<>();
-    policies().all().forEach(policy -> objects.put(policy.index(), objectRing(policy)));
-    Map<Integer, RingHolder> fragments = new HashMap<>();
-    policies().all().stream()
-        .filter(policy -> policy.erasure().isPresent())
-        .forEach(policy -> fragments.put(policy.index(), bodyRing(policy)));
     return new ClusterView(
-        new ClusterRings(accountRing(), containerRing(), objects, fragments),
-        policies(),
-        hasher(),
-        signature(clock),
-        reclaimAge(),
-        erasureTimes());
+        rings.forClients(), policies(), hasher(), signature(clock), reclaimAge(), erasureTimes());
   }
 
-  private RingHolder ring(String name) {
-    RingWatcher watcher = rings.get(name);
-    if (watcher == null) {
-      throw new IllegalArgumentException("there is no ring " + name);
-    }
-    return watcher.holder();
+  /// The scheme of a fragment ring; empty for all other rings.
+  public Optional<Scheme> schemeOf(String ring) {
+    return policies().all().stream()
+        .filter(policy -> policy.bodyRingName().equals(ring))
+        .findFirst()
+        .flatMap(StoragePolicy::erasure);
   }
 
   public StoragePolicies policies() {
-    return config.policies();
+    return rings.policies();
   }
 
   public PathHasher hasher() {

@@ -17,8 +17,8 @@ public final class ClusterAudit {
   /// The first entry names the rings at the start: they may have changed while no server ran.
   public static void start(Cluster cluster, AuditLog log) {
     AuditEntry start = AuditEntry.change("server:Start", "").detail("version", Version.text());
+    cluster.forEachRing((name, ring) -> ring.onChange(loaded -> log.record(entry(name, loaded))));
     for (Map.Entry<String, RingWatcher> ring : cluster.inbox().rings().entrySet()) {
-      ring.getValue().onChange(loaded -> log.record(entry(ring.getKey(), loaded)));
       start.detail(ring.getKey() + "_ring", ring.getValue().loaded().ring().version());
     }
     log.record(start);

@@ -20,14 +20,16 @@ final class LayoutCopy {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutCopy.class);
 
   private final LayoutFile file;
+  private final PolicyRings rings;
   private final RingInbox inbox;
   private final RingSeal seal;
   private volatile Optional<Layout> current = Optional.empty();
   private boolean complained;
   private Consumer<Layout> listener = layout -> {};
 
-  LayoutCopy(LayoutFile file, RingInbox inbox, RingSeal seal) {
+  LayoutCopy(LayoutFile file, PolicyRings rings, RingInbox inbox, RingSeal seal) {
     this.file = file;
+    this.rings = rings;
     this.inbox = inbox;
     this.seal = seal;
     reload();
@@ -52,7 +54,7 @@ final class LayoutCopy {
     return current;
   }
 
-  /// Keeps a record if it is newer than the copy, and puts its newer rings in force.
+  /// Keeps a record if it is newer than the copy, and puts its policies and newer rings in force.
   synchronized void take(Layout layout) throws IOException {
     reload();
     if (isNewer(layout) || complained) {
@@ -63,6 +65,7 @@ final class LayoutCopy {
     for (LayoutRing ring : current.orElse(layout).rings()) {
       take(ring);
     }
+    rings.follow(current);
   }
 
   /// Sets the listener for records that come into force from now on.

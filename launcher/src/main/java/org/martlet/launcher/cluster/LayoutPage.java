@@ -185,7 +185,7 @@ public final class LayoutPage implements AutoCloseable {
 
   /// By itself, a proxy may need the previous rings for another hour if machines are gone.
   private Response settle(Layout layout) {
-    for (LayoutRing ring : layout.rings()) {
+    for (LayoutRing ring : layout.movableRings()) {
       RingWatcher watcher = cluster.inbox().rings().get(ring.name());
       if (watcher != null) {
         // Read first, so that the ring before one that arrives meanwhile is not forgotten.

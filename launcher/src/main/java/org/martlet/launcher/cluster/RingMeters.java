@@ -2,7 +2,6 @@ package org.martlet.launcher.cluster;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.martlet.common.ring.RingWatcher;
 
@@ -12,9 +11,8 @@ public final class RingMeters {
 
   private RingMeters() {}
 
-  /// @param rings by name
-  public static void register(Map<String, RingWatcher> rings, MeterRegistry registry) {
-    rings.forEach((name, ring) -> register(name, ring, registry));
+  public static void register(Cluster cluster, MeterRegistry registry) {
+    cluster.forEachRing((name, ring) -> register(name, ring, registry));
   }
 
   private static void register(String name, RingWatcher ring, MeterRegistry registry) {

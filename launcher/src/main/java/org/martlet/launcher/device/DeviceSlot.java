@@ -91,6 +91,8 @@ final class DeviceSlot {
   void keepWorking(DeviceWork background) {
     if (open && work == null) {
       work = background.begin(name);
+    } else if (open && work != null) {
+      work.keepUp();
     }
   }
 

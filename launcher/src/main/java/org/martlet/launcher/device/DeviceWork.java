@@ -12,5 +12,8 @@ public interface DeviceWork {
     ///
     /// @return whether it has ended
     boolean stop();
+
+    /// Called every second while the device is open, to follow changes of the cluster.
+    default void keepUp() {}
   }
 }

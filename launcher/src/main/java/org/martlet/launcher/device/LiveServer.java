@@ -105,8 +105,8 @@ final class LiveServer {
   /// The addresses for this device name in the rings, those of this machine first.
   private static List<Endpoint> candidates(Cluster cluster, String name) {
     List<RingDevice> devices = new ArrayList<>();
-    cluster.policies().all().stream()
-        .flatMap(policy -> cluster.objectRing(policy).current().devices().stream())
+    cluster.objectServerRings().stream()
+        .flatMap(ring -> ring.current().devices().stream())
         .filter(device -> device.device().equals(name))
         .forEach(devices::add);
     List<RingDevice> local = devices.stream().filter(device -> isLocal(device.ip())).toList();

@@ -34,6 +34,11 @@ final class CloseDiskCommand extends DiskCommand {
             "without %s, requests would lack a majority of replicas: %s. Nothing was changed; --force closes it all the same"
                 .formatted(bay.name(), lost.get()));
       }
+      if (!new FragmentPlaces(here.cluster(), here.client()).areFilledAround(bay)) {
+        throw new UserMistake(
+            "without %s, bodies might lack fragments: others are still missing or moving, see martlet status. Nothing was changed; --force closes it all the same"
+                .formatted(bay.name()));
+      }
     }
     here.servers().close(bay);
     if (here.servers().state(bay) instanceof LocalServers.State.Silent silent) {

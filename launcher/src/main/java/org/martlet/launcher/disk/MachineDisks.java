@@ -42,12 +42,16 @@ public record MachineDisks(Cluster cluster, NodeClient client) {
               .flatMap(List::stream)
               .filter(device -> device.path("device").asString("").equals(name))
               .toList();
+      Bay bay = new Bay(name, Path.of(""), servers);
       disks
           .addObject()
           .put("name", name)
           .put("directory", disk.path("directory").asString(""))
           .put("serves", !devices.isEmpty() && devices.stream().allMatch(LocalServers::isServing))
-          .put("filled", Majorities.votes(new Bay(name, Path.of(""), servers), cluster, reports));
+          .put(
+              "filled",
+              Majorities.votes(bay, cluster, reports)
+                  && new FragmentPlaces(cluster, client).areFilledOn(bay));
     }
     return JsonMapper.shared().writeValueAsBytes(json);
   }

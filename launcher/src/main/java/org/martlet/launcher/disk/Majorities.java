@@ -1,5 +1,6 @@
 package org.martlet.launcher.disk;
 
+import org.martlet.common.erasure.Scheme;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +28,12 @@ final class Majorities {
   private static final int MAX_BYTES = 8 << 20;
 
   /// @param votes whether a device votes in the ring, by what its server reports of it
-  private record Poll(Ring ring, Predicate<JsonNode> votes) {}
+  /// @param scheme that of a fragment ring, which needs k devices instead of a majority
+  private record Poll(Ring ring, Predicate<JsonNode> votes, Optional<Scheme> scheme) {
+    int needed(int primaries) {
+      return scheme.map(Scheme::data).orElse(primaries / 2 + 1);
+    }
+  }
 
   private final Bay bay;
   private final Map<Endpoint, List<JsonNode>> reports;
@@ -81,16 +87,21 @@ final class Majorities {
   private static List<Poll> polls(Cluster cluster) {
     return Stream.concat(
             cluster.policies().all().stream()
-                .flatMap(policy -> polls(cluster.objectRing(policy), votesIn(policy))),
+                .flatMap(policy -> polls(cluster, policy)),
             Stream.of(cluster.containerRing(), cluster.accountRing())
                 .flatMap(rings -> polls(rings, one -> !one.path("filling").asBoolean(false))))
         .toList();
   }
 
+  private static Stream<Poll> polls(Cluster cluster, StoragePolicy policy) {
+    return Stream.concat(polls(cluster.objectRing(policy), votesIn(policy)),
+        policy.erasure().stream().map(scheme -> new Poll(cluster.bodyRing(policy).current(), any -> true, Optional.of(scheme))));
+  }
+
   /// While data moves, requests need a majority by each ring.
   private static Stream<Poll> polls(RingHolder rings, Predicate<JsonNode> votes) {
     return Stream.concat(Stream.of(rings.current()), rings.previous().stream())
-        .map(ring -> new Poll(ring, votes));
+        .map(ring -> new Poll(ring, votes, Optional.empty()));
   }
 
   private static Predicate<JsonNode> votesIn(StoragePolicy policy) {
@@ -115,7 +126,7 @@ final class Majorities {
     for (int partition = 0; partition < ring.partitionCount(); partition++) {
       List<RingDevice> primaries = ring.primaries(new PartitionId(partition));
       if (primaries.stream().anyMatch(bay::is)
-          && primaries.stream().filter(voters::contains).count() <= primaries.size() / 2) {
+          && primaries.stream().filter(voters::contains).count() < poll.needed(primaries.size())) {
         return Optional.of(
             primaries.stream()
                 .filter(other -> !bay.is(other) && !voters.contains(other))

@@ -91,8 +91,7 @@ final class RemoveDiskCommand extends DiskCommand {
     Presence presence = dead ? Presence.LOST : Presence.DRAINING;
     Layout marked =
         layout.changing(member.endpoint(), one -> one.changing(bay.name(), d -> d.with(presence)));
-    // Refuses what no step could do.
-    Steps.next(marked, Instant.now());
+    Steps.check(marked, Instant.now());
     return marked;
   }
 

@@ -11,7 +11,7 @@ record Rings(List<Ring> all) {
   static Rings of(Cluster cluster) {
     return new Rings(
         Stream.concat(
-                cluster.policies().all().stream().map(cluster::objectRing),
+                cluster.objectServerRings().stream(),
                 Stream.of(cluster.containerRing(), cluster.accountRing()))
             .map(holder -> holder.current())
             .toList());

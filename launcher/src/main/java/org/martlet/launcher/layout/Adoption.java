@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.ringbuilder.builder.RingBuilder;
@@ -30,24 +31,30 @@ public final class Adoption {
   private Adoption(
       Optional<Layout> known,
       Map<String, RingBuilder> builders,
+      Function<String, Optional<Scheme>> schemes,
       Function<RingDevice, Optional<Long>> sizes) {
     this.known = known;
     this.sizes = sizes;
-    this.rings = builders.entrySet().stream().map(e -> ring(e.getKey(), e.getValue())).toList();
+    this.rings =
+        builders.entrySet().stream()
+            .map(e -> ring(e.getKey(), e.getValue(), schemes.apply(e.getKey())))
+            .toList();
   }
 
   /// @param known the record so far; what it says beyond its rings stays
   /// @param builders of the rings in force, by name
+  /// @param schemes of the fragment rings, by name
   /// @param sizes in bytes, as far as the servers tell them
   /// @throws IllegalArgumentException if a record cannot describe these rings
   public static Layout of(
       Optional<Layout> known,
       Map<String, RingBuilder> builders,
+      Function<String, Optional<Scheme>> schemes,
       Function<RingDevice, Optional<Long>> sizes) {
-    return new Adoption(known, builders, sizes).layout();
+    return new Adoption(known, builders, schemes, sizes).layout();
   }
 
-  private LayoutRing ring(String name, RingBuilder builder) {
+  private LayoutRing ring(String name, RingBuilder builder, Optional<Scheme> scheme) {
     LayoutRing before = known.flatMap(layout -> layout.ring(name)).orElse(null);
     if (before != null) {
       LayoutRing after = before.with(builder);
@@ -64,7 +71,7 @@ public final class Adoption {
     if (weight == 0) {
       throw new IllegalArgumentException("no server tells the size of a disk of the ring " + name);
     }
-    return new LayoutRing(name, builder, builder.replicas(), bytes / weight);
+    return new LayoutRing(name, builder, builder.replicas(), bytes / weight, scheme);
   }
 
   private Layout layout() {
@@ -92,7 +99,11 @@ public final class Adoption {
         machines.entrySet().stream().map(one -> member(one.getKey(), one.getValue())).toList();
     members.values().removeIf(member -> wasInRings(member) && !isAmong(found, member));
     found.forEach(member -> members.put(member.endpoint(), member));
-    return new Layout(known.map(Layout::revision).orElse(1L), List.copyOf(members.values()), rings);
+    return new Layout(
+        known.map(Layout::revision).orElse(1L),
+        List.copyOf(members.values()),
+        rings,
+        known.map(Layout::policies).orElse(List.of()));
   }
 
   private boolean wasInRings(Member member) {
@@ -143,7 +154,7 @@ public final class Adoption {
   private static int port(Place place, List<Placed> devices, String kind) {
     List<Integer> ports =
         devices.stream()
-            .filter(one -> one.ring().name().startsWith(kind))
+            .filter(one -> kind.equals(one.ring().hasObjects() ? Layout.OBJECT : one.ring().name()))
             .map(one -> one.device().port())
             .distinct()
             .toList();

@@ -34,7 +34,7 @@ public record Forecast(long bytes, long busiest, double lost) {
     }
     double lost =
         from.rings().stream()
-            .mapToDouble(ring -> Outage.of(ring.ring(), lostIn(from, ring)).withoutReplica())
+            .mapToDouble(ring -> Outage.of(ring, lostIn(from, ring)).withoutReplica())
             .max()
             .orElse(0);
     return new Forecast(Math.round(bytes), Math.round(busiest), lost);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
@@ -20,15 +21,17 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 /// @param revision increases with every stored change
 /// @param members the machines as they shall be
 /// @param rings as they are
-public record Layout(long revision, List<Member> members, List<LayoutRing> rings) {
+/// @param policies beside those of `cluster.toml`
+public record Layout(
+    long revision, List<Member> members, List<LayoutRing> rings, List<AddedPolicy> policies) {
   public static final String ACCOUNT = "account";
   public static final String CONTAINER = "container";
   public static final String OBJECT = "object";
 
-  private static final int REPLICAS = 3;
+  static final int REPLICAS = 3;
 
   /// A hundred partitions for each of 120 disks.
-  private static final int PART_POWER = 12;
+  static final int PART_POWER = 12;
 
   /// Only for operators who go on with `ring-builder`.
   public static final int MIN_PART_HOURS = 1;
@@ -52,11 +55,25 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
         || names.stream().distinct().count() < Math.max(3, names.size())) {
       throw new IllegalArgumentException("the rings are not those of a cluster: " + names);
     }
+    policies = List.copyOf(policies);
+    for (AddedPolicy policy : policies) {
+      boolean hasFragments =
+          rings.stream()
+              .filter(ring -> ring.name().equals(policy.fragmentRing()))
+              .anyMatch(ring -> ring.scheme().equals(Optional.of(policy.scheme())));
+      if (!hasFragments || !names.contains(policy.recordRing())) {
+        throw new IllegalArgumentException("the policy " + policy.name() + " lacks its rings");
+      }
+    }
   }
 
   /// The record of a cluster of one machine, with nothing pending. It has a replica on each disk,
   /// up to three.
   public static Layout first(Member reported) {
+    return first(reported, PART_POWER);
+  }
+
+  static Layout first(Member reported, int partPower) {
     if (reported.disks().isEmpty()) {
       throw new IllegalArgumentException("the first machine needs a disk");
     }
@@ -64,13 +81,16 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
     return new Layout(
         1,
         List.of(member),
-        Stream.of(ACCOUNT, CONTAINER, OBJECT).map(name -> firstRing(name, member)).toList());
+        Stream.of(ACCOUNT, CONTAINER, OBJECT)
+            .map(name -> firstRing(name, member, partPower))
+            .toList(),
+        List.of());
   }
 
-  private static LayoutRing firstRing(String name, Member member) {
+  private static LayoutRing firstRing(String name, Member member, int partPower) {
     try {
       RingBuilder builder =
-          RingBuilder.create(PART_POWER, Math.min(REPLICAS, member.disks().size()), MIN_PART_HOURS);
+          RingBuilder.create(partPower, Math.min(REPLICAS, member.disks().size()), MIN_PART_HOURS);
       builder.setOverload(OVERLOAD);
       for (Disk disk : member.disks()) {
         builder.add(device(name, member, disk, LayoutRing.weightOf(name, disk, GIGABYTE)));
@@ -118,6 +138,33 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
 
   public Optional<LayoutRing> ring(String name) {
     return rings.stream().filter(ring -> ring.name().equals(name)).findFirst();
+  }
+
+  /// Those of its fragment rings.
+  public List<Scheme> schemes() {
+    return rings.stream().flatMap(ring -> ring.scheme().stream()).toList();
+  }
+
+  /// The rings that can follow the machines and disks. A fragment ring stays as it is while there
+  /// are too few of them for its scheme.
+  public List<LayoutRing> movableRings() {
+    return rings.stream().filter(ring -> SchemeFit.lack(this, ring).isEmpty()).toList();
+  }
+
+  /// The bytes of objects in a ring at which the first disk is full.
+  public long room(LayoutRing ring) {
+    double room = Double.MAX_VALUE;
+    for (Member member : members) {
+      for (Disk disk : member.disks()) {
+        room = Math.min(room, disk.bytes() / ring.shareOf(member, disk));
+      }
+    }
+    return Math.round(room * ring.width());
+  }
+
+  /// The ring of the first storage policy.
+  public LayoutRing objects() {
+    return ring(OBJECT).orElse(rings.getLast());
   }
 
   /// The machines that should answer: those that stay, and those that still have data to give.
@@ -169,6 +216,9 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
 
   /// The replicas that a ring shall have: as many as wanted, but not more than it has disks.
   double replicasOf(LayoutRing ring) {
+    if (ring.scheme().isPresent()) {
+      return ring.replicas();
+    }
     long disks =
         members.stream()
             .flatMap(one -> one.disks().stream().filter(disk -> ring.weightOf(one, disk) > 0))
@@ -184,7 +234,7 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
     }
     List<Member> more = new ArrayList<>(members);
     more.add(joining(reported, zoneAmong(members, reported.zone().name())));
-    return new Layout(revision, more, rings);
+    return new Layout(revision, more, rings, policies);
   }
 
   /// The same for a known machine that may have another address or other ports now. Then there are
@@ -253,6 +303,7 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
 
   /// With another number of replicas that every ring shall have, if there are enough disks.
   public Layout wanting(int replicas) {
+    schemes().forEach(scheme -> SchemeFit.checkRecords(scheme, replicas));
     return withRings(rings.stream().map(ring -> ring.wanting(replicas)).toList());
   }
 
@@ -262,10 +313,11 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
   public Layout reweighted(String name, RingBuilder builder) {
     LayoutRing before = ring(name).orElseThrow();
     LayoutRing after = before.with(builder);
-    return new Layout(
-        revision,
-        members.stream().map(member -> reweighted(member, before, after)).toList(),
-        rings.stream().map(ring -> ring.equals(before) ? after : ring).toList());
+    Layout next =
+        withMembers(members.stream().map(member -> reweighted(member, before, after)).toList())
+            .withRings(rings.stream().map(ring -> ring.equals(before) ? after : ring).toList());
+    SchemeFit.check(this, List.of(next));
+    return next;
   }
 
   private static Member reweighted(Member member, LayoutRing before, LayoutRing after) {
@@ -281,15 +333,19 @@ public record Layout(long revision, List<Member> members, List<LayoutRing> rings
   }
 
   public Layout withRevision(long other) {
-    return new Layout(other, members, rings);
+    return new Layout(other, members, rings, policies);
   }
 
   Layout withMembers(List<Member> others) {
-    return new Layout(revision, others, rings);
+    return new Layout(revision, others, rings, policies);
   }
 
   Layout withRings(List<LayoutRing> others) {
-    return new Layout(revision, members, others);
+    return new Layout(revision, members, others, policies);
+  }
+
+  Layout withPolicies(List<AddedPolicy> others) {
+    return new Layout(revision, members, rings, others);
   }
 
   private Member known(Endpoint endpoint) {

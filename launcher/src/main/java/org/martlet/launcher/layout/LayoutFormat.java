@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.ringbuilder.builder.BuilderFormat;
 import org.martlet.ringbuilder.builder.RingBuilderException;
@@ -20,30 +21,36 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The record as it is stored and sent: one JSON object, version 1.
+/// The record as it is stored and sent: one JSON object. It has version 2 if it has erasure
+/// coding, so that older releases refuse it instead of dropping that; else version 1.
 /// `docs/internals/disk-format.md` lists the keys.
 public final class LayoutFormat {
   /// Enough for rings of a million partitions.
   public static final int MAX_BYTES = 64 << 20;
 
   private static final String FORMAT = "martlet-layout";
-  private static final int VERSION = 1;
+  private static final int FIRST_VERSION = 1;
+  private static final int VERSION = 2;
 
   private LayoutFormat() {}
 
   public static byte[] write(Layout layout) {
     ObjectNode root = JsonMapper.shared().createObjectNode();
-    root.put("format", FORMAT).put("version", VERSION).put("revision", layout.revision());
+    int version = layout.schemes().isEmpty() ? FIRST_VERSION : VERSION;
+    root.put("format", FORMAT).put("version", version).put("revision", layout.revision());
     ArrayNode machines = root.putArray("machines");
     layout.members().forEach(member -> write(member, machines.addObject()));
     ArrayNode rings = root.putArray("rings");
     for (LayoutRing ring : layout.rings()) {
-      rings
-          .addObject()
-          .put("name", ring.name())
-          .put("wanted_replicas", ring.wantedReplicas())
+      ObjectNode node = rings.addObject().put("name", ring.name());
+      ring.scheme().ifPresent(scheme -> node.put("erasure", scheme.toString()));
+      node.put("wanted_replicas", ring.wantedReplicas())
           .put("bytes_per_weight", ring.bytesPerWeight())
           .put("builder", Base64.getEncoder().encodeToString(ring.builderFile()));
+    }
+    if (version > FIRST_VERSION) {
+      ArrayNode policies = root.putArray("policies");
+      layout.policies().forEach(policy -> write(policy, policies.addObject()));
     }
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(root);
   }
@@ -74,6 +81,15 @@ public final class LayoutFormat {
     }
   }
 
+  private static void write(AddedPolicy policy, ObjectNode to) {
+    to.put("index", policy.index())
+        .put("name", policy.name())
+        .put("erasure", policy.scheme().toString())
+        .put("storage_class", policy.storageClass())
+        .put("default", policy.isDefault())
+        .put("open", policy.open());
+  }
+
   private static String word(Presence presence) {
     return presence.name().toLowerCase(Locale.ROOT);
   }
@@ -90,7 +106,7 @@ public final class LayoutFormat {
       throw new IllegalArgumentException("its format is not " + FORMAT);
     }
     int version = integer(root, "version");
-    if (version != VERSION) {
+    if (version < FIRST_VERSION || version > VERSION) {
       throw new IllegalArgumentException(
           "it has version %d, and this release reads version %d: upgrade Martlet here"
               .formatted(version, VERSION));
@@ -98,7 +114,18 @@ public final class LayoutFormat {
     return new Layout(
         whole(root, "revision"),
         list(root, "machines", LayoutFormat::member),
-        list(root, "rings", LayoutFormat::ring));
+        list(root, "rings", LayoutFormat::ring),
+        version == FIRST_VERSION ? List.of() : list(root, "policies", LayoutFormat::policy));
+  }
+
+  private static AddedPolicy policy(JsonNode node) {
+    return new AddedPolicy(
+        integer(node, "index"),
+        text(node, "name"),
+        Scheme.parse(text(node, "erasure")),
+        text(node, "storage_class"),
+        field(node, "default", JsonNode::isBoolean).booleanValue(),
+        field(node, "open", JsonNode::isBoolean).booleanValue());
   }
 
   private static Member member(JsonNode node) {
@@ -136,7 +163,10 @@ public final class LayoutFormat {
           name,
           BuilderFormat.read(new ByteArrayInputStream(builder)),
           number(node, "wanted_replicas"),
-          number(node, "bytes_per_weight"));
+          number(node, "bytes_per_weight"),
+          node.has("erasure")
+              ? Optional.of(Scheme.parse(text(node, "erasure")))
+              : Optional.empty());
     } catch (RingBuilderException | IOException e) {
       throw new IllegalArgumentException("the builder of " + name + ": " + e.getMessage(), e);
     }

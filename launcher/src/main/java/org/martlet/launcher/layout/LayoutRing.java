@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -23,6 +24,7 @@ public final class LayoutRing {
   private final Map<DeviceId, Integer> held;
   private final double wantedReplicas;
   private final double bytesPerWeight;
+  private final Optional<Scheme> scheme;
 
   /// @param name without `.ring.gz`
   /// @param wantedReplicas how many there shall be, if there are enough disks
@@ -30,7 +32,25 @@ public final class LayoutRing {
   /// @throws IllegalArgumentException if the builder has no ring, or a number is out of range
   public LayoutRing(
       String name, RingBuilder builder, double wantedReplicas, double bytesPerWeight) {
-    if (!name.matches("account|container|object(-[0-9]{1,4})?")) {
+    this(name, builder, wantedReplicas, bytesPerWeight, Optional.empty());
+  }
+
+  /// @param scheme that of a fragment ring; empty for all others
+  LayoutRing(
+      String name,
+      RingBuilder builder,
+      double wantedReplicas,
+      double bytesPerWeight,
+      Optional<Scheme> scheme) {
+    if (scheme
+        .map(Scheme::fragments)
+        .filter(n -> n != wantedReplicas || n != builder.replicas())
+        .isPresent()) {
+      throw new IllegalArgumentException(
+          "the ring %s must have a replica for each fragment of %s".formatted(name, scheme.get()));
+    }
+    if (!name.matches(
+        (scheme.isPresent() ? "fragments" : "account|container|object") + "(-[0-9]{1,4})?")) {
       throw new IllegalArgumentException("not the name of a ring: \"" + name + "\"");
     }
     if (!(wantedReplicas >= 1 && wantedReplicas <= RingBuilder.MAX_REPLICAS)) {
@@ -41,6 +61,7 @@ public final class LayoutRing {
       throw new IllegalArgumentException("the ring " + name + " has no unit for its weights");
     }
     this.name = name;
+    this.scheme = scheme;
     this.builder = builder.copy();
     this.held = builder.partitionsByDevice();
     this.wantedReplicas = wantedReplicas;
@@ -54,6 +75,21 @@ public final class LayoutRing {
 
   public String name() {
     return name;
+  }
+
+  /// That of a fragment ring; empty for all others.
+  public Optional<Scheme> scheme() {
+    return scheme;
+  }
+
+  /// Whether its devices belong to object servers.
+  public boolean hasObjects() {
+    return !name.equals(Layout.ACCOUNT) && !name.equals(Layout.CONTAINER);
+  }
+
+  /// The bytes of objects for each byte of one of its replicas.
+  public int width() {
+    return scheme.map(Scheme::data).orElse(1);
   }
 
   /// A copy, which the caller may change.
@@ -96,11 +132,11 @@ public final class LayoutRing {
   }
 
   public LayoutRing with(RingBuilder other) {
-    return new LayoutRing(name, other, wantedReplicas, bytesPerWeight);
+    return new LayoutRing(name, other, wantedReplicas, bytesPerWeight, scheme);
   }
 
   LayoutRing wanting(double replicas) {
-    return new LayoutRing(name, builder, replicas, bytesPerWeight);
+    return scheme.isPresent() ? this : new LayoutRing(name, builder, replicas, bytesPerWeight);
   }
 
   /// The weight that a disk shall have here.

@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
@@ -36,14 +38,14 @@ public record Outage(double withoutMajority, double withoutReplica) {
   }
 
   /// The same for a ring without a record, whose machines are its addresses.
-  public static Outage ofAddress(Ring ring) {
+  public static Outage ofAddress(Ring ring, Optional<Scheme> scheme) {
     return ring.devices().stream()
         .collect(
             Collectors.groupingBy(
                 RingDevice::ip, Collectors.mapping(RingDevice::id, Collectors.toSet())))
         .values()
         .stream()
-        .map(devices -> of(ring, devices))
+        .map(devices -> of(ring, scheme, devices))
         .reduce(NONE, Outage::max);
   }
 
@@ -56,7 +58,7 @@ public record Outage(double withoutMajority, double withoutReplica) {
       for (Set<DeviceId> devices : domains(from, ring, (member, device) -> member.endpoint())) {
         Set<DeviceId> failed = new HashSet<>(devices);
         failed.addAll(lost);
-        worst = worst.max(of(ring.ring(), failed));
+        worst = worst.max(of(ring, failed));
       }
     }
     return worst;
@@ -88,7 +90,7 @@ public record Outage(double withoutMajority, double withoutReplica) {
     Outage worst = NONE;
     for (LayoutRing ring : layout.rings()) {
       for (Set<DeviceId> devices : domains(layout, ring, domain)) {
-        worst = worst.max(of(ring.ring(), devices));
+        worst = worst.max(of(ring, devices));
       }
     }
     return worst;
@@ -107,14 +109,19 @@ public record Outage(double withoutMajority, double withoutReplica) {
         .values();
   }
 
-  static Outage of(Ring ring, Set<DeviceId> failed) {
+  static Outage of(LayoutRing ring, Set<DeviceId> failed) {
+    return of(ring.ring(), ring.scheme(), failed);
+  }
+
+  /// @param scheme that of a fragment ring, whose bodies need k fragments instead of a majority
+  private static Outage of(Ring ring, Optional<Scheme> scheme, Set<DeviceId> failed) {
     int withoutMajority = 0;
     int withoutReplica = 0;
     for (int part = 0; part < ring.partitionCount(); part++) {
       List<DeviceId> primaries = ring.assigned(new PartitionId(part));
       long left = primaries.stream().filter(device -> !failed.contains(device)).count();
-      withoutMajority += left <= primaries.size() / 2 ? 1 : 0;
-      withoutReplica += left == 0 ? 1 : 0;
+      withoutMajority += left < scheme.map(Scheme::data).orElse(primaries.size() / 2 + 1) ? 1 : 0;
+      withoutReplica += left < scheme.map(Scheme::data).orElse(1) ? 1 : 0;
     }
     double all = ring.partitionCount();
     return new Outage(withoutMajority / all, withoutReplica / all);

@@ -25,6 +25,12 @@ public record Pending(List<String> lines) {
         lines.add("keep " + number(wanted) + (wanted == 1 ? " replica" : " replicas"));
       }
     }
+    layout.policies().stream()
+        .filter(policy -> !policy.open())
+        .forEach(
+            policy ->
+                lines.add(
+                    "add policy " + policy.name() + ", with erasure coding " + policy.scheme()));
     return new Pending(lines.stream().distinct().toList());
   }
 

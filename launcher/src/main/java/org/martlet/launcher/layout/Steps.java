@@ -37,12 +37,8 @@ public final class Steps {
   /// Whether the next step must not wait: no data can settle while a lost disk is in a ring.
   /// Servers keep the rings before it until the data has settled after it.
   public static boolean isUrgent(Layout layout) {
-    return layout.members().stream()
-        .anyMatch(
-            member ->
-                member.disks().stream()
-                    .filter(disk -> member.presenceOf(disk) == Presence.LOST)
-                    .anyMatch(disk -> layout.isInRings(member, disk)));
+    return layout.movableRings().stream()
+        .anyMatch(ring -> !Forecast.lostIn(layout, ring).isEmpty());
   }
 
   /// The record after one step; empty if nothing is pending. Rivals get the same rings.
@@ -53,7 +49,25 @@ public final class Steps {
         from.withMembers(remaining(from))
             .withRings(from.rings().stream().map(ring -> next(from, ring, now)).toList());
     boolean same = next.members().equals(from.members()) && next.rings().equals(from.rings());
-    return same ? Optional.empty() : Optional.of(next);
+    return same ? opened(from) : Optional.of(next);
+  }
+
+  /// Refuses a removal that no steps could carry out, or after which a scheme would not fit.
+  ///
+  /// @throws IllegalArgumentException with the reason
+  public static void check(Layout marked, Instant now) {
+    next(marked, now);
+    if (!marked.schemes().isEmpty()) {
+      SchemeFit.check(marked, all(marked, now));
+    }
+  }
+
+  /// New policies open last: then all servers know them, and records have their replicas.
+  private static Optional<Layout> opened(Layout layout) {
+    return layout.policies().stream().allMatch(AddedPolicy::open)
+        ? Optional.empty()
+        : Optional.of(
+            layout.withPolicies(layout.policies().stream().map(AddedPolicy::opened).toList()));
   }
 
   /// Without the machines and disks that leave, and are in no ring any more.
@@ -73,6 +87,9 @@ public final class Steps {
   }
 
   private static LayoutRing next(Layout layout, LayoutRing ring, Instant now) {
+    if (!layout.movableRings().contains(ring)) {
+      return ring;
+    }
     if (layout.replicasOf(ring) == 0) {
       throw new IllegalArgumentException(
           "no disk would be left in the ring "

@@ -5,14 +5,23 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Failures;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Ports;
+import org.martlet.launcher.layout.SchemeFit;
 import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.terminal.SchemeOption;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
@@ -36,6 +45,7 @@ final class RingCreateCommand implements Callable<Integer> {
   private static final int PART_POWER = 12;
   private static final int REPLICAS = 3;
   private static final int REGION = 1;
+  private static final int MAX_POLICY = 9999;
   private static final double WEIGHT = 100;
 
   @Parameters(paramLabel = "HOST", arity = "1..*", description = "The address of each machine.")
@@ -60,6 +70,20 @@ final class RingCreateCommand implements Callable<Integer> {
       description = "How long ring-builder leaves a partition that has moved; default: 1.")
   private int minPartHours = Layout.MIN_PART_HOURS;
 
+  @Option(
+      names = "--erasure",
+      paramLabel = "K+M",
+      converter = SchemeOption.class,
+      description = "Also make the fragment ring for a policy with this erasure in cluster.toml.")
+  private @Nullable Scheme erasure;
+
+  @Option(
+      names = "--policy",
+      paramLabel = "INDEX",
+      description =
+          "Also make the rings of this storage policy, to which --erasure applies; default: 0.")
+  private int policy;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -70,9 +94,10 @@ final class RingCreateCommand implements Callable<Integer> {
     PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);
     try {
       hosts.forEach(Network::checkHost);
-      for (String ring : List.of(Layout.ACCOUNT, Layout.CONTAINER, Layout.OBJECT)) {
+      for (Map.Entry<String, Integer> wanted : rings().entrySet()) {
+        String ring = wanted.getKey();
         try (BuilderFile file = BuilderFile.open(directory.resolve(ring + ".builder"))) {
-          out.println(file.ringPath().getFileName() + ": " + create(ring, file));
+          out.println(file.ringPath().getFileName() + ": " + create(ring, wanted.getValue(), file));
         }
       }
       return 0;
@@ -83,8 +108,31 @@ final class RingCreateCommand implements Callable<Integer> {
     }
   }
 
+  /// The replicas of each ring.
+  private Map<String, Integer> rings() {
+    if (policy < 0 || policy > MAX_POLICY) {
+      throw new UserMistake("--policy " + policy + ": is not in 0.." + MAX_POLICY);
+    }
+    int replicas = erasure == null ? REPLICAS : SchemeFit.usualReplicas(erasure, hosts.size());
+    Map<String, Integer> rings = new LinkedHashMap<>();
+    for (String ring :
+        List.of(Layout.ACCOUNT, Layout.CONTAINER, Layout.OBJECT, StoragePolicy.ringName(policy))) {
+      rings.put(ring, Math.min(replicas, hosts.size() * disks.size()));
+    }
+    if (erasure != null) {
+      Optional<String> lack =
+          SchemeFit.lack(erasure, Collections.nCopies(hosts.size(), disks.size()));
+      if (lack.isPresent()) {
+        throw new UserMistake(lack.get());
+      }
+      rings.put(StoragePolicy.fragmentRingName(policy), erasure.fragments());
+    }
+    return rings;
+  }
+
   /// @return what it has done
-  private String create(String ring, BuilderFile file) throws IOException, RingBuilderException {
+  private String create(String ring, int replicas, BuilderFile file)
+      throws IOException, RingBuilderException {
     if (Files.exists(file.ringPath())) {
       return "exists, and stays as it is";
     }
@@ -94,7 +142,6 @@ final class RingCreateCommand implements Callable<Integer> {
       return "written from its builder, which exists";
     }
     int devices = hosts.size() * disks.size();
-    int replicas = Math.min(REPLICAS, devices);
     RingBuilder builder = RingBuilder.create(PART_POWER, replicas, minPartHours);
     int port = Ports.USUAL.of(ring);
     for (int i = 0; i < devices; i++) {

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -62,19 +64,23 @@ record RingPlan(
   /// @param outage what the failure of a machine costs afterwards
   record Cost(double busiest, String outage) {}
 
-  private static Cost cost(RingChange change) {
+  private static Cost cost(RingChange change, Optional<Scheme> scheme) {
     try {
       Ring after = change.after().copy().toWrittenRing();
       return new Cost(
           Forecast.busiest(change.before().copy().toWrittenRing(), after),
-          Outage.ofAddress(after).inWords());
+          Outage.ofAddress(after, scheme).inWords());
     } catch (RingBuilderException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
   static RingPlan of(
-      String name, RingChange change, @Nullable String obstacle, InstantSource clock) {
+      String name,
+      Optional<Scheme> scheme,
+      RingChange change,
+      @Nullable String obstacle,
+      InstantSource clock) {
     RingBuilder before = change.before();
     return new RingPlan(
         name,
@@ -88,7 +94,7 @@ record RingPlan(
         change.after().dispersion(),
         devices(before, change.after()),
         ReplicatorConfig.DEFAULT.bytesPerSecond().bytes(),
-        change.moving() == 0 ? null : cost(change),
+        change.moving() == 0 ? null : cost(change, scheme),
         commands(name, change),
         obstacle);
   }

@@ -61,7 +61,8 @@ public final class RingPlans {
           changes
               ? RingChange.of(found.builder(), weights, clock)
               : RingChange.none(found.builder());
-      return json.writeValueAsBytes(RingPlan.of(name, change, found.obstacle(), clock));
+      return json.writeValueAsBytes(
+          RingPlan.of(name, cluster.schemeOf(name), change, found.obstacle(), clock));
     } catch (RingBuilderException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     } finally {

@@ -34,9 +34,9 @@ final class BackgroundJson {
               "former_servers",
               service.formerServers(space).stream().map(BackgroundJson::server).toList(),
               "settled",
-              status.isSettled(space, version),
+              service.hasSettled(space.toString(), version),
               "complete",
-              status.isComplete(space, version)));
+              service.isComplete(space.toString(), version)));
     }
     json.put("rings", rings);
     List<FragmentStatus> used = status.fragments().stream().filter(of -> !of.isUnused()).toList();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -75,6 +74,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final Replicator replicator;
   private final ServiceLoops services;
   private final Map<Space, RingHolder> rings;
+  private final PolicyWork policies;
   private final Budget budget;
   private final ReportService reports;
   private final String address;
@@ -83,6 +83,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       Replicator replicator,
       ServiceLoops services,
       Map<Space, RingHolder> rings,
+      PolicyWork policies,
       Budget budget,
       ReportService reports,
       String address) {
@@ -90,6 +91,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     this.replicator = replicator;
     this.services = services;
     this.rings = rings;
+    this.policies = policies;
     this.budget = budget;
     this.reports = reports;
   }
@@ -148,6 +150,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         replicator,
         ServiceLoops.start(made, runtime.metrics().registry()),
         wiring.rings,
+        wiring.policies,
         budget,
         reports,
         services.address());
@@ -158,7 +161,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     private final Cluster cluster;
     private final CallEnvironment wire;
     private final Replicator replicator;
-    private final Map<Space, RingHolder> rings = new TreeMap<>();
+    private final Map<Space, RingHolder> rings = new ConcurrentSkipListMap<>();
+    private final PolicyWork policies;
     private final List<Sources<?>> sources = new ArrayList<>();
 
     /// The open devices of a server, as one of the background services asks them for work.
@@ -171,32 +175,36 @@ final class BackgroundService implements AutoCloseable, RingMoves {
 
     Wiring(Cluster cluster, CallEnvironment wire, Replicator replicator) {
       this.cluster = cluster;
+      this.policies = new PolicyWork(cluster.policies());
       this.wire = wire;
       this.replicator = replicator;
     }
 
     void followObjects(LocalServer server, SweepService sweeper, Codecs codecs) {
       FragmentWiring fragments = new FragmentWiring(cluster, codecs, this::peer);
+      cluster.forEachRing((name, ring) -> notePolicies());
+      DeviceWork work =
+          sweeper.beside(
+              device -> local(server, device),
+              device ->
+                  begin(
+                      server,
+                      device,
+                      cluster.policies().all().stream()
+                          .map(policy -> objects(policy, server, device))
+                          .toList(),
+                      Optional.of(new HttpRepairSource(local(server, device))),
+                      fragments.repair(device, server.named(device), local(server, device))));
+      server.devices().follow(policies.around(work));
+    }
+
+    private void notePolicies() {
       for (StoragePolicy policy : cluster.policies().all()) {
         rings.put(Space.objects(policy.index()), cluster.objectRing(policy));
         if (policy.erasure().isPresent()) {
           rings.put(new Space(Space.Kind.FRAGMENTS, policy.index()), cluster.bodyRing(policy));
         }
       }
-      server
-          .devices()
-          .follow(
-              sweeper.beside(
-                  device -> local(server, device),
-                  device ->
-                      begin(
-                          server,
-                          device,
-                          cluster.policies().all().stream()
-                              .map(policy -> objects(policy, server, device))
-                              .toList(),
-                          Optional.of(new HttpRepairSource(local(server, device))),
-                          fragments.repair(device, server.named(device), local(server, device)))));
     }
 
     /// Both services have the same devices.
@@ -354,14 +362,14 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// A ring whose devices all belong to other processes is always settled here.
   @Override
   public boolean hasSettled(String ring, long version) {
-    ReplicationStatus status = replicator.status();
-    return spacesOf(ring).allMatch(space -> status.isSettled(space, version));
+    return policies.confirms(
+        () -> spacesOf(ring).allMatch(space -> status().isSettled(space, version)));
   }
 
   @Override
   public boolean isComplete(String ring, long version) {
-    ReplicationStatus status = replicator.status();
-    return spacesOf(ring).allMatch(space -> status.isComplete(space, version));
+    return policies.confirms(
+        () -> spacesOf(ring).allMatch(space -> status().isComplete(space, version)));
   }
 
   /// The address of this process's first service.

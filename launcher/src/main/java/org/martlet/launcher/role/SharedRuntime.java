@@ -124,7 +124,7 @@ public final class SharedRuntime implements AutoCloseable {
         .description("bytes in use in the cache of the databases, write buffers included")
         .baseUnit("bytes")
         .register(metrics.registry());
-    RingMeters.register(cluster.inbox().rings(), metrics.registry());
+    RingMeters.register(cluster, metrics.registry());
 
     this.rings =
         new RingPage(

@@ -9,8 +9,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.martlet.common.ring.Ring;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.SchemeOffer;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.KeyFileAdvice;
@@ -48,7 +51,8 @@ final class ServeBanner {
                 : "",
             console,
             machine.disks().stream().map(disk -> disk(machine, disk)).collect(joining(", ")),
-            replicas(home, cluster.containerRing().current()),
+            replicas(home, cluster.containerRing().current())
+                + cluster.layout().map(ServeBanner::erasure).orElse(""),
             home.root(),
             proxy
                 .config()
@@ -56,6 +60,17 @@ final class ServeBanner {
                 .flatMap(KeyFileAdvice::fileOf)
                 .map(file -> "\n  key file    " + KeyFileAdvice.about(file, machine.paths()))
                 .orElse(""));
+  }
+
+  /// A line for each scheme, or for the one that would fit.
+  private static String erasure(Layout layout) {
+    Stream<String> lines =
+        layout.schemes().isEmpty()
+            ? SchemeOffer.best(layout).map(SchemeOffer::advice).stream()
+            : layout.rings().stream()
+                .filter(ring -> ring.scheme().isPresent())
+                .map(ring -> SchemeOffer.of(layout, ring).inWords());
+    return lines.map(line -> "\n  erasure     " + line).collect(joining());
   }
 
   static String firstKey(FirstUser user, KeyPair key, String url) {

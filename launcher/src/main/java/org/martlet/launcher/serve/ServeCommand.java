@@ -5,13 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.SchemeFit;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeOption;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.machine.NetworkOptions;
+import org.martlet.launcher.terminal.SchemeOption;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +54,14 @@ public final class ServeCommand implements Callable<Integer> {
   @Mixin private HomeOption homes = new HomeOption();
 
   @Option(
+      names = "--erasure",
+      paramLabel = "K+M",
+      converter = SchemeOption.class,
+      description =
+          "At the first start: erasure coding for large objects, such as 4+2, on K+M disks or more.")
+  private @Nullable Scheme erasure;
+
+  @Option(
       names = "--check",
       description = "Only check the files of this machine, and print every problem.")
   private boolean checkOnly;
@@ -72,6 +85,9 @@ public final class ServeCommand implements Callable<Integer> {
       FirstUser.read(System.getenv());
       Network first = network.applyTo(Network.ALONE);
       Home home = homes.of(disks);
+      if (erasure != null) {
+        check(erasure, home);
+      }
       if (!home.exists()) {
         Disks.checkNew(disks);
         home.makeDirectories();
@@ -81,12 +97,28 @@ public final class ServeCommand implements Callable<Integer> {
         Setup.follow(home, disks, network.applyTo(home.machine().network()));
       } else {
         home.write(home.firstKeyDue(), "");
-        Setup.found(home, first, Optional.empty(), disks);
+        Setup.found(home, first, Optional.empty(), disks, Optional.ofNullable(erasure));
       }
       server.run(home, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+
+  private void check(Scheme scheme, Home home) throws IOException {
+    if (!home.exists()) {
+      Optional<String> lack = SchemeFit.lack(scheme, List.of(disks.size()));
+      if (lack.isPresent()) {
+        throw new UserMistake(lack.get());
+      }
+    } else if (new LayoutFile(home.rings())
+        .read()
+        .filter(layout -> layout.schemes().contains(scheme))
+        .isEmpty()) {
+      throw new UserMistake(
+          "--erasure only applies to the first start. Start without it, and then run: martlet cluster apply --erasure %s --default"
+              .formatted(scheme));
     }
   }
 }

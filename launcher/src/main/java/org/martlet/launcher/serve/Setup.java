@@ -3,18 +3,22 @@ package org.martlet.launcher.serve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.cluster.NewSecret;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.layout.Disk;
+import org.martlet.launcher.layout.ErasureWish;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFile;
+import org.martlet.launcher.layout.LayoutRing;
 import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.layout.Ports;
 import org.martlet.launcher.machine.Disks;
@@ -40,6 +44,13 @@ public final class Setup {
   /// @throws UserMistake if a directory cannot become a disk
   public static Machine found(Home home, Network network, Optional<String> zone, List<Path> disks)
       throws IOException {
+    return found(home, network, zone, disks, Optional.empty());
+  }
+
+  /// @param erasure the scheme of the default policy, which must fit the disks
+  static Machine found(
+      Home home, Network network, Optional<String> zone, List<Path> disks, Optional<Scheme> erasure)
+      throws IOException {
     Disks.checkNew(disks);
     refuseStrangers(home, disks);
     if (!Files.exists(home.clusterFile())) {
@@ -53,11 +64,15 @@ public final class Setup {
               + home.root());
     }
     Machine machine = machine(home, network, zone, disks);
-    // Rings of an interrupted attempt may have other disks.
-    for (RingKind kind : RingKind.values()) {
-      Files.deleteIfExists(home.ring(kind));
+    Layout layout = Layout.first(member(home, machine));
+    if (erasure.isPresent()) {
+      layout = ErasureWish.founding(layout, erasure.get(), Instant.now());
     }
-    new LayoutFile(home.rings()).install(Layout.first(member(home, machine)));
+    // Rings of an interrupted attempt may have other disks.
+    for (LayoutRing ring : layout.rings()) {
+      Files.deleteIfExists(home.rings().resolve(ring.name() + ".ring.gz"));
+    }
+    new LayoutFile(home.rings()).install(layout);
     HomeEncryption.found(home);
     home.ownAll();
     home.save(machine);

@@ -99,10 +99,7 @@ public final class CompactCommand extends ClusterCommand {
   /// With their names for people.
   private static Map<StorageNodes.Question, String> devices(Cluster cluster) {
     Map<StorageNodes.Question, String> devices = new LinkedHashMap<>();
-    cluster
-        .policies()
-        .all()
-        .forEach(policy -> add(cluster.objectRing(policy).current(), "objects", devices));
+    cluster.objectServerRings().forEach(ring -> add(ring.current(), "objects", devices));
     add(cluster.containerRing().current(), "listings", devices);
     return devices;
   }

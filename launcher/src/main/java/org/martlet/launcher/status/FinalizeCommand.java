@@ -100,8 +100,8 @@ public final class FinalizeCommand extends ClusterCommand {
   }
 
   private static List<StorageNodes.Question> devices(StorageNodes nodes) {
-    return nodes.cluster().policies().all().stream()
-        .flatMap(policy -> nodes.cluster().objectRing(policy).current().devices().stream())
+    return nodes.cluster().objectServerRings().stream()
+        .flatMap(ring -> ring.current().devices().stream())
         .map(FinalizeCommand::question)
         .distinct()
         .toList();

@@ -10,6 +10,7 @@ import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.cluster.NewSecret;
+import org.martlet.launcher.cluster.UsedSchemes;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.up.EmbeddedRings.Kind;
@@ -48,6 +49,7 @@ final class EmbeddedFiles {
 
   /// A first start that failed may have written others.
   private void writePolicies() throws IOException {
+    new UsedSchemes(directory.rings()).forget();
     String text = Files.readString(clusterFile());
     int begin = text.indexOf(POLICIES);
     write(

@@ -21,8 +21,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
@@ -105,6 +107,26 @@ class ClusterChangesIT {
     assertThat(third.run(new ApplyCommand(), "--yes", "--force")).endsWith(DONE);
     load.checkAll(third);
     assertThat(addresses(third.store().read())).containsExactly(third.address());
+  }
+
+  @Test
+  void aRunningMachineGetsErasureCodingAndSoDoesOneThatJoinsLater() throws Exception {
+    TestMachine first = started(TestMachine.first(root, 4));
+    StoragePolicies policies = first.cluster().policies();
+    assertThat(first.run(new ShowCommand())).contains("apply --erasure 2+2");
+
+    assertThat(first.run(new ApplyCommand(), "--yes", "--erasure", "2+2", "--default"))
+        .contains(DONE);
+    assertThat(policies.byDefault().erasure()).contains(new Scheme(2, 2));
+    // Its container is made now, so this needs the votes of the disks in the new policy.
+    assertThat(first.objects().replace("o", Optional.empty(), new byte[1], Optional.empty()))
+        .isTrue();
+    assertThat(first.run(new RemoveCommand(), first.address(), "--disk", "d1"))
+        .contains("needs 4 disks");
+
+    TestMachine second = started(first.invite(root, 2));
+    assertThat(second.cluster().policies()).isEqualTo(policies);
+    assertThat(second.run(new ApplyCommand(), "--yes")).contains("loss of one machine");
   }
 
   @Test

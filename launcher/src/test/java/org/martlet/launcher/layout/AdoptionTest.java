@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.ringbuilder.builder.RingBuilder;
@@ -43,7 +44,10 @@ class AdoptionTest {
   /// The fourth machine does not answer.
   private Layout adopt(Optional<Layout> known) {
     return Adoption.of(
-        known, builders, device -> Optional.of(TERABYTE).filter(size -> device.zone() != 4));
+        known,
+        builders,
+        ring -> Optional.of(new Scheme(2, 1)).filter(scheme -> ring.equals("fragments")),
+        device -> Optional.of(TERABYTE).filter(size -> device.zone() != 4));
   }
 
   @Test
@@ -94,5 +98,19 @@ class AdoptionTest {
     objects.add(RingDevice.of(new DeviceId(0), 2, 1, "10.0.0.1", 6210, "d2", 1));
     builders.put("object", objects);
     assertThatThrownBy(() -> adopt(Optional.empty())).hasMessageContaining("[6200, 6210]");
+  }
+
+  @Test
+  void aFragmentRingKeepsItsSchemeAndANewOneLeavesOutTheDisksForListings()
+      throws RingBuilderException {
+    builders.put("fragments", ring(3, 6200, "d1", 100));
+    Layout layout =
+        NewRings.withFragments(adopt(Optional.empty()), "fragments-2", new Scheme(2, 2), 6);
+
+    assertThat(layout.schemes()).containsExactly(new Scheme(2, 1), new Scheme(2, 2));
+    assertThat(layout.ring("fragments-2").orElseThrow().ring().devices())
+        .extracting(RingDevice::device)
+        .containsOnly("d1");
+    assertThat(Steps.next(layout, NOW)).isEmpty();
   }
 }

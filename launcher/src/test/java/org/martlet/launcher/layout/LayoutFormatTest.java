@@ -15,13 +15,21 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 
 class LayoutFormatTest {
   private static String golden() throws IOException {
-    try (InputStream in = LayoutFormatTest.class.getResourceAsStream("/golden/layout-1.json")) {
+    return golden(1);
+  }
+
+  private static String golden(int version) throws IOException {
+    try (InputStream in =
+        LayoutFormatTest.class.getResourceAsStream("/golden/layout-" + version + ".json")) {
       return new String(in.readAllBytes(), UTF_8);
     }
   }
@@ -48,14 +56,24 @@ class LayoutFormatTest {
         .containsExactlyInAnyOrder("10.0.0.1:6200", "10.0.0.2:6200", "10.0.0.3:6200");
   }
 
-  /// The bytes of a builder depend on the compressor.
   @Test
-  void itIsWrittenAsItWas() throws IOException {
-    String written = new String(LayoutFormat.write(read(golden())), UTF_8);
+  void theGoldenRecordOfVersion2HasItsPolicy() throws IOException {
+    Layout layout = read(golden(2));
+
+    assertThat(layout.policies())
+        .containsExactly(new AddedPolicy(1, "ec-2-2", new Scheme(2, 2), "STANDARD_IA", true, true));
+    assertThat(Pending.of(layout).lines()).isEmpty();
+  }
+
+  /// The bytes of a builder depend on the compressor.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void itIsWrittenAsItWas(int version) throws IOException {
+    String written = new String(LayoutFormat.write(read(golden(version))), UTF_8);
     String builder = "\"builder\" : \".*\"";
 
-    assertThat(written.replaceAll(builder, "")).isEqualTo(golden().replaceAll(builder, ""));
-    assertThat(LayoutFormat.same(read(written), read(golden()))).isTrue();
+    assertThat(written.replaceAll(builder, "")).isEqualTo(golden(version).replaceAll(builder, ""));
+    assertThat(LayoutFormat.same(read(written), read(golden(version)))).isTrue();
   }
 
   @Test
@@ -65,14 +83,15 @@ class LayoutFormatTest {
 
   @Test
   void aLaterVersionIsRefused() {
-    assertThatThrownBy(() -> read(golden().replace("\"version\" : 1", "\"version\" : 2")))
+    assertThatThrownBy(() -> read(golden().replace("\"version\" : 1", "\"version\" : 3")))
         .hasMessageContaining("upgrade Martlet");
   }
 
-  @Test
-  void damageIsRefusedWithAMessageOrHarmless() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void damageIsRefusedWithAMessageOrHarmless(int version) throws IOException {
     List<String> values = List.of("", "-1", "null", "[]", "{}", "\"\"", "1e999", "9".repeat(30));
-    List<String> lines = golden().lines().toList();
+    List<String> lines = golden(version).lines().toList();
     Random random = new Random(1);
     for (int i = 0; i < 300; i++) {
       String[] changed = lines.toArray(String[]::new);

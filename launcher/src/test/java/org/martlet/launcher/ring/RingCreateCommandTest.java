@@ -49,4 +49,16 @@ class RingCreateCommandTest {
     assertThatThrownBy(() -> create("a:6200 --disk d1")).isInstanceOf(UserMistake.class);
     assertThat(directory).isDirectoryNotContaining("glob:**.gz");
   }
+
+  @Test
+  void makesTheRingsOfASchemeThatFits() throws Exception {
+    assertThatThrownBy(() -> create("a b --disk d1 --disk d2 --disk d3 --erasure 4+2"))
+        .hasMessageContaining("loss of one machine");
+    assertThat(directory).isEmptyDirectory();
+
+    assertThat(create("a b c --disk d1 --disk d2 --erasure 4+2 --policy 1"))
+        .contains(
+            "object-1.ring.gz: made, with replicas: 3",
+            "fragments-1.ring.gz: made, with replicas: 6");
+  }
 }

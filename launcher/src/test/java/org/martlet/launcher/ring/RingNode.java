@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Response;
@@ -33,7 +34,7 @@ record RingNode(HttpServer server, RingInbox inbox) {
     for (String name : NAMES) {
       watchers.put(name, RingWatcher.open(rings.resolve(name + ".ring.gz")));
     }
-    RingInbox inbox = new RingInbox(watchers, seal);
+    RingInbox inbox = new RingInbox(new TreeMap<>(watchers), seal);
     RingPage page =
         new RingPage(
             inbox,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
@@ -73,7 +74,11 @@ final class RingPlanTest {
 
   private static RingPlan plan(RingBuilder builder, String... weights) {
     return RingPlan.of(
-        "object", RingChange.of(builder, List.of(weights), CLOCK), "an obstacle", CLOCK);
+        "object",
+        Optional.empty(),
+        RingChange.of(builder, List.of(weights), CLOCK),
+        "an obstacle",
+        CLOCK);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.DeviceTags;
 import org.martlet.objectserver.server.device.Device;
@@ -54,12 +55,14 @@ final class DeviceMeters {
   }
 
   private final MeterRegistry registry;
-  private final Collection<StoragePolicy> policies;
+  private final StoragePolicies policies;
+  private int registeredPolicies;
 
   /// @param policies of the cluster
-  DeviceMeters(MeterRegistry registry, Collection<StoragePolicy> policies) {
+  DeviceMeters(MeterRegistry registry, StoragePolicies policies) {
     this.registry = registry;
-    this.policies = List.copyOf(policies);
+    this.policies = policies;
+    this.registeredPolicies = policies.all().size();
   }
 
   void register(Device device) {
@@ -67,7 +70,7 @@ final class DeviceMeters {
     registerQueues(device);
     registerFaults(device);
     registerSpace(device);
-    registerContent(device);
+    registerContent(device, policies.all());
     registerVolumes(device);
     registerAudit(device);
     device.store().times().tell(new CallMeters(registry, device.name()));
@@ -169,8 +172,15 @@ final class DeviceMeters {
         .register(registry);
   }
 
-  private void registerContent(Device device) {
-    for (StoragePolicy policy : policies) {
+  /// Adds the meters of the policies that the cluster has got since the last call. One thread.
+  void followPolicies(Collection<Device> devices) {
+    List<StoragePolicy> all = policies.all();
+    devices.forEach(device -> registerContent(device, all.subList(registeredPolicies, all.size())));
+    registeredPolicies = all.size();
+  }
+
+  private void registerContent(Device device, List<StoragePolicy> some) {
+    for (StoragePolicy policy : some) {
       content(device, policy, "stored.objects", PolicyStatistics::objects)
           .description("stored objects")
           .register(registry);

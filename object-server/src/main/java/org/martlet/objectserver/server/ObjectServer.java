@@ -120,7 +120,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.standings = new Standings(primaries);
     this.replication = replication(listings, buffers, readChunk, rejoin, gate);
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
-    DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies().all());
+    DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies());
     this.devices =
         new DeviceTable(
             limits, surroundings, outbox, inspections, meters, cluster.erasureTimes().grace());
@@ -130,7 +130,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("object-timer").factory());
-    start();
+    start(meters);
   }
 
   /// The devices that it serves.
@@ -162,7 +162,9 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // lanes do not throw
-  private void start() {
+  private void start(DeviceMeters meters) {
+    timer.scheduleWithFixedDelay(
+        () -> meters.followPolicies(devices.opened()), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(
         devices::refuseOverdue, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
   }

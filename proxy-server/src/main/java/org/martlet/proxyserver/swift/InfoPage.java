@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class InfoPage implements Filter {
   private static final String PATH = "/info";
   private static final String METHODS = "GET, HEAD, OPTIONS";
 
-  private final Map<String, Object> sections;
+  private final Supplier<Map<String, Object>> sections;
   private final boolean exposed;
   private final String adminKey;
   private final InstantSource clock;
@@ -38,8 +39,11 @@ public final class InfoPage implements Filter {
   /// @param exposed if false, everybody gets 403
   /// @param adminKey if empty, nobody gets the admin section
   public InfoPage(
-      Map<String, Object> sections, boolean exposed, String adminKey, InstantSource clock) {
-    this.sections = new LinkedHashMap<>(sections);
+      Supplier<Map<String, Object>> sections,
+      boolean exposed,
+      String adminKey,
+      InstantSource clock) {
+    this.sections = sections;
     this.exposed = exposed;
     this.adminKey = adminKey;
     this.clock = clock;
@@ -62,7 +66,7 @@ public final class InfoPage implements Filter {
     if (!exposed) {
       throw new ApiException(403);
     }
-    Map<String, Object> shown = new LinkedHashMap<>(sections);
+    Map<String, Object> shown = new LinkedHashMap<>(sections.get());
     if (isSignedForAdmin(request)) {
       shown.put("admin", Map.of("disallowed_sections", List.of()));
     }

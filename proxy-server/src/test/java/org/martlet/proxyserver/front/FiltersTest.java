@@ -165,7 +165,7 @@ class FiltersTest {
 
   private static InfoPage info(boolean exposed, String adminKey) {
     return new InfoPage(
-        Map.of("swift", Map.of("version", "1")), exposed, adminKey, () -> Requests.NOW);
+        () -> Map.of("swift", Map.of("version", "1")), exposed, adminKey, () -> Requests.NOW);
   }
 
   private static void assertRefused(Filter filter, RequestContext request, int status) {

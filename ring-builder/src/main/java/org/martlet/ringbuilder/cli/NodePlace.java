@@ -26,7 +26,7 @@ record NodePlace(
     PartitionId partition,
     List<RingDevice> primaries,
     List<RingDevice> handoffs) {
-  private static final Pattern POLICY_RING = Pattern.compile("object-(\\d+)");
+  private static final Pattern POLICY_RING = Pattern.compile("(?:object|fragments)-(\\d+)");
   private static final String HANDOFF = " [Handoff]";
 
   /// A line for a node.

@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
 class RingBuilderPropertiesTest {
@@ -151,6 +154,35 @@ class RingBuilderPropertiesTest {
     assertThat(result.left()).isZero();
     assertThat(plan(builder).root().leaves()).allMatch(leaf -> leaf.quota == leaf.held);
     assertThat((double) result.aboveFewest()).isLessThanOrEqualTo(0.02 * result.fewest() + 4);
+  }
+
+  /// Row i of a fragment ring has fragment i: a device that changed its row would lose its data.
+  @Property(tries = 60)
+  void aDeviceThatKeepsAPartitionKeepsItsRow(
+      @ForAll long seed,
+      @ForAll @IntRange(min = 4, max = 14) int rows,
+      @ForAll @IntRange(min = 3, max = 12) int spare)
+      throws RingBuilderException {
+    RingBuilder builder = Clusters.random(seed, POWER, rows, rows + spare, 1000);
+    builder.rebalance(seed, clock);
+    Random random = new Random(seed);
+    Ring before = builder.toRing();
+    for (int step = 0; step < 3; step++) {
+      change(builder, random);
+      builder.pretendMinPartHoursPassed();
+      builder.rebalance(seed + step, clock);
+      Ring after = builder.toRing();
+      for (int part = 0; part < PARTS; part++) {
+        PartitionId partition = new PartitionId(part);
+        List<DeviceId> had = before.assigned(partition);
+        List<DeviceId> has = after.primaries(partition).stream().map(RingDevice::id).toList();
+        assertThat(has).isEqualTo(after.assigned(partition));
+        assertThat(
+                IntStream.range(0, rows).filter(row -> !had.get(row).equals(has.get(row))).count())
+            .isLessThanOrEqualTo(1);
+      }
+      before = after;
+    }
   }
 
   /// One of the things that operators do.

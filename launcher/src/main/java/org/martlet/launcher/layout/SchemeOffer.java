@@ -1,0 +1,66 @@
+package org.martlet.launcher.layout;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.launcher.terminal.Words;
+
+/// What an erasure coding scheme gives on the machines and disks of a record.
+///
+/// @param room the bytes of large objects at which the first disk is full
+/// @param machines how many of them may be lost at once
+public record SchemeOffer(Scheme scheme, long room, int machines) {
+  /// Each survives the loss of two disks, as three replicas do.
+  private static final List<Scheme> OFFERED =
+      List.of(new Scheme(2, 2), new Scheme(3, 2), new Scheme(4, 2), new Scheme(8, 3));
+
+  private static final String TRIAL = "fragments-9999";
+
+  /// Of the usual schemes that fit, the one with the most room, if that is more than now.
+  public static Optional<SchemeOffer> best(Layout layout) {
+    return OFFERED.stream()
+        .flatMap(scheme -> tried(layout, scheme).stream())
+        .filter(offer -> offer.room() > layout.room(layout.objects()))
+        .max(Comparator.comparingLong(SchemeOffer::room));
+  }
+
+  private static Optional<SchemeOffer> tried(Layout layout, Scheme scheme) {
+    try {
+      Layout with =
+          NewRings.withFragments(
+              layout,
+              TRIAL,
+              scheme,
+              Math.min(Layout.PART_POWER, layout.objects().ring().partPower()));
+      return Optional.of(of(with, with.ring(TRIAL).orElseThrow()));
+    } catch (IllegalArgumentException unfit) {
+      return Optional.empty();
+    }
+  }
+
+  /// What a fragment ring of the record gives.
+  public static SchemeOffer of(Layout layout, LayoutRing ring) {
+    Scheme scheme = ring.scheme().orElseThrow();
+    return new SchemeOffer(
+        scheme, layout.room(ring), scheme.parity() / SchemeFit.mostOnMachine(ring));
+  }
+
+  public String inWords() {
+    return "%s has room for %s of large objects, which survive the loss of %s%s"
+        .formatted(
+            scheme,
+            Words.size(room),
+            some(scheme.parity(), "disk"),
+            machines == 0 ? "" : " or " + some(machines, "machine"));
+  }
+
+  /// With the command that takes the offer.
+  public String advice() {
+    return "off; " + inWords() + ": martlet cluster apply --erasure " + scheme + " --default";
+  }
+
+  private static String some(int count, String noun) {
+    return count == 1 ? "a " + noun : count + " " + noun + "s";
+  }
+}
