@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 /// not move, and must not overlap. Each byte depends only on the bytes at the same offset of other
 /// fragments, so any range of the fragments can be coded, in pieces of any length.
 public final class ReedSolomon {
+  /// Unlike filling, copying is fast before the JVM has optimized the caller.
+  private static final byte[] ZEROS = new byte[Kernel.TILE];
+
   private final Scheme scheme;
   private final Supplier<Kernel> kernels;
   private final Decoder encoder;
@@ -96,7 +99,7 @@ public final class ReedSolomon {
         }
         for (int row = 0; row < wanted.length; row++) {
           wanted[row].put(wanted[row].position() + done, sums[row], 0, count);
-          Arrays.fill(sums[row], (byte) 0);
+          System.arraycopy(ZEROS, 0, sums[row], 0, Kernel.TILE);
         }
         done += count;
       }

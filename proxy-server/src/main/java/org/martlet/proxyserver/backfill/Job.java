@@ -90,16 +90,17 @@ record Job(
     return new Job(format, order, other, by, beat + 1, made, again);
   }
 
-  /// Goes on from where it is, at the rates of another order.
+  /// Goes on from where it is, at the rates of another order; from the start if it was done.
   Job continued(Order rates) {
-    return new Job(
-        format,
-        rates.from(order.since),
-        State.RUNNING,
-        "",
-        beat + 1,
-        state == State.DONE ? Progress.START : progress,
-        again);
+    return state == State.DONE
+        ? of(rates.from(0), Progress.START)
+        : new Job(format, rates.from(order.since), State.RUNNING, "", beat + 1, progress, again);
+  }
+
+  /// At the start of a walk over everything. A stopped job stays so.
+  Job startedOver() {
+    return of(order.from(0), Progress.START)
+        .with(state == State.STOPPED ? state : State.RUNNING, "", Progress.START);
   }
 
   /// Asks for one more walk, since the present one may have passed a version.

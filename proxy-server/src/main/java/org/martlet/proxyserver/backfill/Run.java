@@ -45,8 +45,8 @@ final class Run implements Runnable {
   /// The last bucket whose key has failed. Its tenant's objects then get only one attempt.
   private volatile Optional<ObjectPath> keyless = Optional.empty();
 
-  /// Ends the turn.
-  private static final class Pause extends RuntimeException {
+  /// Ends the turn. A task may throw it.
+  static final class Pause extends RuntimeException {
     private static final long serialVersionUID = 1;
     private final String reason;
 
@@ -159,6 +159,8 @@ final class Run implements Runnable {
       pay();
       try {
         return Progress.Tally.of(entry, tools.task().rewrite(entry, pass, budget));
+      } catch (Pause pause) {
+        throw pause;
       } catch (RuntimeException problem) {
         if (Thread.interrupted()) {
           throw new InterruptedException();

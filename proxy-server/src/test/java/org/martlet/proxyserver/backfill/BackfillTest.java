@@ -10,12 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,58 +44,12 @@ class BackfillTest {
   private final MemorySmallObjects own = new MemorySmallObjects();
   private final List<Backfill> proxies = new ArrayList<>();
 
-  private static final class Cluster implements Catalog, Encrypter {
-    final NavigableSet<String> stored = new ConcurrentSkipListSet<>(OF_TENANTS);
+  private static final class Cluster extends MemoryCatalog implements Encrypter {
     final CopyOnWriteArrayList<String> encrypted = new CopyOnWriteArrayList<>();
     final List<String> asked = new CopyOnWriteArrayList<>();
-    final Map<String, RuntimeException> faults = new ConcurrentHashMap<>();
 
-    private List<String> below(String prefix, String after) {
-      return stored.stream()
-          .filter(path -> path.startsWith(prefix))
-          .map(path -> path.substring(prefix.length()).split("/")[0])
-          .filter(name -> name.compareTo(after) > 0)
-          .distinct()
-          .limit(2)
-          .toList();
-    }
-
-    private void fail(String name) {
-      Optional.ofNullable(faults.get(name))
-          .ifPresent(
-              fault -> {
-                throw fault;
-              });
-    }
-
-    @Override
-    public List<String> accounts(String after) {
-      return below("", after);
-    }
-
-    @Override
-    public List<String> containers(String account, String after) {
-      fail(account);
-      return below(account + "/", after);
-    }
-
-    @Override
-    public List<Entry> versions(Progress.Position after) {
-      return below(after.account() + "/" + after.container() + "/", after.name()).stream()
-          .map(
-              name ->
-                  new Entry(
-                      ObjectPath.object(after.account(), after.container(), name),
-                      VersionId.NULL,
-                      10,
-                      0,
-                      true))
-          .toList();
-    }
-
-    @Override
-    public Optional<String> archive(ObjectPath bucket) {
-      return Optional.of("old");
+    Cluster() {
+      stored.addAll(OF_TENANTS);
     }
 
     @Override

@@ -1,0 +1,56 @@
+package org.martlet.proxyserver.backfill;
+
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.proxyserver.service.object.Mover;
+
+/// Brings each body to the policy where it belongs now.
+///
+/// @param bodyPolicy of a bucket
+/// @param revisit asks for another walk over all of a bucket
+record MoveTask(
+    Mover mover,
+    StoragePolicies policies,
+    ToIntFunction<ObjectPath> bodyPolicy,
+    Consumer<ObjectPath> revisit)
+    implements Task {
+  static final String NAME = "move-bodies";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public boolean rewrite(Catalog.Entry entry, int pass, Budget budget) throws InterruptedException {
+    ObjectPath bucket = UploadNames.bucketOf(entry.path());
+    int before = bodyPolicy.applyAsInt(bucket);
+    Mover.Result result = mover.settle(entry.path(), entry.version(), budget);
+    if (result == Mover.Result.DEVICES_AWAY) {
+      throw new Run.Pause("Too few devices can take fragments. See 'martlet status'.");
+    }
+    // The change was reversed meanwhile, and another proxy's walk may have passed this version.
+    if (result == Mover.Result.MOVED && bodyPolicy.applyAsInt(bucket) != before) {
+      revisit.accept(bucket);
+    }
+    return result == Mover.Result.MOVED;
+  }
+
+  /// A small body lies apart from its record only if `replicate_below` was lower once, so one look
+  /// at it is enough. Encryption adds less than the margin.
+  @Override
+  public boolean skips(Catalog.Entry entry, Job.Order order, int pass) {
+    long most = entry.bytes() + entry.bytes() / 64 + 1024;
+    return (pass > 1 || order.since() > 1)
+        && policies.all().stream().allMatch(policy -> most < policy.replicateBelow());
+  }
+
+  @Override
+  public boolean retries() {
+    return true;
+  }
+}
