@@ -96,6 +96,40 @@ public final class BackendClient {
         node, -1, http.open(node.endpoint(), signed(node, message(node, slot, request)), timeouts));
   }
 
+  /// The same for a request that is complete but for its signature.
+  HttpClient.Upload open(BackendNode node, Request message) {
+    return counted(node, -1, http.open(node.endpoint(), signed(node, message), timeouts));
+  }
+
+  /// Sends such a request, which is short and may be repeated.
+  HttpClient.Call exchange(BackendNode node, Request message) {
+    return counted(node, 0, http.exchange(node.endpoint(), message, timeouts, signature));
+  }
+
+  ObjectGets gets() {
+    return gets;
+  }
+
+  /// Notes a response that is no vote.
+  void answered(BackendNode node, int status) {
+    boolean fails = (status >= 500 && status != 501) || isOurMistake(status);
+    if (status == 507) {
+      limiter.unusable(node.device());
+    } else if (fails) {
+      limiter.failed(node.device(), "status " + status);
+    } else if (status == 100 || status == 201) {
+      limiter.accepted(node.device());
+    }
+    if (attendance.of(node.device()) != State.VOTELESS) {
+      attendance.note(node.device(), fails ? State.FAILED : State.PRESENT);
+    }
+  }
+
+  /// Whether the device's last request has failed.
+  boolean hasFailed(BackendNode node) {
+    return needsStandIn(node) || attendance.of(node.device()) == State.FAILED;
+  }
+
   /// Sends a request that names no partition.
   ///
   /// @param rest of the path after the device's name, and the query

@@ -35,7 +35,7 @@ public record BackendConfig(
 
   /// How long a needed device may be silent before the client also asks another one, or decides
   /// without it.
-  Duration patience() {
+  public Duration patience() {
     // dividedBy computes with BigDecimal, and this runs for every request.
     return Duration.ofNanos(nodeTimeout.toNanos() / 4);
   }
@@ -43,7 +43,7 @@ public record BackendConfig(
   /// How long a change waits for the devices that it does not need: as long as the others took,
   /// within bounds. So a device that is only a little slower keeps pace, and one that hangs costs
   /// little.
-  Duration grace(Duration taken) {
+  public Duration grace(Duration taken) {
     long most = postQuorumTimeout.toNanos();
     return Duration.ofNanos(Math.clamp(taken.toNanos(), most / 16, most));
   }

@@ -6,6 +6,7 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
@@ -59,6 +60,12 @@ public record BackendRequest(
     BackendRequest head = asHead();
     head.headers.set(BackendHeaders.STATE_ONLY, "true");
     return head;
+  }
+
+  /// Whether it writes a record whose body lies in fragments. Only primaries may get that: on a
+  /// handoff, it could outlast the removal of its body.
+  boolean isCoded() {
+    return headers.contains(Attributes.CODED);
   }
 
   public BackendRequest withQuery(String rawQuery) {

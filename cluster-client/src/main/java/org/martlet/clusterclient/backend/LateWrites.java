@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.martlet.clusterclient.backend.WithoutMajority.Work;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 
@@ -38,7 +37,7 @@ final class LateWrites {
         || copy(began, new ObjectQuery(now, policy, request, cluster.listingHedging()))
         // Reads still ask its primaries, and these hand it over.
         || now.previous().stream().anyMatch(began.ring()::placesAs)
-        || cluster.withoutMajority().goesOn(policy, Work.WRITE);
+        || cluster.goesOnWithoutMajority(request);
   }
 
   /// Of the primaries with which it began, any minority may have missed it.

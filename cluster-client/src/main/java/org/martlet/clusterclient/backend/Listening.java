@@ -6,13 +6,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Continues work when a future completes.
-final class Listening {
+public final class Listening {
   private Listening() {}
 
   /// Calls back once, with a value or an exception: at once, or on the thread that completes the
   /// future. The callback must handle its own failures: its exceptions are lost.
   @CanIgnoreReturnValue
-  static <T> CompletableFuture<T> to(
+  public static <T> CompletableFuture<T> to(
       CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> callback) {
     return future.whenComplete(callback);
   }

@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.backend;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.ContentRange;
 import org.martlet.common.http.Headers;
@@ -9,6 +10,7 @@ import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.http.link.Frame;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Selection;
@@ -42,17 +44,24 @@ final class ObjectGets {
   }
 
   HttpClient.Call send(BackendNode node, ObjectPath object, Request get) {
+    return send(node, get, longBodies.areLikely(object), length -> longBodies.note(object, length));
+  }
+
+  /// The same for a body whose length is known.
+  HttpClient.Call send(BackendNode node, Request get, long length) {
+    return send(node, get, length > Frame.MAX_BODY, known -> {});
+  }
+
+  private HttpClient.Call send(BackendNode node, Request get, boolean isLong, LongConsumer length) {
     get.headers().set(BackendHeaders.VERIFIES, "true");
     HttpClient.Call sent =
-        longBodies.areLikely(object)
-            ? sendSigned(node, get)
-            : http.exchange(node.endpoint(), get, timeouts, key);
+        isLong ? sendSigned(node, get) : http.exchange(node.endpoint(), get, timeouts, key);
     return new Verified(
         sent,
         sent.response()
             .thenCompose(
                 response -> {
-                  longBodies.note(object, response.body().length());
+                  length.accept(response.body().length());
                   return VerifiedBody.of(response, at -> report(node, get, response, at));
                 }));
   }

@@ -16,7 +16,7 @@ import org.martlet.common.http.HttpFault;
 ///   waits: a full queue closes the body instead.
 /// - Threads: one writer, one reader, and any thread that closes it. Futures are completed without
 ///   a lock.
-final class ReplicaBody implements Body {
+public final class ReplicaBody implements Body {
   private final long limit;
   private final Runnable onRoom;
   private final Queue<Chunk> queue = new ArrayDeque<>();
@@ -29,7 +29,7 @@ final class ReplicaBody implements Body {
 
   /// @param limit bytes
   /// @param onRoom called when the reader has taken something; must not block
-  ReplicaBody(long limit, Runnable onRoom) {
+  public ReplicaBody(long limit, Runnable onRoom) {
     this.limit = limit;
     this.onRoom = onRoom;
   }
@@ -39,27 +39,27 @@ final class ReplicaBody implements Body {
     return -1;
   }
 
-  synchronized boolean hasRoom() {
+  public synchronized boolean hasRoom() {
     return closed || !wanted || queued < limit;
   }
 
   /// Notes that the device has consented, or is needed.
   ///
   /// @return false if that is too late: the body is closed
-  synchronized boolean want() {
+  public synchronized boolean want() {
     wanted = true;
     return !closed;
   }
 
   /// Frees the queue of a device that has not consented.
-  synchronized void closeUnlessWanted() {
+  public synchronized void closeUnlessWanted() {
     if (!wanted) {
       discard();
     }
   }
 
   /// Takes the ownership of a chunk. Releases it if the body is closed.
-  void put(Chunk chunk) {
+  public void put(Chunk chunk) {
     CompletableFuture<Chunk> waiting;
     synchronized (this) {
       if (queued >= limit) {
@@ -79,7 +79,7 @@ final class ReplicaBody implements Body {
   }
 
   /// Ends the body.
-  void end(Headers last) {
+  public void end(Headers last) {
     CompletableFuture<Chunk> waiting;
     synchronized (this) {
       trailers = last;

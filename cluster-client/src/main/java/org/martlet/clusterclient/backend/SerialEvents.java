@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// An event that arrives while another runs, or from that event itself, runs after it. Events must
 /// not block. If an event throws, the thread that runs it gets the exception, after all waiting
 /// events.
-final class SerialEvents {
+public final class SerialEvents {
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean running;
 
-  void run(Runnable event) {
+  public void run(Runnable event) {
     Throwable thrown = null;
     Runnable next = admit(event);
     while (next != null) {

@@ -2,6 +2,7 @@ package org.martlet.clusterclient.backend;
 
 import com.google.common.primitives.Ints;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -167,7 +169,7 @@ public final class StorageCluster {
     return DurabilityRule.of(config.writeQuorum(), placement.replicas(), always ? 2 : 1);
   }
 
-  static boolean hasTwoServers(Ring ring) {
+  public static boolean hasTwoServers(Ring ring) {
     String first = null;
     for (RingDevice device : ring.devices()) {
       if (device.weight() > 0) {
@@ -181,8 +183,9 @@ public final class StorageCluster {
   }
 
   /// The devices for a change, best first.
-  private NodeIterator nodesForChange(Placement placement) {
-    return NodeIterator.forChange(placement, client.limiter(), config.nodesPerReplica());
+  private NodeIterator nodesForChange(Placement placement, BackendRequest request) {
+    return NodeIterator.forChange(
+        placement, client.limiter(), request.isCoded() ? 1 : config.nodesPerReplica());
   }
 
   /// The devices for a read, best first.
@@ -252,11 +255,11 @@ public final class StorageCluster {
       BackendRequest request,
       WriteRules rules,
       Function<Timestamp, Headers> outbid) {
-    Runnable count = () -> withoutMajority.goesOn(policy(request), WithoutMajority.Work.WRITE);
+    Runnable count = () -> goesOnWithoutMajority(request);
     Conversation talk =
         new Conversation(
             client,
-            () -> nodesForChange(placement),
+            () -> nodesForChange(placement, request),
             request,
             outbid,
             rules,
@@ -268,6 +271,51 @@ public final class StorageCluster {
       talk.feed(RowFeeds.between(placement.primaries(), listing.primaries()));
     }
     return talk;
+  }
+
+  /// Decides about a change that no majority has, and counts it.
+  boolean goesOnWithoutMajority(BackendRequest request) {
+    int policy = policy(request);
+    return (!request.isCoded() || withoutMajority.isStrong(policy))
+        && withoutMajority.goesOn(policy, WithoutMajority.Work.WRITE);
+  }
+
+  /// Whether an object's primaries alone will probably be enough for a change. Asks them if that is
+  /// in doubt.
+  ///
+  /// @param head a HEAD of the object
+  public boolean expectsMajority(BackendRequest head) throws InterruptedException {
+    Placement placement = place(head.path(), policy(head));
+    List<BackendNode> members = placement.members();
+    Map<String, Standing> present = new HashMap<>();
+    members.stream()
+        .filter(client::isPresent)
+        .forEach(node -> present.put(node.key(), Standing.VOTER));
+    boolean isHeard =
+        placement.electorate().isHeard(present)
+            || latestClocks().ask(placement, head, false).isPresent();
+    return isHeard
+        && durability(placement)
+            .holds(
+                members.stream()
+                    .filter(node -> !client.hasFailed(node))
+                    .map(BackendNode::voter)
+                    .toList());
+  }
+
+  /// The devices for an object's fragments; empty if this process has no ring for the policy.
+  public Optional<FragmentDevices> fragments(
+      ObjectPath owner, int bodyPolicy, String transactionId) {
+    return rings
+        .bodies(bodyPolicy)
+        .map(
+            ring ->
+                new FragmentDevices(client, ring, hasher.hash(owner), bodyPolicy, transactionId));
+  }
+
+  /// The fewest replicas that a record of this policy has.
+  public int recordReplicas(int policy) {
+    return rings.object(policy).map(ring -> (int) ring.current().replicaCount()).orElse(0);
   }
 
   /// The policy that a request names, or else the default one.

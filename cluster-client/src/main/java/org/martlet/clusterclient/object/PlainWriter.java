@@ -13,14 +13,17 @@ import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.backend.WithoutMajority;
+import org.martlet.clusterclient.quorum.MajorityRule;
 import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.clusterclient.quorum.WriteRules.Conflicts;
 import org.martlet.clusterclient.quorum.WriteRules.Missing;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.runtime.TimestampSource;
@@ -169,9 +172,14 @@ public final class PlainWriter {
     }
 
     private WriteRules rules() {
+      boolean isCoded =
+          change.command() instanceof DeviceCommand.Put put
+              && put.attributes().contains(Attributes.CODED);
       return new WriteRules(
           cluster.durability(placement),
-          cluster.majority(placement, target.policy()),
+          isCoded
+              ? new MajorityRule(placement.electorate(), Consistency.STRONG)
+              : cluster.majority(placement, target.policy()),
           change.isTentative() ? Conflicts.OUTBID : Conflicts.OVERTAKEN,
           switch (done()) {
             case 201 -> Missing.ANSWER;

@@ -22,6 +22,12 @@ public interface Chunk {
 
   void release();
 
+  /// Some of the bytes, at least one, without a copy. The caller owns the result, and still owns
+  /// this chunk.
+  default Chunk slice(int offset, int length) {
+    return length == size() ? retain() : ChunkPiece.of(this, offset, length);
+  }
+
   /// A chunk over an array that the caller no longer changes.
   static Chunk of(byte[] bytes) {
     return of(bytes, 0, bytes.length);

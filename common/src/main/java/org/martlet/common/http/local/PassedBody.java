@@ -182,7 +182,7 @@ final class PassedBody implements Body {
   /// The next part of a chunk that is too large for the receiver.
   private Chunk nextPiece(Chunk of) {
     int size = Math.min(largest, of.size() - taken);
-    Chunk piece = ChunkPiece.of(of, taken, size);
+    Chunk piece = of.slice(taken, size);
     taken += size;
     large = of;
     if (taken == of.size()) {

@@ -28,4 +28,9 @@ record NettyChunk(ByteBuf buffer) implements Chunk {
   public void release() {
     buffer.release();
   }
+
+  @Override
+  public Chunk slice(int offset, int length) {
+    return new NettyChunk(buffer.slice(buffer.readerIndex() + offset, length).retain());
+  }
 }

@@ -11,9 +11,14 @@ final class PooledChunk implements Chunk {
   private final BufferPool pool;
   private final ByteBuf buffer;
   private final int units;
-  private final AtomicInteger owners = new AtomicInteger(1);
+  private final AtomicInteger owners;
 
   PooledChunk(BufferPool pool, ByteBuf buffer, int units) {
+    this(pool, buffer, units, new AtomicInteger(1));
+  }
+
+  private PooledChunk(BufferPool pool, ByteBuf buffer, int units, AtomicInteger owners) {
+    this.owners = owners;
     this.pool = pool;
     this.buffer = buffer;
     this.units = units;
@@ -57,5 +62,11 @@ final class PooledChunk implements Chunk {
       buffer.release();
       pool.giveBack(units);
     }
+  }
+
+  @Override
+  public Chunk slice(int offset, int length) {
+    return new PooledChunk(pool, buffer.slice(buffer.readerIndex() + offset, length), units, owners)
+        .retain();
   }
 }

@@ -328,7 +328,7 @@ public final class UploadBody implements Body {
     }
     @Nullable Chunk content = null;
     if (size > 0) {
-      content = PartOfChunk.of(from, unread.position(), size);
+      content = from.slice(unread.position(), size);
       unchecked = content.retain();
       unread.position(unread.position() + size);
     }

@@ -1,7 +1,6 @@
-package org.martlet.common.http.local;
+package org.martlet.common.http;
 
 import java.nio.ByteBuffer;
-import org.martlet.common.http.Chunk;
 
 /// A part of a larger chunk. The larger one is released with its last part.
 ///
