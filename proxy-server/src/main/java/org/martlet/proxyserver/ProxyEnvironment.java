@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.martlet.clusterclient.fragment.StripeBuffers;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.audit.AuditSearch;
 import org.martlet.common.erasure.Codecs;
@@ -41,6 +42,7 @@ public record ProxyEnvironment(
     String version,
     UnaryOperator<HttpHandler> front) {
   ServiceEnvironment services() {
-    return new ServiceEnvironment(client, clock, timestamps, codecs, meters);
+    return new ServiceEnvironment(
+        client, clock, timestamps, codecs, StripeBuffers.direct(loops), meters);
   }
 }

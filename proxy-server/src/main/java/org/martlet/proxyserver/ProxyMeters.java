@@ -12,6 +12,7 @@ import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.RowMajority;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.WithoutMajority;
+import org.martlet.clusterclient.fragment.FragmentCounts;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -98,7 +99,20 @@ final class ProxyMeters {
     }
   }
 
-  /// @param reads `objects` or `listings`
+  void register(FragmentCounts counts) {
+    for (FragmentCounts.Event event : FragmentCounts.Event.values()) {
+      String[] words = event.name().toLowerCase(Locale.ROOT).split("_", 2);
+      FunctionCounter.builder("martlet.proxy.coded." + words[0] + "s", counts, of -> of.of(event))
+          .description(
+              words[0].equals("read")
+                  ? "reads of erasure-coded bodies: direct, decoded, or failed"
+                  : "uploads for erasure coding: complete, degraded, deferred (replicated for now), or failed")
+          .tag("result", words[1])
+          .register(registry);
+    }
+  }
+
+  /// @param reads `objects`, `fragments` or `listings`
   void register(Hedging hedging, String reads) {
     hedges(hedging, reads, "sent", Hedging::sent);
     hedges(hedging, reads, "denied", Hedging::denied);

@@ -2,6 +2,7 @@ package org.martlet.proxyserver;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import org.martlet.clusterclient.fragment.StripeBuffers;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.runtime.TimestampSource;
@@ -18,4 +19,15 @@ public record ServiceEnvironment(
     InstantSource clock,
     TimestampSource timestamps,
     Codecs codecs,
-    MeterRegistry meters) {}
+    StripeBuffers stripes,
+    MeterRegistry meters) {
+  /// For services that code few bodies.
+  public ServiceEnvironment(
+      HttpClient client,
+      InstantSource clock,
+      TimestampSource timestamps,
+      Codecs codecs,
+      MeterRegistry meters) {
+    this(client, clock, timestamps, codecs, StripeBuffers.HEAP, meters);
+  }
+}

@@ -1,18 +1,27 @@
 package org.martlet.proxyserver;
 
 import com.google.common.base.Ticker;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.martlet.clusterclient.backend.ClusterListings;
 import org.martlet.clusterclient.backend.DeviceFormats;
+import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.fragment.Delays;
+import org.martlet.clusterclient.fragment.FragmentCounts;
+import org.martlet.clusterclient.fragment.FragmentReader;
+import org.martlet.clusterclient.fragment.FragmentTools;
+import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.backfill.Backfill;
 import org.martlet.proxyserver.service.AbandonedUploads;
 import org.martlet.proxyserver.service.ObjectLayers;
@@ -23,11 +32,15 @@ import org.martlet.proxyserver.service.container.BucketNames;
 import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
+import org.martlet.proxyserver.service.container.Finalization;
 import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.hashes.OpenedPages;
 import org.martlet.proxyserver.service.keystore.KeyServices;
+import org.martlet.proxyserver.service.object.BodyPolicies;
+import org.martlet.proxyserver.service.object.Coding;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.object.ObjectConfig;
 import org.martlet.proxyserver.service.scope.FinalizedKeys;
 import org.martlet.proxyserver.service.scope.ScopeKeys;
 import org.martlet.proxyserver.service.usage.OpenPartsCache;
@@ -93,7 +106,14 @@ record Services(
                 config.constraints().maxFileSize(),
                 config.constraints().containerListingLimit(),
                 SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()),
-                keys)
+                keys,
+                coding(
+                    config.objects(),
+                    cluster,
+                    process,
+                    storage,
+                    access,
+                    policyChanges::leftWithRecord))
             .withQuotas(access, cluster.policies(), openParts);
     OpenObjectSearch search =
         new OpenObjectSearch(
@@ -142,6 +162,33 @@ record Services(
         layers.encrypter(),
         most -> own.in(KeyWiring.ACCOUNT, "jobs", most),
         own.clock());
+  }
+
+  private static Coding coding(
+      ObjectConfig config,
+      ProxyClusterView cluster,
+      ServiceEnvironment process,
+      StorageCluster storage,
+      ObjectAccess access,
+      Consumer<ObjectPath> misplaced) {
+    FragmentTools tools =
+        new FragmentTools(
+            process.codecs(),
+            process.stripes(),
+            cluster.servers().erasureTimes(),
+            new FragmentCounts());
+    Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
+    ProxyMeters meters = new ProxyMeters(process.meters());
+    meters.register(tools.counts());
+    meters.register(hedging, "fragments");
+    return new Coding(
+        new BodyPolicies(cluster.policies(), access),
+        new FragmentWriter(storage, tools, process.clock(), new SecureRandom()),
+        new FragmentReader(storage, tools, hedging, Delays.system()),
+        new Finalization(
+            new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
+            Ticker.systemTicker()),
+        misplaced);
   }
 
   private static ScopeKeys finalized(

@@ -237,7 +237,7 @@ public final class FragmentUpload implements AutoCloseable {
   public Optional<CodedBody> finish() throws InterruptedException {
     flush();
     Instant commitBy = writer.clock().instant().plus(writer.tools().times().commitWindow());
-    CodedBody coded = encoder.describe(id, body.policy().index(), body.recordPolicy(), commitBy);
+    CodedBody coded = encoder.describe(id, body, commitBy);
     Headers trailers = FragmentRequests.trailers(coded);
     long endedAt = clock.nanos();
     sinks.forEach(sink -> sink.queue().end(trailers.copy()));

@@ -26,6 +26,7 @@ public record FragmentWriter(
       int recordPolicy,
       StoragePolicy policy,
       long length,
+      boolean isEncrypted,
       String transactionId) {}
 
   /// Prepares an upload, and sends nothing. Empty if the policy has no ring that fits it.

@@ -91,10 +91,18 @@ final class StripeEncoder implements AutoCloseable {
   }
 
   /// Describes all that was flushed.
-  CodedBody describe(BodyId id, int policy, int recordPolicy, Instant commitBy) {
+  CodedBody describe(BodyId id, FragmentWriter.NewBody body, Instant commitBy) {
     List<Integer> crcs = sums.stream().map(sum -> (int) sum.getValue()).toList();
     return new CodedBody(
-        id, policy, recordPolicy, scheme, size, (int) whole.getValue(), crcs, commitBy);
+        id,
+        body.policy().index(),
+        body.recordPolicy(),
+        scheme,
+        size,
+        (int) whole.getValue(),
+        crcs,
+        commitBy,
+        body.isEncrypted());
   }
 
   @Override

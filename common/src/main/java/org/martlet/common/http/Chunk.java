@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 /// - Threads: one at a time.
 public interface Chunk {
   /// The result of [Body#next] after the last byte; empty, and needs no release.
+  @SuppressWarnings("ClassInitializationDeadlock") // nothing else names that class
   Chunk END = new EndChunk();
 
   /// Bytes in this chunk; 0 only for [#END].

@@ -15,6 +15,8 @@ import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.proxyserver.service.object.Coding;
+import org.martlet.proxyserver.service.object.CodingStore;
 import org.martlet.proxyserver.service.object.DefaultEncryption;
 import org.martlet.proxyserver.service.object.Encrypter;
 import org.martlet.proxyserver.service.object.EncryptingStore;
@@ -50,6 +52,7 @@ import org.martlet.proxyserver.service.usage.OpenPartsCache;
 /// @param acls the ACLs of single objects
 /// @param locks the locks of versions
 /// @param encrypter encrypts what is stored
+/// @param coding keeps large bodies as fragments
 /// @param hedging decides when reads ask one more device
 /// @param heap the memory for all requests of the proxy
 public record ObjectLayers(
@@ -62,8 +65,33 @@ public record ObjectLayers(
     ObjectAcls acls,
     RetentionAndLegalHold locks,
     Encrypter encrypter,
+    Coding coding,
     Hedging hedging,
     SharedMemory heap) {
+  /// For a cluster with one replicated policy.
+  public static ObjectLayers over(
+      StorageCluster cluster,
+      ListingPages pages,
+      ObjectAccess access,
+      TimestampSource timestamps,
+      ObjectConfig config,
+      ByteSize maxSize,
+      int listingLimit,
+      SharedMemory heap,
+      ScopeKeys keys) {
+    return over(
+        cluster,
+        pages,
+        access,
+        timestamps,
+        config,
+        maxSize,
+        listingLimit,
+        heap,
+        keys,
+        Coding.none(cluster, access));
+  }
+
   /// @param timestamps the only source of timestamps in this process
   /// @param maxSize the largest body that is stored, inclusive
   /// @param listingLimit entries that one listing of a container has at most
@@ -76,16 +104,17 @@ public record ObjectLayers(
       ByteSize maxSize,
       int listingLimit,
       SharedMemory heap,
-      ScopeKeys keys) {
+      ScopeKeys keys,
+      Coding coding) {
     Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
     ObjectWriter writer = new ObjectWriter(cluster, reader, exclusive, timestamps, config);
     ReplicatedStore replicated = new ReplicatedStore(reader, writer, config, heap);
+    CodingStore coded = new CodingStore(replicated, coding, config, timestamps, heap);
     DefaultEncryption defaults = new DefaultEncryption(access, keys);
     EncryptingStore store =
-        new EncryptingStore(
-            replicated, new Seals(keys, new SecureRandom()), defaults, timestamps, heap);
+        new EncryptingStore(coded, new Seals(keys, new SecureRandom()), defaults, timestamps, heap);
     Intake intake = new Intake(maxSize, Md5Workers.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
@@ -110,7 +139,8 @@ public record ObjectLayers(
         new ObjectTags(registers),
         new ObjectAcls(registers, access),
         new RetentionAndLegalHold(registers, plain, locks),
-        new InPlaceEncrypter(cluster, replicated, store, defaults, intake.hashing(), timestamps),
+        new InPlaceEncrypter(coded, store, defaults, intake.hashing(), timestamps),
+        coding,
         hedging,
         heap);
   }
@@ -129,6 +159,7 @@ public record ObjectLayers(
         acls,
         locks,
         encrypter,
+        coding,
         hedging,
         heap);
   }

@@ -40,6 +40,9 @@ final class ClientContent implements Content, AutoCloseable {
   @Override
   public Optional<byte[]> whole(ByteSize enough) throws InterruptedException {
     BodyPrefix prefix = BodyPrefix.read(source, length, enough);
+    if (prefix.bytes().length > intake.maxSize().bytes()) {
+      throw new SizeFailure(null, prefix.bytes().length, intake.maxSize().bytes());
+    }
     if (prefix.isWhole()) {
       etag = Md5.hex(prefix.bytes());
       return Optional.of(prefix.bytes());

@@ -1,27 +1,19 @@
 package org.martlet.proxyserver.service.object;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.ContentRange;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.RangeRequest;
-import org.martlet.common.http.RangeSelection;
-import org.martlet.common.model.Md5;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.join.RangesSource;
-import org.martlet.proxyserver.service.join.SegmentsBody;
 import org.martlet.proxyserver.service.seal.Encryption;
 import org.martlet.proxyserver.service.seal.Frames;
 import org.martlet.proxyserver.service.seal.SealedHead;
@@ -44,12 +36,6 @@ final class EncryptedRead {
 
   /// Whether the body of the first response has found its reader.
   private boolean isTaken;
-
-  /// Opens a range of the content; empty if the object was replaced meanwhile.
-  @FunctionalInterface
-  private interface Ranges {
-    Optional<Body> open(ByteRange range) throws InterruptedException;
-  }
 
   /// @param stored the response to the first request; this reads or discards its body
   EncryptedRead(BodyStore below, ObjectTarget target, Reading how, Timestamp now, Found stored) {
@@ -108,13 +94,10 @@ final class EncryptedRead {
         how.conditions().equals(Conditions.NONE) ? 200 : how.selection().status(found.head());
     if (status != 200) {
       return Optional.of(
-          without(found, status == 304 ? Found.Result.UNCHANGED : Found.Result.CONDITION_FAILED));
+          RangedRead.without(
+              found, status == 304 ? Found.Result.UNCHANGED : Found.Result.CONDITION_FAILED));
     }
     return how.withBody() ? content(found, head) : Optional.of(found);
-  }
-
-  private static Found without(Found found, Found.Result result) {
-    return found.showing(result, found.attributes().remove("Content-Length"), Body.empty());
   }
 
   private Optional<Found> content(Found found, SealedHead head) throws InterruptedException {
@@ -138,76 +121,11 @@ final class EncryptedRead {
     return select(found, head.size(), range -> decrypt(head, range));
   }
 
-  private Optional<Found> select(Found found, long size, Ranges content)
+  private Optional<Found> select(Found found, long size, RangedRead.Ranges content)
       throws InterruptedException {
-    Headers attributes = found.attributes();
-    return switch (RangeRequest.select(how.range().filter(range -> allowsPart(found)), size)) {
-      case RangeSelection.Whole all ->
-          size == 0
-              ? Optional.of(found)
-              : content
-                  .open(new ByteRange(0, size))
-                  .map(body -> with(found, Found.Result.WHOLE, body));
-      case RangeSelection.Unsatisfiable none -> {
-        attributes.set("Content-Range", "bytes */" + size);
-        yield Optional.of(without(found, Found.Result.BAD_RANGE));
-      }
-      case RangeSelection.Parts parts -> {
-        ByteRange first = parts.ranges().getFirst();
-        Optional<Body> body = content.open(first);
-        if (parts.ranges().size() == 1) {
-          attributes.set("Content-Range", first.contentRange(size));
-        } else if (body.isPresent()) {
-          body = Optional.of(joined(attributes, parts.ranges(), size, body.get(), content));
-        }
-        yield body.map(bytes -> with(found, Found.Result.PART, bytes));
-      }
-    };
-  }
-
-  private static Found with(Found found, Found.Result result, Body body) {
-    return found.showing(result, found.attributes().set("Content-Length", body.length()), body);
-  }
-
-  private boolean allowsPart(Found found) {
-    ObjectHead head = found.head();
-    return how.selection().rangeIgnoredFor().stream().noneMatch(found.attributes()::contains)
-        && how.conditions()
-            .allowPart(head.etag(), head.lastModified(), now.toInstant().getEpochSecond());
-  }
-
-  /// The boundary depends on the stored ETag, which no client knows.
-  ///
-  /// @param first the content of the first range
-  private Body joined(
-      Headers attributes, List<ByteRange> ranges, long size, Body first, Ranges content)
-      throws InterruptedException {
-    String boundary = Md5.hex((target.transactionId() + stored.head().etag()).getBytes(UTF_8));
-    Iterator<Body> opened = List.of(first).iterator();
-    RangesSource source =
-        new RangesSource(
-            ranges,
-            range -> only(from -> opened.hasNext() ? opened.next() : rest(content, range, from)),
-            boundary,
-            attributes.getOr("Content-Type", "application/octet-stream"),
-            size);
-    attributes.set("Content-Type", "multipart/byteranges;boundary=" + boundary);
-    return SegmentsBody.open(source.length(), source);
-  }
-
-  private static SegmentsBody.Source only(SegmentsBody.Part part) {
-    Iterator<SegmentsBody.Part> parts = List.of(part).iterator();
-    return () -> parts.hasNext() ? Optional.of(parts.next()) : Optional.empty();
-  }
-
-  private static Body rest(Ranges content, ByteRange range, long from)
-      throws HttpFault, InterruptedException {
-    if (from == range.length()) {
-      return Body.empty();
-    }
-    return content
-        .open(new ByteRange(range.start() + from, range.end()))
-        .orElseThrow(() -> new HttpFault(HttpFault.Kind.ABORTED, "the object was replaced"));
+    return new RangedRead(
+            RangedRead.rangeOf(how, found, now), target.transactionId() + stored.head().etag())
+        .select(found, size, content);
   }
 
   private Optional<Body> decrypt(SealedHead head, ByteRange range) throws InterruptedException {
@@ -222,7 +140,9 @@ final class EncryptedRead {
       if (stored.isContent()
           && start <= needed.start()
           && needed.end() <= start + stored.body().length()) {
-        return Optional.of(decryption.of(stored.body(), start, range));
+        return stored.begins()
+            ? Optional.of(decryption.of(stored.body(), start, range))
+            : Optional.empty();
       }
       stored.discard();
     }
@@ -238,7 +158,9 @@ final class EncryptedRead {
         Reading.content().with(how.consistency()).withVersion(version).withRange(bytes);
     try {
       Found found = below.read(target, exactly, now, admitted -> {});
-      if (found.result() == Found.Result.PART && first.hasSameBody(found.head())) {
+      if (found.result() == Found.Result.PART
+          && first.hasSameBody(found.head())
+          && found.begins()) {
         return Optional.of(found.body());
       }
       found.discard();

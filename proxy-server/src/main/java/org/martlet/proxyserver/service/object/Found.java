@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service.object;
 
 import org.martlet.clusterclient.backend.UnwantedBody;
+import org.martlet.clusterclient.fragment.FragmentsBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
@@ -84,8 +85,19 @@ public record Found(
     return showing(result, attributes, memory.during(body));
   }
 
+  /// Waits for the devices of a body that [CodingStore] has left unopened.
+  ///
+  /// @return false if too few have it; the object may have been replaced
+  boolean begins() throws InterruptedException {
+    return !(body instanceof FragmentsBody fragments) || fragments.begin();
+  }
+
   /// Discards the body without waiting for it.
   public void discard() {
-    UnwantedBody.discard(body);
+    if (body instanceof FragmentsBody) {
+      body.close();
+    } else {
+      UnwantedBody.discard(body);
+    }
   }
 }

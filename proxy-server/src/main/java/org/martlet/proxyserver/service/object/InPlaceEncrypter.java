@@ -2,7 +2,6 @@ package org.martlet.proxyserver.service.object;
 
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -23,8 +22,7 @@ import org.martlet.proxyserver.service.seal.Encryption;
 /// Reads a version as it is stored, and writes it through the [EncryptingStore] as its next form.
 /// No device commits before the content has shown the MD5 with which it was first written.
 public record InPlaceEncrypter(
-    StorageCluster cluster,
-    ReplicatedStore replicated,
+    CodingStore coded,
     EncryptingStore encrypting,
     DefaultEncryption defaults,
     Md5Workers hashing,
@@ -41,7 +39,7 @@ public record InPlaceEncrypter(
     ObjectTarget target =
         new ObjectTarget(path, container.policy(), TRANSACTION, true, Versioning.NEVER);
     try {
-      Found stored = read(replicated, target, Reading.head().withVersion(version));
+      Found stored = read(coded, target, Reading.head().withVersion(version));
       stored.discard();
       if (isWhollyEncrypted(stored.attributes())) {
         return Result.ENCRYPTED_BEFORE;
@@ -94,7 +92,7 @@ public record InPlaceEncrypter(
               .encrypted(mode(found, bucket))
               .inScopeOf(bucket);
       encrypting
-          .over(replicated.with(RewriteRound.of(cluster, found.head())))
+          .over(coded.rewriting(found.head()).fallingBack())
           .put(target, same, new Paced(content, budget));
     } finally {
       found.body().close();

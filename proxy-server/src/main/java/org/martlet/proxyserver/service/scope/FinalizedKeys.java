@@ -1,7 +1,6 @@
 package org.martlet.proxyserver.service.scope;
 
 import com.google.common.base.Ticker;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -9,35 +8,27 @@ import java.util.function.Supplier;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.proxyserver.service.container.Finalization;
 
-/// Gives keys for writing only when the cluster is ready for encrypted objects: no device that
-/// answers has a disk format below 3.
-///
-/// A cluster that has begun stays ready. A disk that is added later with an older format refuses
-/// its own replicas until replication raises it, and must not stop all writes.
+/// Gives keys for writing only when the cluster is ready for encrypted objects: [Finalization].
 ///
 /// - Threads: any; blocks until the cluster has been found ready.
 public final class FinalizedKeys implements ScopeKeys {
-  /// For so long, a refusal is repeated without asking the devices.
-  private static final Duration REFUSAL = Duration.ofSeconds(1);
-
   private final ScopeKeys keys;
-  private final Supplier<OptionalInt> oldestFormat;
-  private final BooleanSupplier hasBegun;
-  private final Ticker ticker;
-  private volatile boolean isSettled;
-  private boolean isRefused;
-  private long askAgain;
+  private final Finalization finalization;
 
   /// @param oldestFormat empty if no device answers; then each judges a write for itself
   /// @param hasBegun whether the cluster has scope keys
   public FinalizedKeys(
       ScopeKeys keys, Supplier<OptionalInt> oldestFormat, BooleanSupplier hasBegun, Ticker ticker) {
     this.keys = keys;
-    this.oldestFormat = oldestFormat;
-    this.hasBegun = hasBegun;
-    this.ticker = ticker;
-    this.askAgain = ticker.read();
+    this.finalization =
+        new Finalization(
+            () ->
+                hasBegun.getAsBoolean()
+                    ? OptionalInt.of(DeviceIdentity.ENCRYPTION_FORMAT)
+                    : oldestFormat.get(),
+            ticker);
   }
 
   @Override
@@ -52,20 +43,7 @@ public final class FinalizedKeys implements ScopeKeys {
 
   @Override
   public boolean canEncrypt() {
-    return keys.isConfigured() && (isSettled || ask());
-  }
-
-  private synchronized boolean ask() {
-    if (!isSettled && ticker.read() - askAgain >= 0) {
-      OptionalInt format =
-          hasBegun.getAsBoolean()
-              ? OptionalInt.of(DeviceIdentity.ENCRYPTION_FORMAT)
-              : oldestFormat.get();
-      isRefused = format.isPresent() && format.getAsInt() < DeviceIdentity.ENCRYPTION_FORMAT;
-      isSettled = format.isPresent() && !isRefused;
-      askAgain = ticker.read() + REFUSAL.toNanos();
-    }
-    return !isRefused;
+    return keys.isConfigured() && finalization.isDone();
   }
 
   /// @throws Failure `OLD_FORMAT` unless the cluster is ready
