@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.martlet.common.model.Timestamp;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.Words;
@@ -81,14 +82,15 @@ record DeviceReport(String directory, String device, String source, DeviceFacts 
 
   private void objects(Sheet sheet) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("policy", "objects", "bytes", "tombstones"));
+    rows.add(List.of("policy", "objects", "bytes", "tombstones", "fragments"));
     for (DeviceFacts.Policy policy : facts.policies()) {
       rows.add(
           List.of(
               Integer.toString(policy.policy()),
               Words.count(policy.objects()),
               Words.size(policy.bytes()),
-              Words.count(policy.tombstones())));
+              Words.count(policy.tombstones()),
+              Words.count(Objects.requireNonNullElse(policy.fragments(), 0L))));
     }
     sheet.section("Objects").table(rows);
     DeviceFacts.Due due = facts.due();

@@ -187,8 +187,11 @@ final class DeviceMeters {
       content(device, policy, "stored.tombstones", PolicyStatistics::tombstones)
           .description("tombstones of deleted objects")
           .register(registry);
+      content(device, policy, "stored.fragments", PolicyStatistics::fragments)
+          .description("stored fragments of coded bodies")
+          .register(registry);
       content(device, policy, "stored", PolicyStatistics::bytes)
-          .description("bytes in the bodies of stored objects")
+          .description("bytes in stored bodies and fragments")
           .baseUnit("bytes")
           .register(registry);
     }

@@ -92,7 +92,10 @@ public record DeviceFacts(
   public record Blobs(long files, long referenced, long bytes) {}
 
   /// The device's content in one storage policy.
-  public record Policy(int policy, long objects, long bytes, long tombstones) {}
+  ///
+  /// @param fragments null from a release without them
+  public record Policy(
+      int policy, long objects, long bytes, long tombstones, @Nullable Long fragments) {}
 
   /// Listing updates that were not delivered.
   ///

@@ -383,14 +383,13 @@ class FragmentsIT {
   }
 
   @Test
-  void aDeviceOfFormat2RefusesAProxyAndFollowsARepair() throws Exception {
-    Path identity = root.resolve("sda/device.json");
-    Files.writeString(
-        identity, Files.readString(identity).replaceAll("(\"format\"\\s*:\\s*)3", "$12"));
-    restart();
+  void aDeviceOfAnOldFormatRefusesAProxyAndFollowsARepair() throws Exception {
+    node.close();
+    node = new ObjectNode(root.resolve("late"));
+    connect();
     Sample sample = sample(100);
     assertThat(stream(sample, 100, FragmentRequests.trailers(sample.body()))).isEqualTo(501);
-    assertThat(node.store().format()).isEqualTo(2);
+    assertThat(node.store().format()).isEqualTo(1);
     store(sample, HOME);
     assertThat(node.store().format()).isEqualTo(3);
   }

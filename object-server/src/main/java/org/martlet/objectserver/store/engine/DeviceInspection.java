@@ -250,7 +250,8 @@ final class DeviceInspection {
   }
 
   static DeviceFacts.Policy policy(int policy, PolicyCounts counts) {
-    return new DeviceFacts.Policy(policy, counts.objects(), counts.bytes(), counts.tombstones());
+    return new DeviceFacts.Policy(
+        policy, counts.objects(), counts.bytes(), counts.tombstones(), counts.fragments());
   }
 
   /// @param live null if no server has the device open

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.PartitionId;
 import org.martlet.objectserver.index.StateDigest;
 import org.martlet.objectserver.state.Forms;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueMark;
@@ -83,7 +86,14 @@ final class Checks {
         }
         byte[] body = Samples.bodyOf(open, 50_000);
         assertThat(open.size()).isEqualTo(object.clocks().size());
-        if (object.clocks().isLive()
+        Optional<CodedBody> coded = FragmentRecords.body(open.object().record());
+        if (coded.isPresent()) {
+          ListedFragment listed =
+              ListedFragment.of(object.key().hash(), coded.get(), object.key().variant());
+          assertThat(Samples.inline(body).crc32c())
+              .isEqualTo(coded.get().fragmentCrc(object.key().variant()));
+          assertThat(store.fragments(object.key().policy(), listed.name().body())).contains(listed);
+        } else if (object.clocks().isLive()
             && !Forms.isRewriteOf(open.object().record().state().data(), object.clocks().data())) {
           assertThat(Samples.etag(body)).isEqualTo(object.clocks().etag());
         }
@@ -131,7 +141,12 @@ final class Checks {
                       .filter(o -> !Samples.isInFragments(o))
                       .mapToLong(o -> o.clocks().size())
                       .sum(),
-                  objects.size() - live.size()));
+                  objects.size() - live.size(),
+                  fragments,
+                  live.stream()
+                      .filter(o -> o.key().isFragment())
+                      .mapToLong(o -> o.clocks().size())
+                      .sum()));
     }
   }
 

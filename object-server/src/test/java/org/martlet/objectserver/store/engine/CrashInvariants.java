@@ -175,7 +175,7 @@ final class CrashInvariants {
     SortedMap<byte[], byte[]> wanted = new TreeMap<>(meta);
     wanted
         .keySet()
-        .removeIf(key -> key[0] != 'c' && key[0] != 'v' && !(withGoneBytes && key[0] == 'g'));
+        .removeIf(key -> "cvxy".indexOf(key[0]) < 0 && !(withGoneBytes && key[0] == 'g'));
     wanted.values().removeIf(value -> ByteBuffer.wrap(value).equals(ByteBuffer.allocate(24)));
     return text(wanted);
   }

@@ -57,6 +57,10 @@ class EveryCrashPointTest {
           "NPRG", // a note of what was replaced
           "JIPRG", // events of changes that later ones replaced
           "ZRZRG"); // fragments of a body, and of one that it took the place of
+  /// Fragments are written, dropped, found damaged and moved by compaction.
+  private static final List<String> OF_FRAGMENTS =
+      List.of("Zz", "Zf", "Zx", "Zzff", "Zzfx", "ZzRfRGK", "ZOzRGK");
+
   private static final String OTHERS = "PDFRGKCST";
 
   private static final int LENGTH = Integer.getInteger("crash.length", 0);
@@ -83,6 +87,7 @@ class EveryCrashPointTest {
         sequences(history, length, letters)
             .forEach(some -> running.add(workers.submit(() -> explore(some))));
       }
+      OF_FRAGMENTS.forEach(letters -> running.add(workers.submit(() -> explore(letters))));
       try {
         for (Future<?> one : running) {
           one.get();

@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.state.ContentType;
+import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -186,6 +189,19 @@ final class Reference {
       ObjectKey note = record.key().with(Facet.REPLACED, data(old));
       ObjectRecord replaced = new ObjectRecord(note, record.path(), old.record().state());
       held.putIfAbsent(note, new Held(replaced, 0));
+    }
+    Optional<CodedBody> body = old == null ? Optional.empty() : old.record().state().data().coded();
+    if (body.isPresent() && !body.equals(record.state().data().coded())) {
+      ObjectKey note = record.key().with(Facet.REPLACED, body.get().id().moment());
+      ObjectState named =
+          ObjectState.put(
+              data(old),
+              Etag.NONE,
+              0,
+              Samples.headers(Attributes.CODED, body.get().text()),
+              "",
+              HeaderMap.EMPTY);
+      held.putIfAbsent(note, new Held(new ObjectRecord(note, record.path(), named), 0));
     }
     held.put(record.key(), new Held(record, due.mask() | (old == null ? 0 : old.due())));
     return MutationOutcome.Stored.class;

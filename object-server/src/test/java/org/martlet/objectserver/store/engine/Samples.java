@@ -3,10 +3,14 @@ package org.martlet.objectserver.store.engine;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.martlet.common.erasure.BodyId;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
@@ -14,6 +18,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.state.ContentType;
 import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectKey;
@@ -215,7 +220,47 @@ final class Samples {
     return object.key().variant() == ObjectKey.WHOLE && object.clocks().etag().low() == FRAGMENTED;
   }
 
-  /// One fragment of a body.
+  /// A body whose fragments all have these bytes.
+  static CodedBody coded(int n, long ticks, byte[] fragment) {
+    int crc = inline(fragment).crc32c();
+    return new CodedBody(
+        new BodyId(new Timestamp(ticks, 9)),
+        1,
+        key(n).policy(),
+        new Scheme(2, 1),
+        2L * fragment.length,
+        5,
+        List.of(crc, crc, crc),
+        Instant.ofEpochMilli(ticks));
+  }
+
+  /// Inline or in a blob, by its length.
+  static Mutation putFragment(DeviceStore store, int n, CodedBody body, int index, byte[] bytes)
+      throws StoreFault {
+    return new Mutation.Put(
+        FragmentRecords.record(path(n), key(n).hash(), body, index),
+        bytes.length > store.inlineLimit() ? blobIn(store.newBlob(), bytes) : inline(bytes),
+        Precondition.NONE,
+        DueTargets.NONE);
+  }
+
+  static Mutation putCoded(int n, long ticks, CodedBody body) {
+    ObjectState state =
+        ObjectState.put(
+            at(ticks),
+            new Etag(ticks, FRAGMENTED),
+            body.size(),
+            headers(Attributes.CODED, body.text()),
+            "text/plain",
+            HeaderMap.EMPTY);
+    return new Mutation.Put(
+        new ObjectRecord(key(n), path(n), state),
+        NewBody.inFragments(body.size(), body.crc32c()),
+        Precondition.NONE,
+        DueTargets.NONE);
+  }
+
+  /// A fragment as the golden device of format 2 has it. No release wrote such a one.
   static Mutation putFragment(int n, long ticks, int index, byte[] fragment) {
     ObjectRecord own = record(n, ticks, fragment);
     ObjectKey key =
@@ -227,7 +272,7 @@ final class Samples {
         DueTargets.NONE);
   }
 
-  /// The head of a body that is in fragments.
+  /// The same for a record whose body is in fragments.
   static Mutation putHead(int n, long ticks) {
     ObjectRecord usual = record(n, ticks, new byte[0]);
     ObjectState state =

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.PowerSwitch;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
@@ -59,7 +62,10 @@ import org.martlet.objectserver.store.StoreFault;
 /// | `J` | put A, and leave an event |
 /// | `I` | delete A, and leave an event where it was there |
 /// | `Y` | set tags of A |
-/// | `Z` | put a fragment of A, then the head that makes it count |
+/// | `Z` | put a fragment of A, then the coded record that names it |
+/// | `z` | put a fragment of A as a blob, which no record names |
+/// | `f` | drop the oldest fragment |
+/// | `x` | read wrong bytes of the oldest fragment |
 /// | `E` | a put of C whose sync fails (EIO) and drops what was written; restart the process |
 final class SteppedDevice implements AutoCloseable {
   static final String LETTERS = "PLODFXWQRGKCSTE";
@@ -138,6 +144,7 @@ final class SteppedDevice implements AutoCloseable {
       case 'O' -> a.isPresent() && a.get().record().state().isLive();
       case 'F', 'X' -> a.isPresent();
       case 'G' -> fillers > 0;
+      case 'f', 'x' -> known.all().keySet().stream().anyMatch(ObjectKey::isFragment);
       case 'U' -> !versions().isEmpty();
       case 'H' -> versions().size() > 1;
       case 'A' -> known.all().keySet().stream().anyMatch(key -> key.facet().isQueued());
@@ -155,7 +162,7 @@ final class SteppedDevice implements AutoCloseable {
       case 'O' -> submit(postOfManySectors());
       case 'D' -> submit(Samples.delete(2, ticks));
       case 'F' -> submit(forget());
-      case 'X' -> quarantine();
+      case 'X' -> quarantine(A);
       case 'W' -> putTwo();
       case 'Q' -> submit(Samples.put(3, ticks, Samples.body(ticks, 100), DueTargets.of(0, 2)));
       case 'R' -> submit(Samples.put(FILLERS + fillers++, ticks, Samples.body(ticks, 2000)));
@@ -190,20 +197,35 @@ final class SteppedDevice implements AutoCloseable {
         submit(Samples.withEvent(2, ticks, put));
       }
       case 'I' -> submit(Samples.withEvent(2, ticks, Samples.delete(2, ticks)));
-      case 'A' -> {
-        IndexedObject note = store.queue(0, 1).getFirst();
-        submit(new Mutation.Forget(note.key(), Mutation.Forget.Reason.DROPPED, note.sequence()));
-      }
+      case 'A' -> drop(key -> key.facet().isQueued());
       case 'Y' -> {
         Timestamp data = known.get(A).orElseThrow().record().state().data().timestamp();
         submit(Samples.tags(A, data, ticks));
       }
-      case 'Z' -> {
-        submit(Samples.putFragment(2, ticks, 3, Samples.body(ticks, 200)));
-        submit(Samples.putHead(2, ticks));
+      case 'Z', 'z' -> {
+        byte[] bytes = Samples.body(ticks, letter == 'Z' ? 200 : 2200);
+        CodedBody body = Samples.coded(2, ticks, bytes);
+        submit(Samples.putFragment(store, 2, body, 1, bytes));
+        if (letter == 'Z') {
+          submit(Samples.putCoded(2, ticks, body));
+        }
       }
+      case 'f' -> drop(ObjectKey::isFragment);
+      case 'x' -> quarantine(oldest(ObjectKey::isFragment).key());
       default -> throw new IllegalArgumentException("no operation: " + letter);
     }
+  }
+
+  private IndexedObject oldest(Predicate<ObjectKey> wanted) throws StoreFault {
+    return Everything.of(store).stream()
+        .filter(one -> wanted.test(one.key()))
+        .min(Comparator.comparingLong(IndexedObject::sequence))
+        .orElseThrow();
+  }
+
+  private void drop(Predicate<ObjectKey> wanted) throws StoreFault {
+    IndexedObject oldest = oldest(wanted);
+    submit(new Mutation.Forget(oldest.key(), Mutation.Forget.Reason.DROPPED, oldest.sequence()));
   }
 
   /// The versions of A that are not removed, newest first.
@@ -279,13 +301,13 @@ final class SteppedDevice implements AutoCloseable {
     return new Mutation.Forget(A, reason, a.sequence());
   }
 
-  private void quarantine() {
+  private void quarantine(ObjectKey key) {
     Reference after = known.copy();
-    after.set(A, Optional.empty());
+    after.set(key, Optional.empty());
     answer = new CompletableFuture<>();
     next = List.of(after);
     machine.faults.inject(DiskOperation.READ, Fault.WRONG_BYTES);
-    assertThatThrownBy(() -> store.open(A).orElseThrow().close())
+    assertThatThrownBy(() -> store.open(key).orElseThrow().close())
         .isInstanceOf(StoreFault.Damaged.class);
     known = after;
     next = List.of();
