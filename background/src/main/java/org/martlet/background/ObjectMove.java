@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.Deletion;
 import org.martlet.background.backend.ObjectReader;
 import org.martlet.background.backend.ObjectView;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -77,8 +81,10 @@ final class ObjectMove {
   private final Backends backends;
   private final ObjectReader reader;
   private final Deletion deletion;
+  private final CodedBodies coded;
 
-  ObjectMove(Backends backends) {
+  ObjectMove(Backends backends, CodedBodies coded) {
+    this.coded = coded;
     this.backends = backends;
     this.reader = new ObjectReader(backends);
     this.deletion = new Deletion(backends);
@@ -304,15 +310,27 @@ final class ObjectMove {
           new DeviceCommand.Put(
               Versioning.NEVER,
               Optional.of(route.version),
-              head.attributes(),
+              head.attributes().copy().remove(Attributes.CODED),
               Register.in(head.attributes()),
               checksums(head, copy.device()),
               Optional.empty());
-      Reply reply = backends.change(device, route.to, unlisted(put, at), read.body());
+      Reply reply = backends.change(device, route.to, unlisted(put, at), bytes(read, route));
       boolean isThere = reply.isSuccess() || isConflictWith(reply, at);
       return isThere && (!head.metadata().isAfter(at) || post(head, route, device));
     } finally {
       read.body().close();
+    }
+  }
+
+  /// Fragments belong to the record in the wrong policy, and go with it. So the copy gets the
+  // bytes.
+  private Body bytes(Response read, Route route) throws ReplicaFault {
+    try {
+      Optional<CodedBody> body = CodedBody.in(read.headers());
+      return body.isEmpty() ? read.body() : coded.open(route.from.path(), body.get());
+    } catch (HttpFault | IllegalArgumentException e) {
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE, route.from.path() + ": " + e.getMessage(), e);
     }
   }
 

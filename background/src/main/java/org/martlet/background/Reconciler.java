@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Reply;
 import org.martlet.background.backend.Workers;
@@ -40,11 +41,12 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
   public Reconciler(
       ReconcilerConfig config,
       Backends backends,
+      CodedBodies coded,
       Iterable<LocalDevice<MisplacedSource>> devices,
       InstantSource clock) {
     super("reconciler", config.interval(), devices, clock);
     this.backends = backends;
-    this.move = new ObjectMove(backends);
+    this.move = new ObjectMove(backends, coded);
     this.workers = new Workers(config.concurrency());
   }
 

@@ -3,16 +3,24 @@ package org.martlet.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.background.backend.CodedBodies;
+import org.martlet.common.erasure.BodyId;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.LockableVersion;
@@ -29,6 +37,10 @@ class ReconcilerTest {
   private FakeCluster cluster;
   private FakeListings listings;
   private int settled;
+  private CodedBodies fragments =
+      (owner, body) -> {
+        throw new HttpFault(HttpFault.Kind.CONNECT, "too few fragments");
+      };
 
   /// The policy of the container.
   private int own = RIGHT;
@@ -48,6 +60,7 @@ class ReconcilerTest {
     return new Reconciler(
         new ReconcilerConfig(Duration.ofMinutes(1), 1),
         cluster.backends(listings),
+        fragments,
         List.of(cluster.local(device, new Source())),
         new FakeClock(9_000));
   }
@@ -476,5 +489,33 @@ class ReconcilerTest {
         OBJECT, new ListingRow("o", ahead, ahead, ahead, false, 7, "e", "text/plain", WRONG));
     on(0).pass();
     assertThat(changes()).isZero();
+  }
+
+  @Test
+  void aCodedObjectMovesWithItsBytesAndStaysWhileTheyCannotBeRead() {
+    cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
+    byte[] content = cluster.on(0, WRONG, OBJECT).body;
+    CodedBody coded =
+        new CodedBody(
+            new BodyId(MOVED),
+            WRONG,
+            WRONG,
+            new Scheme(2, 1),
+            content.length,
+            0,
+            List.of(1, 2, 3),
+            Instant.EPOCH);
+    for (int device : PRIMARIES) {
+      cluster.on(device, WRONG, OBJECT).headers.put(Attributes.CODED, coded.text());
+      cluster.on(device, WRONG, OBJECT).body = new byte[0];
+    }
+    on(0).pass();
+    assertThat(changes()).isZero();
+
+    fragments = (owner, body) -> Body.of(content);
+    on(0).pass();
+
+    assertMoved();
+    assertThat(right(0).headers).doesNotContainKey(Attributes.CODED);
   }
 }

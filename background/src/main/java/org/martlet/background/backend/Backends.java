@@ -10,9 +10,12 @@ import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.MissedCopies;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.fragment.FragmentReader;
+import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
@@ -26,6 +29,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
@@ -60,6 +64,12 @@ public final class Backends {
         new HttpTransport(wire),
         view.client(wire.client(), config, limiter, ignored, clock),
         wire.budget());
+  }
+
+  /// Reads them from this cluster. Whoever sends them on pays for their bytes.
+  public CodedBodies codedBodies(Codecs codecs, ErasureTimes times) {
+    FragmentReader reader = new FragmentReader(cluster, codecs, times);
+    return (owner, body) -> reader.open(owner, body, new ByteRange(0, body.size()), "service-read");
   }
 
   /// The indexes of all storage policies.
@@ -122,7 +132,7 @@ public final class Backends {
     return reply.head();
   }
 
-  /// The same with the body, which the caller reads or closes.
+  /// The same with the body, which the caller reads or closes. That of a coded record is empty.
   public Response get(RingDevice device, Place object) throws ReplicaFault {
     return open(device, object, "GET", "", selection(object), Body.empty());
   }
@@ -137,7 +147,8 @@ public final class Backends {
     Headers headers =
         ofPolicy(object.policy())
             .set(BackendHeaders.OPEN_EXPIRED, "true")
-            .set(BackendHeaders.KNOWS_ENCRYPTION, "true");
+            .set(BackendHeaders.KNOWS_ENCRYPTION, "true")
+            .set(BackendHeaders.KNOWS_FRAGMENTS, "true");
     object
         .version()
         .ifPresent(version -> headers.set(BackendHeaders.OBJECT_VERSION, version.toString()));

@@ -24,6 +24,7 @@ import org.martlet.background.Service;
 import org.martlet.background.ServiceLoops;
 import org.martlet.background.ServiceStatus;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.ContainerEventNotes;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.event.EventServices;
@@ -302,7 +303,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       if (containers != null) {
         Iterable<LocalDevice<MisplacedSource>> devices =
             devices(containers, HttpMisplacedSource::new);
-        made.add(new Reconciler(config.reconciler(), backends, devices, runtime.clock()));
+        CodedBodies coded = backends.codedBodies(runtime.codecs(), cluster.erasureTimes());
+        made.add(new Reconciler(config.reconciler(), backends, coded, devices, runtime.clock()));
         Iterable<LocalDevice<ClearedContainers>> cleared =
             devices(containers, HttpClearedContainers::new);
         made.add(new SegmentRemover(config.segments(), backends, cleared, runtime.clock()));
