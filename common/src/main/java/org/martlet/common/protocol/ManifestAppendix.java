@@ -3,6 +3,7 @@ package org.martlet.common.protocol;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
@@ -63,6 +64,18 @@ public final class ManifestAppendix {
     list.writeEndArray().close();
     bytes.writeBytes(ByteBuffer.allocate(FOOTER_BYTES).putInt(bytes.size()).putInt(MAGIC).array());
     return bytes.toByteArray();
+  }
+
+  /// The list at the end of a stored body.
+  ///
+  /// @throws IOException if it does not end with an appendix
+  public static byte[] listIn(byte[] stored) throws IOException {
+    int end = Math.max(0, stored.length - FOOTER_BYTES);
+    int length = listLength(Arrays.copyOfRange(stored, end, stored.length));
+    if (length > end) {
+      throw new IOException("the names of the segments are longer than the manifest");
+    }
+    return Arrays.copyOfRange(stored, end - length, end);
   }
 
   /// The length of the list before a footer.

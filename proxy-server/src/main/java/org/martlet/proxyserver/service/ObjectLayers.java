@@ -21,7 +21,9 @@ import org.martlet.proxyserver.service.object.DefaultEncryption;
 import org.martlet.proxyserver.service.object.Encrypter;
 import org.martlet.proxyserver.service.object.EncryptingStore;
 import org.martlet.proxyserver.service.object.InPlaceEncrypter;
+import org.martlet.proxyserver.service.object.InPlaceMover;
 import org.martlet.proxyserver.service.object.Intake;
+import org.martlet.proxyserver.service.object.Mover;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.ObjectAcls;
 import org.martlet.proxyserver.service.object.ObjectConfig;
@@ -52,6 +54,7 @@ import org.martlet.proxyserver.service.usage.OpenPartsCache;
 /// @param acls the ACLs of single objects
 /// @param locks the locks of versions
 /// @param encrypter encrypts what is stored
+/// @param mover moves what is stored between policies
 /// @param coding keeps large bodies as fragments
 /// @param hedging decides when reads ask one more device
 /// @param heap the memory for all requests of the proxy
@@ -65,6 +68,7 @@ public record ObjectLayers(
     ObjectAcls acls,
     RetentionAndLegalHold locks,
     Encrypter encrypter,
+    Mover mover,
     Coding coding,
     Hedging hedging,
     SharedMemory heap) {
@@ -140,6 +144,7 @@ public record ObjectLayers(
         new ObjectAcls(registers, access),
         new RetentionAndLegalHold(registers, plain, locks),
         new InPlaceEncrypter(coded, store, defaults, intake.hashing(), timestamps),
+        new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         coding,
         hedging,
         heap);
@@ -159,6 +164,7 @@ public record ObjectLayers(
         acls,
         locks,
         encrypter,
+        mover,
         coding,
         hedging,
         heap);

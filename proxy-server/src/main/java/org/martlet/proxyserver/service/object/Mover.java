@@ -17,7 +17,7 @@ public interface Mover {
   enum Result {
     MOVED,
     IN_PLACE,
-    /// Too few devices can take fragments now. The version is unchanged.
+    /// Too few devices can take fragments now. What has not moved yet stays where it is.
     DEVICES_AWAY,
     /// The version is gone, or has another body than the one that was meant.
     MISSING
