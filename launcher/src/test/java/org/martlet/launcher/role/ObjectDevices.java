@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.BackendNode;
@@ -33,6 +35,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -58,6 +61,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -96,6 +100,9 @@ final class ObjectDevices implements AutoCloseable {
   /// What happens once between a device's next answer and its arrival.
   final Map<Integer, Callable<?>> afterAnswer = new ConcurrentHashMap<>();
 
+  /// What becomes of the responses to GETs of whole objects, which then have no sums of blocks.
+  volatile Optional<UnaryOperator<Response>> onItsWay = Optional.empty();
+
   private final BackendSignature signature =
       BackendSignature.with("a secret of a cluster".getBytes(StandardCharsets.UTF_8), CLOCK);
   private final EventLoops loops = TestLoops.start(2);
@@ -118,7 +125,7 @@ final class ObjectDevices implements AutoCloseable {
             RejoinRule.DEFAULT,
             new ObjectClusterView(
                 HASHER,
-                StoragePolicies.single(Consistency.STRONG),
+                policies(Consistency.STRONG),
                 signature,
                 container -> List.of(listings()),
                 new Roles()),
@@ -133,6 +140,17 @@ final class ObjectDevices implements AutoCloseable {
     stores.forEach(server.devices()::serve);
     http = HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), loops, this::handle);
     reset();
+  }
+
+  /// Records are in policy 0. Bodies of the class `COLD` are coded, those of `WARM` whole copies.
+  static StoragePolicies policies(Consistency consistency) {
+    return new StoragePolicies(
+        List.of(
+            StoragePolicies.single(consistency).byDefault(),
+            new StoragePolicy(1, "cold", false, false)
+                .withErasure(new Scheme(2, 1))
+                .withStorageClass("COLD"),
+            new StoragePolicy(2, "warm", false, false).withStorageClass("WARM")));
   }
 
   private DeviceStore open(Path device) throws IOException {
@@ -183,6 +201,14 @@ final class ObjectDevices implements AutoCloseable {
     if (path[2].equals("replication")) {
       replication.add(exchange.request().method() + " " + path[3]);
     }
+    Optional<UnaryOperator<Response>> change = onItsWay;
+    if (change.isPresent()
+        && exchange.request().method().equals("GET")
+        && path[2].matches("[0-9]+")
+        && !exchange.request().headers().contains("Range")) {
+      exchange.request().headers().remove(BackendHeaders.VERIFIES);
+      return server.handle(exchange).thenApplyAsync(change.get(), Thread::startVirtualThread);
+    }
     Callable<?> after = afterAnswer.remove(device);
     return after == null
         ? server.handle(exchange).thenApply(ObjectDevices::withoutRow)
@@ -208,6 +234,7 @@ final class ObjectDevices implements AutoCloseable {
     replication.clear();
     hints.clear();
     afterAnswer.clear();
+    onItsWay = Optional.empty();
     place(0, 1, 2);
   }
 
@@ -251,8 +278,8 @@ final class ObjectDevices implements AutoCloseable {
   /// The client of a proxy that has just started. It waits for every device.
   StorageCluster proxy(Consistency consistency) {
     return new ClusterView(
-            new ClusterRings(rings, rings, Map.of(0, rings)),
-            StoragePolicies.single(consistency),
+            new ClusterRings(rings, rings, Map.of(0, rings, 1, rings, 2, rings), Map.of(1, rings)),
+            policies(consistency),
             HASHER,
             signature,
             Duration.ofDays(7))
