@@ -84,6 +84,7 @@ public final class InventoryReports implements AutoCloseable {
   @Override
   public void close() {
     services.encryption().ifPresent(KeyServices::close);
+    services.closeJobs();
     hints.close();
   }
 }

@@ -131,12 +131,12 @@ public final class ProxyServer implements AutoCloseable {
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
       services.encryption().ifPresent(KeyServices::startWatching);
-      services.encryption().ifPresent(keys -> services.backfill().resume());
+      services.resumeJobs(storage);
       return new ProxyServer(
           ports,
           requests,
           List.of(
-              services.backfill()::close,
+              services::closeJobs,
               InventoryReports.publishCoverage(services),
               hints::close,
               previousRings::close),

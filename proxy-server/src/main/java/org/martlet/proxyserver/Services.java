@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.martlet.clusterclient.backend.ClusterListings;
@@ -23,6 +24,7 @@ import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.backfill.Backfill;
+import org.martlet.proxyserver.backfill.BucketMoves;
 import org.martlet.proxyserver.service.AbandonedUploads;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.OpenObjectSearch;
@@ -33,7 +35,6 @@ import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.CurrentListings;
 import org.martlet.proxyserver.service.container.Finalization;
-import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.hashes.OpenedPages;
 import org.martlet.proxyserver.service.keystore.KeyServices;
@@ -60,7 +61,7 @@ record Services(
     BucketNames names,
     OwnObjects own,
     Backfill backfill,
-    PolicyChanges policyChanges,
+    BucketMoves policyChanges,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
     Set<String> eventReceivers) {
@@ -82,7 +83,12 @@ record Services(
             Thread::sleep);
     CachedInfo cache = config.cache().over(leased);
     ListingServers listingServers = new CurrentListings(leased, cache);
-    PolicyChanges policyChanges = PolicyChanges.NONE;
+    CompletableFuture<OwnObjects> ownLater = new CompletableFuture<>();
+    BucketMoves policyChanges =
+        new BucketMoves(
+            most -> ownLater.join().in(BucketMoves.ACCOUNT, "jobs", most),
+            cluster.policies(),
+            process.clock());
     Accounts accounts =
         new Accounts(
             listingServers,
@@ -137,6 +143,7 @@ record Services(
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
     OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock());
+    ownLater.complete(own);
     return new Services(
         cache,
         accounts,
@@ -152,6 +159,17 @@ record Services(
         keys,
         encryption,
         cluster.eventReceivers());
+  }
+
+  /// Has a proxy take part in the jobs that rewrite stored objects.
+  void resumeJobs(StorageCluster storage) {
+    encryption.ifPresent(any -> backfill.resume());
+    policyChanges.resume(storage, cache, layers.mover());
+  }
+
+  void closeJobs() {
+    backfill.close();
+    policyChanges.close();
   }
 
   private static Backfill backfill(

@@ -31,7 +31,8 @@ record MoveTask(
     int before = bodyPolicy.applyAsInt(bucket);
     Mover.Result result = mover.settle(entry.path(), entry.version(), budget);
     if (result == Mover.Result.DEVICES_AWAY) {
-      throw new Run.Pause("Too few devices can take fragments. See 'martlet status'.");
+      throw new Run.Pause(
+          "Too few devices can take fragments, or they are not finalized. See 'martlet status'.");
     }
     // The change was reversed meanwhile, and another proxy's walk may have passed this version.
     if (result == Mover.Result.MOVED && bodyPolicy.applyAsInt(bucket) != before) {

@@ -135,7 +135,10 @@ class BucketMovesTest {
     assertThat(node.progress(BUCKET))
         .contains(
             new PolicyChanges.Status(
-                3, 2, 0, "Too few devices can take fragments. See 'martlet status'."));
+                3,
+                2,
+                0,
+                "Too few devices can take fragments, or they are not finalized. See 'martlet status'."));
 
     first.close();
     cluster.away = "";

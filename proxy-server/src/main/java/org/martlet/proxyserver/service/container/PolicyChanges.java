@@ -9,21 +9,6 @@ import org.martlet.common.model.ObjectPath;
 /// - Errors: a [Failure] if too few servers answer.
 /// - Threads: any.
 public interface PolicyChanges {
-  /// For services without that work.
-  PolicyChanges NONE =
-      new PolicyChanges() {
-        @Override
-        public void begin(ObjectPath bucket) {}
-
-        @Override
-        public void leftWithRecord(ObjectPath object) {}
-
-        @Override
-        public Optional<Status> progress(ObjectPath bucket) {
-          return Optional.empty();
-        }
-      };
-
   /// How far the work is, in versions and parts.
   ///
   /// @param left 0 while they are still being counted
