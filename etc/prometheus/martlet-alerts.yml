@@ -244,6 +244,39 @@ groups:
           description: "No primary has a good replica of an object that was found damaged. The log names it. Look for one on devices that are switched off, and in backups."
           runbook_url: docs/run/alerts.md#martletdatalost
 
+      - alert: MartletBodiesUnreadable
+        expr: |
+          sum by (space) (martlet_replication_bodies{state="unreadable"}) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Bodies in {{ $labels.space }} cannot be read"
+          description: "{{ $value }} bodies have fewer fragments online than they need. Bring back the disks and machines that are away, and erase none of them."
+          runbook_url: docs/run/alerts.md#martletbodiesunreadable
+
+      - alert: MartletBodiesAtRisk
+        expr: |
+          sum by (space) (martlet_replication_bodies{state="critical"}) > 0
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Bodies in {{ $labels.space }} have no fragment to spare"
+          description: "{{ $value }} bodies would be lost with one more disk. Stop no machine, and bring back or replace what has failed."
+          runbook_url: docs/run/alerts.md#martletbodiesatrisk
+
+      - alert: MartletBodiesDegraded
+        expr: |
+          sum by (space) (martlet_replication_bodies{state="degraded"}) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Bodies in {{ $labels.space }} lack fragments"
+          description: "{{ $value }} bodies have lacked fragments for an hour. `martlet status` shows how far repair is, and what a further failure would cost."
+          runbook_url: docs/run/alerts.md#martletbodiesdegraded
+
       - alert: MartletHandoffsHeld
         expr: |
           max_over_time(martlet_replication_handoffs_held[5m]) > 0

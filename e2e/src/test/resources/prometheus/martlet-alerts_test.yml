@@ -493,6 +493,66 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: []
+  - name: MartletBodiesUnreadable fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="unreadable"}'
+        values: '2x10'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesUnreadable"}'
+            value: 1
+  - name: MartletBodiesUnreadable is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="unreadable"}'
+        values: '0x7 2x10'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: MartletBodiesAtRisk fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="critical"}'
+        values: '2x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesAtRisk"}'
+            value: 1
+  - name: MartletBodiesAtRisk is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="critical"}'
+        values: '0x7 2x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+  - name: MartletBodiesDegraded fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="degraded"}'
+        values: '2x65'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesDegraded"}'
+            value: 1
+  - name: MartletBodiesDegraded is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="degraded"}'
+        values: '0x7 2x65'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
   - name: MartletHandoffsHeld fires
     interval: 1m
     input_series:
