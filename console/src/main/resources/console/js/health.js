@@ -1,6 +1,7 @@
 // Shows whether the cluster is well: first the problems, then the disks.
 import { html } from './html.js';
 import { Lately } from './lately.js';
+import { ErasureCoding } from './machines/erasure.js';
 import { stateOf, works } from './machines/model.js';
 import { linkTo } from './machines/parts.js';
 import { Problems } from './machines/problems.js';
@@ -82,9 +83,10 @@ function Replication({ replication, repairs, outbox, copies, remaining, devices 
     ${waiting.length > 0 && html`<dt>Waits for</dt><dd>${absent || waiting.slice(0, REASONS).join('; ') + (waiting.length > REASONS ? `; and ${waiting.length - REASONS} more` : '')}</dd>`}</dl></section>`;
 }
 
-function Space({ capacity }) {
+function Space({ capacity, erasure }) {
+  const overhead = ({ policy, replicas }) => erasure.filter(one => one.policy === policy).map(one => one.total / one.needed)[0] ?? replicas;
   return html`<dl class="stats">${capacity.policies.map(policy => { const free = policy.usable_bytes === null ? null : size(policy.usable_bytes); return html`
-      <div><dt>Space for clients${capacity.policies.length > 1 ? `, ${policy.name}` : ''}</dt><dd>${free ? html`${free.n} ${free.unit} <small>left</small>` : html`at most ${sizeText(capacity.free_bytes / policy.replicas)} <small>on the disks that answer</small>`}</dd></div>
+      <div><dt>Space for clients${capacity.policies.length > 1 ? `, ${policy.name}` : ''}</dt><dd>${free ? html`${free.n} ${free.unit} <small>left</small>` : html`at most ${sizeText(capacity.free_bytes / overhead(policy))} <small>on the disks that answer</small>`}</dd></div>
       <div><dt>Stored${capacity.policies.length > 1 ? `, ${policy.name}` : ''}</dt><dd>${sizeText(policy.stored_bytes)} <small>in ${count(policy.objects, 'object')}</small></dd></div>`; })}
     <div><dt>Disks together</dt><dd>${sizeText(capacity.used_bytes)} <small>of ${sizeText(capacity.raw_bytes)} in use</small></dd></div></dl>`;
 }
@@ -93,8 +95,8 @@ export function Health({ status, fault }) {
   if (!status) return html`<div class="say"><h1>${fault ? 'The state of the cluster is not known.' : 'Asking all servers'}</h1>${fault && html`<pre class="wrong" role="alert">${fault}</pre>`}</div>`;
   const { devices, nodes, copies } = status;
   return html`<div class="say"><h1>${fault ? 'The state of the cluster is not known.' : `${sentence(status)} ${copies.now}`.replaceAll(' %', '\u00a0%')}</h1>
-      ${!fault && html`<p>${copies.later}</p>`}
+      ${!fault && html`<p>${[copies.later, ...status.erasure.map(policy => policy.text)].join(' ').trim()}</p>`}
       <p>${fault ? html`The information below is from ${when(new Date(status.time))}. ${fault}` : `${count(nodes.length, 'server')} and ${count(devices.length, 'disk')}, checked at ${new Date(status.time).toLocaleTimeString()}`}</p></div>
     <${Problems} status=${status} />
-    <div class="halves"><${Disks} devices=${devices} /><${Replication} ...${status} /></div><${Space} capacity=${status.capacity} /><${Lately} /><${Table} devices=${devices} />`;
+    <div class="halves"><${Disks} devices=${devices} /><${Replication} ...${status} /></div><${ErasureCoding} policies=${status.erasure} /><${Space} ...${status} /><${Lately} /><${Table} devices=${devices} />`;
 }

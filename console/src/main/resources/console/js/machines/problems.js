@@ -7,6 +7,7 @@ import { Terminal } from '../terminal.js';
 import { shown } from '../words.js';
 import { failureOf, hostOf, machinesOf } from './model.js';
 import { capital, linkTo } from './parts.js';
+import { whatIsAway } from './status.js';
 
 /**
  * @import {Status, Warning} from './status.js'
@@ -40,12 +41,12 @@ function Problem({ warning, machines, status }) {
   const disk = machine?.disks.find(one => isAbout(warning, machine, one));
   const line = command ?? warning.local_command, [name, href] = wayOn(warning, machine, disk) ?? [];
   const hasFailed = machine && disk && failureOf(disk) && level === 'CRITICAL' && warning.local_command;
-  const isCovered = status.copies.policies.every(policy => policy.online[0] === 0);
+  const away = whatIsAway(status);
   return html`<li><span class=${'level ' + style}><${Icon} name=${icon} />${capital(style)}</span>
     <div>${hasFailed ? html`<h2>${shown(`Disk ${disk.name} of ${machine.name} is out of service`)}</h2>
         <p>${shown(problem)}.</p>
-        <p>${isCovered ? 'Its data has one replica less until you replace it, bring it back or remove it.'
-          : 'Some objects have no replica online. Keep this disk, and try to bring it back.'}</p>`
+        <p>${!away ? 'Its data has one replica less until you replace it, bring it back or remove it.'
+          : `${away} Keep this disk, and try to bring it back.`}</p>`
       : html`<h2>${shown(`${about}: ${problem}`)}</h2>${advice !== command && html`<p>${advice}</p>`}
         ${line && html`<${Terminal} lines=${[line]} />`}`}</div>
     ${href && href !== location.hash && html`<a class="button" href=${href}>${name}</a>`}

@@ -8,6 +8,7 @@ import { bayOf, nameOf } from './model.js';
 import { Awaited, command, Facts, linkTo, Say, Steps } from './parts.js';
 import { duration } from './plan.js';
 import { shareOf, useRings } from './ring-plans.js';
+import { whatIsAway } from './status.js';
 
 /** @typedef {Required<import('./model.js').Subject>} Subject */
 
@@ -35,8 +36,8 @@ function Cost({ cluster: { status }, machine, disk }) {
 function Exchange(subject) {
   const { cluster, machine, disk } = subject, place = bayOf(subject)?.directory || 'DIRECTORY', path = quoted(place);
   const replace = command(cluster, 'disk', 'replace', disk.name), close = command(cluster, 'disk', 'close', disk.name);
-  return html`${cluster.status.copies.policies.some(policy => policy.online[0] > 0) && html`<p class="wrong">
-      Some objects have no replica online. Keep the old disk: it may have the only one.</p>`}
+  return html`${whatIsAway(cluster.status) && html`<p class="wrong">
+      ${whatIsAway(cluster.status)} Keep the old disk: they may be lost without it.</p>`}
     ${cluster.installation === 'TRIAL' ? html`<p>The disks of martlet up are directories. Where it runs:</p>
         <${Terminal} lines=${[close, `[ ! -e ${path} ] || mv ${path} "$(mktemp -d)"`, `mkdir ${path}`, replace]} />`
       : html`<p>As root on ${machine.name}, let go of the old disk:</p>

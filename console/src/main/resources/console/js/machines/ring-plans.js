@@ -45,9 +45,13 @@ export const reweighted = (rings, weightOf) => Promise.all(rings.flatMap(({ ring
 export const diskKey = (status, { node, device }) => `${machineAt(status, node)}/${device}`;
 
 /** Only the servers of objects tell how much they store. @type {(plan: RingPlan, status: Status) => number} */
-function partitionBytes({ ring, partitions }, { capacity }) {
-  const policy = capacity.policies.find(one => ring === (one.policy ? `object-${one.policy}` : 'object'));
-  return (policy?.stored_bytes ?? 0) / partitions;
+function partitionBytes({ ring, partitions }, { capacity, erasure }) {
+  const [, kind, index = '0'] = /^(object|fragments)(?:-(\d+))?$/.exec(ring) ?? [];
+  const policy = capacity.policies.find(one => kind && one.policy === +index);
+  const coded = erasure.find(one => one.scheme && one.policy === +index);
+  if (!policy || !coded) return (policy?.stored_bytes ?? 0) / partitions;
+  const bytes = kind === 'object' ? policy.stored_bytes - policy.coded_bytes : policy.coded_bytes / coded.needed;
+  return bytes / partitions;
 }
 
 /** @type {(plans: RingPlan[], part: (plan: RingPlan) => number) => number} */

@@ -14,6 +14,10 @@ import { useLoaded } from '../page/loaded.js';
  *   uptime_seconds: number | null}} Server
  * @typedef {{level: 'CRITICAL' | 'WARNING' | 'NOTE', about: string, problem: string, advice: string,
  *   command: string | null, local_command: string | null}} Warning
+ * @typedef {{of: string, count: number, fragments: number, replicas: number, bodies: string, records: string}} Failure
+ * @typedef {{policy: number, name: string, scheme: string | null, needed: number, total: number, fewest: number,
+ *   text: string, fragments: number, fragment_bytes: number, bodies: number[], repair: {text: string},
+ *   failures: Failure[]}} Erasure
  * @typedef {object} Status
  * @property {string} time
  * @property {Warning[]} warnings
@@ -22,7 +26,8 @@ import { useLoaded } from '../page/loaded.js';
  * @property {Placed[]} listing_devices
  * @property {{ring: string, version: number, settled: boolean, lagging: {node: string}[]}[]} rings
  * @property {{now: string, later: string, policies: {online: number[]}[]}} copies
- * @property {{policies: {policy: number, replicas: number, stored_bytes: number}[]}} capacity
+ * @property {{policies: {policy: number, replicas: number, stored_bytes: number, coded_bytes: number}[]}} capacity
+ * @property {Erasure[]} erasure
  * @property {{text: string, done: number, left: number}} remaining
  */
 
@@ -44,6 +49,12 @@ export function usePolled(load, seconds, deps = []) {
     return () => { over = true; clearTimeout(timer); };
   }, [begun, seconds]);
   return state;
+}
+
+/** Why a disk that is away must be kept; empty if all data can be read without it. @param {Status} status */
+export function whatIsAway({ copies, erasure }) {
+  if (copies.policies.some(policy => policy.online[0] > 0)) return 'Some objects have no replica online.';
+  return erasure.some(policy => policy.fewest < policy.needed) ? 'Some objects have too few fragments online.' : '';
 }
 
 /** @type {Set<(status: Status) => void>} */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Endpoint;
@@ -138,6 +139,13 @@ final class LiveServer {
     QueryString query =
         QueryString.empty().add("path", path.toString()).add("policy", Integer.toString(policy));
     return get("/" + device + "/inspection?" + query, PATIENT, ObjectFacts.class);
+  }
+
+  ObjectFacts inspect(FragmentName name, int policy) {
+    return get(
+        "/" + device + "/inspection?policy=" + policy + "&fragment=" + name,
+        PATIENT,
+        ObjectFacts.class);
   }
 
   private <T> T get(String target, Timeouts timeouts, Class<T> type) {

@@ -1,12 +1,14 @@
 package org.martlet.launcher.device;
 
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.ObjectFacts;
 import picocli.CommandLine.Command;
@@ -43,6 +45,13 @@ public final class ObjectInfoCommand extends InfoCommand {
       description = "Index of the container's storage policy; default: ${DEFAULT-VALUE}.")
   private int policyIndex;
 
+  @Option(
+      names = "--fragment",
+      paramLabel = "BODY-INDEX",
+      description =
+          "Show a fragment instead of the record: the body's id as martlet where shows it, a dash, and the index. --policy then is that of the body.")
+  private @Nullable String fragment;
+
   @Override
   Outcome run(DeviceRequest request, @Nullable Endpoint onlyServer) {
     Cluster cluster = request.cluster();
@@ -54,12 +63,18 @@ public final class ObjectInfoCommand extends InfoCommand {
             .orElseThrow(
                 () -> new UserMistake("there is no storage policy with index " + policyIndex));
     ObjectHash hash = cluster.hasher().hash(path);
-    ObjectKey key = ObjectKey.whole(policyIndex, hash);
+    FragmentName part = fragment(hash);
+    ObjectKey key =
+        part == null ? ObjectKey.whole(policyIndex, hash) : FragmentRecords.key(policyIndex, part);
     Answer<ObjectFacts> answer =
         request.ask(
             device -> device.inspect(key),
             new LiveServer.Question<>(
-                server -> server.inspect(path, policyIndex), ObjectFacts::device),
+                server ->
+                    part == null
+                        ? server.inspect(path, policyIndex)
+                        : server.inspect(part, policyIndex),
+                ObjectFacts::device),
             onlyServer);
     ObjectReport report =
         new ObjectReport(
@@ -69,8 +84,22 @@ public final class ObjectInfoCommand extends InfoCommand {
             request.name(),
             answer.source(),
             answer.facts(),
-            Placement.of(cluster, policy, path, hash, request.signature()));
+            part == null
+                ? Placement.of(cluster, policy, path, hash, request.signature())
+                : Placement.of(cluster, policy, part.body(), request.signature()));
     return new Outcome(report.text(), report, report.complaint());
+  }
+
+  private @Nullable FragmentName fragment(ObjectHash hash) {
+    try {
+      return fragment == null ? null : FragmentName.parse(hash + "-" + fragment);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(
+          "--fragment "
+              + fragment
+              + " is not a body's id, a dash and an index, such as 1700000000.00000_3426fcc91a96667f-4",
+          e);
+    }
   }
 
   private ObjectPath path() {

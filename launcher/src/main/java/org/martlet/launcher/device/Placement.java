@@ -2,8 +2,12 @@ package org.martlet.launcher.device;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentRequests;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.Request;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
@@ -34,18 +38,50 @@ record Placement(
       ObjectHash hash,
       BackendSignature signature) {
     Ring ring = cluster.objectRing(policy).current();
+    String rest = "/" + ring.partition(hash).value() + PercentCoding.encodePath(path.toString());
+    return of(
+        ring,
+        policy,
+        hash,
+        signature,
+        device -> {
+          Headers headers = new Headers();
+          headers.set(BackendHeaders.POLICY_INDEX, policy.index());
+          headers.set(BackendHeaders.KNOWS_ENCRYPTION, "true");
+          return Request.withoutBody("HEAD", "/" + device + rest, headers);
+        });
+  }
+
+  /// The devices of a body's fragments.
+  static Placement of(
+      Cluster cluster, StoragePolicy policy, BodyName body, BackendSignature signature) {
+    return of(
+        cluster.bodyRing(policy).current(),
+        policy,
+        body.hash(),
+        signature,
+        device -> new FragmentRequests(device, policy.index()).look(body));
+  }
+
+  /// @param question for the device of a name
+  private static Placement of(
+      Ring ring,
+      StoragePolicy policy,
+      ObjectHash hash,
+      BackendSignature signature,
+      Function<String, Request> question) {
     PartitionId partition = ring.partition(hash);
     List<Node> nodes = new ArrayList<>();
     List<RingDevice> primaries = ring.primaries(partition);
     for (int i = 0; i < primaries.size(); i++) {
-      nodes.add(node("primary " + i, primaries.get(i), partition, policy, path, signature));
+      nodes.add(node("primary " + i, primaries.get(i), question, signature));
     }
     int left = primaries.size();
     for (RingDevice handoff : ring.handoffs(partition)) {
       if (left-- == 0) {
         break;
       }
-      nodes.add(node("handoff", handoff, partition, policy, path, signature));
+      nodes.add(node("handoff", handoff, question, signature));
     }
     return new Placement(
         policy.index(),
@@ -59,17 +95,15 @@ record Placement(
   private static Node node(
       String role,
       RingDevice device,
-      PartitionId partition,
-      StoragePolicy policy,
-      ObjectPath path,
+      Function<String, Request> question,
       BackendSignature signature) {
-    String target =
-        "/" + device.device() + "/" + partition.value() + PercentCoding.encodePath(path.toString());
-    Headers headers = new Headers();
-    headers.set(BackendHeaders.POLICY_INDEX, policy.index());
-    headers.set(BackendHeaders.KNOWS_ENCRYPTION, "true");
-    signature.sign("HEAD", target, 0, headers);
-    StringBuilder curl = new StringBuilder("curl -g -I --path-as-is");
+    Request request = question.apply(device.device());
+    String target = request.target();
+    Headers headers = request.headers();
+    signature.sign(request.method(), target, 0, headers);
+    StringBuilder curl =
+        new StringBuilder(
+            "curl -g " + (request.method().equals("HEAD") ? "-I" : "-i") + " --path-as-is");
     headers.forEach((name, value) -> curl.append(" -H '").append(name + ": " + value).append('\''));
     curl.append(" 'http://").append(device.address()).append(target);
     return new Node(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.StoragePolicy;
@@ -19,6 +20,7 @@ import org.martlet.common.ring.RingDevice;
 /// full, however much space the others have. Each byte from a client brings `parts / partitions`
 /// bytes to a device, and the device with the least `free × partitions / parts` sets the limit.
 /// Devices on one file system share its free space. The reserve of a device is not subtracted.
+/// With erasure coding, the fragment ring counts, and each of its parts gets a k-th of a byte.
 final class Capacities {
   /// The states of devices that do not tell how many objects they have.
   private static final Set<String> UNCOUNTED =
@@ -34,10 +36,19 @@ final class Capacities {
     devices.forEach(device -> this.devices.put(device.node() + "/" + device.device(), device));
   }
 
-  /// @param byPolicy the objects and bytes on devices by policy, including all copies
+  /// @param ring that holds the fragments
+  /// @param fragmentBytes on devices
+  record Bodies(Ring ring, long fragmentBytes) {}
+
+  /// @param byPolicy the objects and bytes on devices by policy, including all copies, but no
+  ///     fragments
   /// @param own those of the cluster itself, each counted once
+  /// @param bodies of the policies that keep some apart from their records
   ClusterStatus.Capacity of(
-      Map<StoragePolicy, Ring> rings, Map<Integer, long[]> byPolicy, Map<Integer, long[]> own) {
+      Map<StoragePolicy, Ring> rings,
+      Map<Integer, long[]> byPolicy,
+      Map<Integer, long[]> own,
+      Map<Integer, Bodies> bodies) {
     long raw = 0;
     long used = 0;
     long free = 0;
@@ -61,7 +72,8 @@ final class Capacities {
                     policy,
                     ring,
                     byPolicy.getOrDefault(policy.index(), new long[2]),
-                    own.getOrDefault(policy.index(), new long[2]))));
+                    own.getOrDefault(policy.index(), new long[2]),
+                    bodies.getOrDefault(policy.index(), new Bodies(ring, 0)))));
     return new ClusterStatus.Capacity(raw, used, free, complete, policies);
   }
 
@@ -85,12 +97,37 @@ final class Capacities {
   }
 
   private ClusterStatus.PolicyCapacity of(
-      StoragePolicy policy, Ring ring, long[] stored, long[] own) {
-    double replicas = ring.replicaCount();
+      StoragePolicy policy, Ring ring, long[] stored, long[] own, Bodies bodies) {
+    Map<DeviceId, Long> parts = parts(ring);
+    Room records = room(ring, parts);
+    Room room = policy.erasure().isEmpty() ? records : room(bodies.ring(), parts(bodies.ring()));
+    int data = policy.erasure().map(Scheme::data).orElse(1);
+    Count count =
+        new Count(records.counted(), stored[0], stored[1]).without(filling(policy, parts));
+    double copies = Math.max(1, count.parts()) / (double) ring.partitionCount();
+    double fragments = Math.max(1, room.counted()) / (double) bodies.ring().partitionCount();
+    long coded = Math.round(bodies.fragmentBytes() / fragments * data);
+    return new ClusterStatus.PolicyCapacity(
+        policy.index(),
+        policy.name(),
+        ring.replicaCount(),
+        Math.max(0, Math.round(count.objects() / copies) - own[0]),
+        Math.max(0, Math.round(count.bytes() / copies) - own[1]) + coded,
+        room.firstFull() == null ? null : (Long) (long) (room.bytes() * data),
+        room.firstFull(),
+        policy.erasure().map(Scheme::toString).orElse(null),
+        coded);
+  }
+
+  /// @param counted the parts of a ring on devices that tell what they hold
+  /// @param bytes how many more fit, if each replica of the ring gets them all
+  /// @param firstFull null if the room is unknown
+  private record Room(long counted, double bytes, @Nullable String firstFull) {}
+
+  private Room room(Ring ring, Map<DeviceId, Long> parts) {
     Map<String, Share> shares = new HashMap<>();
     boolean known = true;
     long counted = 0;
-    Map<DeviceId, Long> parts = parts(ring);
     for (RingDevice device : ring.devices()) {
       long held = parts.getOrDefault(device.id(), 0L);
       ClusterStatus.Device found = devices.get(device.address() + "/" + device.device());
@@ -118,16 +155,7 @@ final class Capacities {
         least = share;
       }
     }
-    Count count = new Count(counted, stored[0], stored[1]).without(filling(policy, parts));
-    double copies = Math.max(1, count.parts()) / (double) ring.partitionCount();
-    return new ClusterStatus.PolicyCapacity(
-        policy.index(),
-        policy.name(),
-        replicas,
-        Math.max(0, Math.round(count.objects() / copies) - own[0]),
-        Math.max(0, Math.round(count.bytes() / copies) - own[1]),
-        known && least != null ? (Long) (long) leastBytes : null,
-        known && least != null ? least.device : null);
+    return new Room(counted, leastBytes, known && least != null ? least.device : null);
   }
 
   /// What some devices hold, and how many replicas of partitions the ring gives them.

@@ -89,7 +89,7 @@ record ClueReading(Survey survey, Cluster cluster) {
 
   private Map<String, Long> formats() {
     Map<String, Long> found = new HashMap<>();
-    for (Ring ring : survey.objectRings().values()) {
+    for (Ring ring : survey.objectServerRings()) {
       for (RingDevice device : ring.devices()) {
         long format = survey.deviceOf(server(device), device.device()).count("format");
         if (format > 0) {
@@ -118,7 +118,7 @@ record ClueReading(Survey survey, Cluster cluster) {
   }
 
   private List<Ring> rings() {
-    return Stream.concat(survey.objectRings().values().stream(), listingRings()).toList();
+    return Stream.concat(survey.objectServerRings().stream(), listingRings()).toList();
   }
 
   private Stream<Ring> listingRings() {

@@ -18,7 +18,7 @@ import org.martlet.launcher.recon.ClientFigures;
 /// @param warnings the gravest first
 /// @param nodes server processes, and addresses without an answer
 /// @param proxies that the cluster's file names
-/// @param devices of the object rings
+/// @param devices of the object and fragment rings
 /// @param listingDevices of the container and account rings
 /// @param replication one for each device and ring
 record ClusterStatus(
@@ -38,7 +38,8 @@ record ClusterStatus(
     Capacity capacity,
     Copies copies,
     Remaining remaining,
-    Reads consistency) {
+    Reads consistency,
+    List<Erasure> erasure) {
   static final int FORMAT = 1;
 
   /// All processes: nodes, then proxies.
@@ -240,6 +241,8 @@ record ClusterStatus(
   /// @param usableBytes how much can be stored before the first device is full; null if a device
   ///     does not report its space
   /// @param firstFull the device that sets the limit; null if there is none
+  /// @param erasure its scheme; the usable space then is that for large objects
+  /// @param codedBytes the part of the stored bytes that lies apart from its records
   record PolicyCapacity(
       int policy,
       String name,
@@ -247,7 +250,9 @@ record ClusterStatus(
       long objects,
       long storedBytes,
       @Nullable Long usableBytes,
-      @Nullable String firstFull) {}
+      @Nullable String firstFull,
+      @Nullable String erasure,
+      long codedBytes) {}
 
   /// The copies of objects that are online, where the rings place them.
   ///

@@ -213,8 +213,11 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     Remedy remedy = clues.remedies().replace(named(disk));
     boolean mayBeTheLast =
         status.copies().policies().stream().anyMatch(policy -> policy.online().getFirst() > 0);
-    return mayBeTheLast
-        ? remedy.after("keep it, because some objects have no replica online; ")
+    if (mayBeTheLast) {
+      return remedy.after("keep it, because some objects have no replica online; ");
+    }
+    return status.erasure().stream().anyMatch(Erasure::lacksFragments)
+        ? remedy.after("keep it, because some bodies have too few fragments online; ")
         : remedy;
   }
 

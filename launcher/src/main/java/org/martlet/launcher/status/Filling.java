@@ -26,7 +26,10 @@ record Filling(RingDevice device, int policy, long objects, long bytes) {
                   Facts held = facts.at("policies").at(index);
                   found.add(
                       new Filling(
-                          device, policy.index(), held.count("objects"), held.count("bytes")));
+                          device,
+                          policy.index(),
+                          held.count("objects"),
+                          Survey.replicatedBytes(held)));
                 }
               }
             });

@@ -127,6 +127,9 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     if (status.copies().policies().stream().anyMatch(ConsistencyReading::lacksAMajority)) {
       return start + "; until it is back, some objects lack a majority of their replicas";
     }
+    if (status.erasure().stream().anyMatch(Erasure::lacksFragments)) {
+      return start + "; until it is back, some bodies have too few fragments to be read";
+    }
     return start
         + "; meanwhile the other machines serve its data. If it is gone for good, "
         + clues

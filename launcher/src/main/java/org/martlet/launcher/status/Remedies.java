@@ -46,6 +46,28 @@ enum Remedies {
     };
   }
 
+  /// For a ring that puts too much of a partition on one machine.
+  Remedy spread() {
+    return switch (this) {
+      case BY_HAND ->
+          Remedy.of(
+              "add machines to the ring or even out their weights, then rebalance and push it");
+      case BY_RECORD ->
+          Remedy.anywhere("add machines if there are too few, and finish the change", APPLY);
+    };
+  }
+
+  /// For object rings with too few replicas for a scheme.
+  Remedy moreReplicas(String scheme) {
+    return switch (this) {
+      case BY_HAND ->
+          Remedy.of(
+              "if they should, raise the replicas of their object ring (set_replicas), then rebalance and push it");
+      case BY_RECORD ->
+          Remedy.anywhere("if they should, raise their replicas", APPLY + " --erasure " + scheme);
+    };
+  }
+
   String certificate() {
     return switch (this) {
       case BY_HAND ->

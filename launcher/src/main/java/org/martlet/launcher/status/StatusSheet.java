@@ -42,6 +42,7 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
   private Sheet overview() {
     Sheet sheet = new Sheet();
     sheet.section("Capacity").rows(capacity());
+    coded().forEach(policy -> new ErasureSheet(policy).addTo(sheet));
     List<MachineRow> machines = MachineRow.of(status);
     Stream<MachineRow> shown =
         machines.size() <= MACHINES
@@ -54,6 +55,10 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
     return machines.size() <= MACHINES
         ? sheet
         : sheet.line("and " + (machines.size() - MACHINES) + " more");
+  }
+
+  private Stream<Erasure> coded() {
+    return status.erasure().stream().filter(policy -> policy.scheme() != null);
   }
 
   private String headline() {
@@ -72,7 +77,9 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
 
   private String copies() {
     ClusterStatus.Copies copies = status.copies();
-    return Sheet.wrapped("", copies.now() + " " + copies.later(), "").stripTrailing() + '\n';
+    return Sheet.wrapped("", copies.now() + " " + copies.later(), "").stripTrailing()
+        + '\n'
+        + coded().map(policy -> Sheet.wrapped("", policy.text(), "")).collect(Collectors.joining());
   }
 
   private String warning(ClusterStatus.Warning warning) {
@@ -102,7 +109,9 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
                   Words.size(policy.storedBytes()),
                   Words.count(policy.objects()),
                   policy.objects() == 1 ? "object" : "objects",
-                  replicas(policy.replicas()),
+                  policy.erasure() == null
+                      ? replicas(policy.replicas())
+                      : "erasure coding " + policy.erasure(),
                   usable == null
                       ? "the room for more is unknown"
                       : "room for " + Words.size(usable) + " more"));

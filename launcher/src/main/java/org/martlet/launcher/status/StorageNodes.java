@@ -91,9 +91,7 @@ final class StorageNodes implements AutoCloseable {
   SortedMap<Endpoint, Set<String>> services() {
     SortedMap<Endpoint, Set<String>> services =
         new TreeMap<>(Comparator.comparing(Endpoint::toString));
-    cluster.policies().all().stream()
-        .map(policy -> cluster.objectRing(policy).current())
-        .forEach(ring -> add(services, ring, "object"));
+    cluster.objectServerRings().forEach(ring -> add(services, ring.current(), "object"));
     add(services, cluster.containerRing().current(), "container");
     add(services, cluster.accountRing().current(), "account");
     return services;

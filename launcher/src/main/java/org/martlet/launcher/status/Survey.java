@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.log.LogPage;
 import org.martlet.launcher.terminal.Sheet;
@@ -82,6 +84,7 @@ final class Survey {
         new CopiesOnline(devices, isCompared(found, passes)).of(objectRings());
     // While data moves, the other devices still have what a new one lacks.
     boolean isMoving = !rings.stream().allMatch(ClusterStatus.RingState::settled);
+    List<Erasure> erasure = erasure(devices);
     ClusterStatus status =
         new ClusterStatus(
             ClusterStatus.FORMAT,
@@ -101,10 +104,12 @@ final class Survey {
                 .of(
                     objectRings(),
                     storedByPolicy(),
-                    new OwnObjects(nodes, this::hasListings).byPolicy()),
+                    new OwnObjects(nodes, this::hasListings).byPolicy(),
+                    bodies(erasure)),
             copies,
             Remaining.of(passes),
-            consistency(proxies).status(copies, passes, outbox));
+            consistency(proxies).status(copies, passes, outbox),
+            erasure);
     return new Warnings(status, new ClueReading(this, cluster).clues(), cluster.health(), asked)
         .added();
   }
@@ -279,8 +284,7 @@ final class Survey {
 
   private List<ClusterStatus.Device> devices() {
     Map<String, ClusterStatus.Device> found = new LinkedHashMap<>();
-    objectRings()
-        .values()
+    objectServerRings()
         .forEach(
             ring ->
                 ring.devices()
@@ -326,7 +330,7 @@ final class Survey {
           Facts held = device.at("policies").at(Integer.toString(policy.index()));
           long[] sums = stored.computeIfAbsent(policy.index(), first -> new long[2]);
           sums[0] += held.count("objects");
-          sums[1] += held.count("bytes");
+          sums[1] += replicatedBytes(held);
         }
       }
     }
@@ -349,13 +353,51 @@ final class Survey {
             .allMatch(
                 rings ->
                     cluster.policies().all().stream()
-                        .allMatch(policy -> rings.at(policy.ringName()).isTrue("complete")))
+                        .flatMap(policy -> policy.ringNames().stream())
+                        .allMatch(name -> rings.at(name).isTrue("complete")))
         && passes.stream()
-            .filter(pass -> pass.ring().startsWith("object"))
+            .filter(pass -> pass.ring().startsWith("object") || pass.ring().startsWith("fragments"))
             .allMatch(
                 pass ->
                     pass.lastComplete() != null
                         && Instant.parse(pass.lastComplete()).isAfter(since));
+  }
+
+  /// @param held what a device has of one policy
+  static long replicatedBytes(Facts held) {
+    return Math.max(0, held.count("bytes") - held.count("fragment_bytes"));
+  }
+
+  private List<Erasure> erasure(List<ClusterStatus.Device> devices) {
+    ErasureReading reading =
+        new ErasureReading(
+            objectRings(),
+            devices.stream()
+                .filter(CopiesOnline::serves)
+                .map(device -> device.node() + "/" + device.device())
+                .collect(Collectors.toSet()),
+            processes.keySet().stream()
+                .flatMap(server -> reply(server, DEVICES).list("devices").stream())
+                .toList(),
+            firsts().stream()
+                .flatMap(server -> reply(server, REPLICATION).list("fragments").stream())
+                .toList());
+    return reading.records().keySet().stream()
+        .flatMap(policy -> reading.of(policy, cluster.bodyRing(policy).current()).stream())
+        .toList();
+  }
+
+  private Map<Integer, Capacities.Bodies> bodies(List<Erasure> erasure) {
+    Map<Integer, Capacities.Bodies> found = new HashMap<>();
+    for (Erasure one : erasure) {
+      Ring ring = cluster.bodyRing(cluster.policies().find(one.policy()).orElseThrow()).current();
+      found.put(one.policy(), new Capacities.Bodies(ring, one.fragmentBytes()));
+    }
+    return found;
+  }
+
+  List<Ring> objectServerRings() {
+    return cluster.objectServerRings().stream().map(RingHolder::current).toList();
   }
 
   Map<StoragePolicy, Ring> objectRings() {

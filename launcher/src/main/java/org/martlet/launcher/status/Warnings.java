@@ -25,10 +25,11 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
     machines.find();
     new DiskWarnings(status, clues, health, found).find();
     machines.findUnready();
-    FormatWarnings.find(clues, found);
+    FormatWarnings.find(clues, !status.erasure().isEmpty(), found);
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     lostObjects(found);
+    new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
     if (!found.isHindered()) {
       services(found);
@@ -53,7 +54,8 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
         status.capacity(),
         status.copies(),
         status.remaining(),
-        status.consistency());
+        status.consistency(),
+        status.erasure());
   }
 
   private void lostObjects(Findings found) {

@@ -66,7 +66,7 @@ final class CapacitiesTest {
             new int[][] {{0, 0, 0, 0}, {1, 1, 1, 2}},
             1);
     ClusterStatus.Capacity found =
-        new Capacities(devices, List.of()).of(Map.of(POLICY, ring), Map.of(), Map.of());
+        new Capacities(devices, List.of()).of(Map.of(POLICY, ring), Map.of(), Map.of(), Map.of());
     assertThat(found.rawBytes()).isEqualTo(10 * GIB);
     assertThat(found.policies().getFirst().usableBytes()).isEqualTo(4 * GIB);
   }
@@ -81,7 +81,7 @@ final class CapacitiesTest {
     assertThat(of(devices).usableBytes()).isNull();
     assertThat(
             new Capacities(devices, List.of())
-                .of(Map.of(POLICY, ring()), Map.of(), Map.of())
+                .of(Map.of(POLICY, ring()), Map.of(), Map.of(), Map.of())
                 .complete())
         .isFalse();
   }
@@ -98,7 +98,8 @@ final class CapacitiesTest {
             .of(
                 Map.of(POLICY, ring()),
                 Map.of(0, new long[] {50, 500}),
-                Map.of(0, new long[] {3, 100}))
+                Map.of(0, new long[] {3, 100}),
+                Map.of())
             .policies()
             .getFirst();
     assertThat(found.objects()).isEqualTo(47);
@@ -123,7 +124,7 @@ final class CapacitiesTest {
         List.of(device(0, GIB, "1"), device(1, GIB, "1"), device(2, GIB, "1"));
     ClusterStatus.PolicyCapacity found =
         new Capacities(devices, List.of(filling))
-            .of(Map.of(POLICY, ring()), Map.of(0, new long[] {60, 600}), Map.of())
+            .of(Map.of(POLICY, ring()), Map.of(0, new long[] {60, 600}), Map.of(), Map.of())
             .policies()
             .getFirst();
     return List.of(found.objects(), found.storedBytes());
@@ -131,7 +132,7 @@ final class CapacitiesTest {
 
   private static ClusterStatus.PolicyCapacity of(List<ClusterStatus.Device> devices) {
     return new Capacities(devices, List.of())
-        .of(Map.of(POLICY, ring()), Map.of(0, new long[] {100, 1000}), Map.of())
+        .of(Map.of(POLICY, ring()), Map.of(0, new long[] {100, 1000}), Map.of(), Map.of())
         .policies()
         .getFirst();
   }

@@ -28,7 +28,7 @@ final class CopiesOnlineTest {
   private static final StoragePolicy CHEAP = new StoragePolicy(1, "cheap", false, false);
 
   /// @param machines the machine of each device
-  private static Ring ring(int[][] rows, int... machines) {
+  static Ring ring(int[][] rows, int... machines) {
     List<RingDevice> devices = new ArrayList<>();
     for (int id = 0; id < machines.length; id++) {
       devices.add(

@@ -145,7 +145,8 @@ class OneCauseTest {
                 true,
                 List.of(),
                 null,
-                List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))));
+                List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))),
+            List.of());
     Clues clues =
         new Clues(List.of(), barriers, directories, withoutVote, formats, keys, pending, remedies);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();

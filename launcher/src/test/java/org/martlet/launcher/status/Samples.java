@@ -61,7 +61,8 @@ final class Samples {
       List<ClusterStatus.Device> devices,
       List<ClusterStatus.RingState> rings,
       List<ClusterStatus.Pass> passes,
-      ClusterStatus.Outbox outbox) {
+      ClusterStatus.Outbox outbox,
+      Erasure... erasure) {
     return new ClusterStatus(
         1,
         NOW,
@@ -79,7 +80,8 @@ final class Samples {
         new ClusterStatus.Capacity(100, 10, 90, true, List.of()),
         new ClusterStatus.Copies("Every object has three replicas online.", "", true, List.of()),
         Remaining.of(passes),
-        new ClusterStatus.Reads(true, List.of(), null, List.of()));
+        new ClusterStatus.Reads(true, List.of(), null, List.of()),
+        List.of(erasure));
   }
 
   static ClusterStatus well() {

@@ -319,7 +319,8 @@ final class WarningsTest {
             before.capacity(),
             before.copies(),
             before.remaining(),
-            before.consistency());
+            before.consistency(),
+            List.of());
     Rates rates = Rates.between(before, after);
     assertThat(rates).isEqualTo(new Rates(2, 10, 4096, 0, 2));
     assertThat(new StatusSheet(after, rates, new Paint(false)).line())
