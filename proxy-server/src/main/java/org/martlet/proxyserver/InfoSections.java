@@ -151,6 +151,8 @@ final class InfoSections {
       if (policy.isDefault()) {
         entry.put("default", true);
       }
+      policy.erasure().ifPresent(scheme -> entry.put("erasure", scheme.toString()));
+      policy.storageClass().ifPresent(name -> entry.put("storage_class", name));
       shown.add(entry);
     }
     return shown;

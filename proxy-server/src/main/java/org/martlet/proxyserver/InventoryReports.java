@@ -6,15 +6,19 @@ import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.s3.inventory.report.CoverageNote;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
 import org.martlet.proxyserver.service.hashes.HashOpener;
 import org.martlet.proxyserver.service.keystore.KeyServices;
+import org.martlet.proxyserver.service.object.Mover;
 import org.martlet.proxyserver.service.scope.EncryptionConfig;
 
 /// The proxy's services without a port, for a storage process that writes the reports of
 /// inventories. So quotas, locks, versions, policies and events apply to reports as they do to
-/// clients' objects.
+/// clients' objects. The process also makes the transitions of lifecycle rules with them.
 public final class InventoryReports implements AutoCloseable {
   private static final String ACCOUNT = ".inventories";
   private static final String CONTAINER = "reports";
@@ -75,6 +79,17 @@ public final class InventoryReports implements AutoCloseable {
   /// Opens the sealed ETag in an event; empty without its key.
   public Optional<String> etag(ObjectPath object, String etag) {
     return HashOpener.s3Etag(services.keys(), object, etag);
+  }
+
+  /// Gives a version another storage class, if a client could choose that one now.
+  public Mover.Result transition(
+      ObjectPath object, ObjectHead version, String storageClass, Budget budget)
+      throws InterruptedException {
+    services.layers().classes().mustAdmitTransition(UploadNames.bucketOf(object), storageClass);
+    return services
+        .layers()
+        .mover()
+        .transition(object, version.version(), version.data(), Optional.of(storageClass), budget);
   }
 
   public Reports reports() {

@@ -8,6 +8,7 @@ import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.rights.ContainerAcl;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.ObjectRenames;
+import org.martlet.proxyserver.service.classes.BucketStorage;
 import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.swift.AccountController;
@@ -18,6 +19,7 @@ import org.martlet.proxyserver.swift.Gatekeeper;
 import org.martlet.proxyserver.swift.InfoPage;
 import org.martlet.proxyserver.swift.ListingAnswers;
 import org.martlet.proxyserver.swift.ObjectController;
+import org.martlet.proxyserver.swift.PolicyChangeController;
 import org.martlet.proxyserver.swift.QuotedEtags;
 import org.martlet.proxyserver.swift.RenameController;
 import org.martlet.proxyserver.swift.Router;
@@ -105,14 +107,20 @@ final class SwiftApi {
             cluster.policies(),
             constraints,
             config.clientApi().allowAccountManagement()),
-        new ContainerController(
-            services.containers(),
-            listings,
-            cluster.policies(),
-            constraints,
-            ContainerAcl::clean,
-            config.versionedWrites().allowVersionedWrites(),
-            layers.versions()::canBeKept),
+        new PolicyChangeController(
+            new ContainerController(
+                services.containers(),
+                listings,
+                cluster.policies(),
+                constraints,
+                ContainerAcl::clean,
+                config.versionedWrites().allowVersionedWrites(),
+                layers.versions()::canBeKept),
+            new BucketStorage(
+                services.containers(),
+                cluster.policies(),
+                layers.classes(),
+                services.policyChanges())),
         new RenameController(
             new VersionController(
                 new LargeObjectController(

@@ -38,8 +38,16 @@ public interface AgedSource {
   /// @param least bytes
   /// @param most bytes
   /// @param isKnown whether all days were searched before: old ones are then searched only rarely
+  /// @param warmerThan only bodies in a storage class from which a transition leads to this one
   record Wanted(
-      Part part, int newer, long last, String prefix, long least, long most, boolean isKnown) {}
+      Part part,
+      int newer,
+      long last,
+      String prefix,
+      long least,
+      long most,
+      boolean isKnown,
+      Optional<String> warmerThan) {}
 
   /// Containers with rules.
   ///

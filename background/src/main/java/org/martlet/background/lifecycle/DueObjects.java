@@ -38,15 +38,6 @@ final class DueObjects {
     this.deletion = new Deletion(backends);
   }
 
-  /// The result for an object.
-  enum Outcome {
-    REMOVED,
-    /// It is not due, or no longer exists.
-    STAYS,
-    /// Too few replicas answered, or they do not agree yet.
-    LEFT
-  }
-
   /// Removes an object that a rule selects, if it is still the listed one.
   Outcome remove(RuledContainer container, Rules rules, AgedSource.Aged listed)
       throws ReplicaFault {
@@ -66,9 +57,7 @@ final class DueObjects {
   /// @param isDue decides from the merged state of the replicas and the clock of the body
   Outcome remove(RuledContainer container, String name, BiPredicate<ObjectView, Timestamp> isDue)
       throws ReplicaFault {
-    ObjectPath path =
-        ObjectPath.object(
-            container.path().account(), String.valueOf(container.path().container()), name);
+    ObjectPath path = container.object(name);
     Place place = backends.place(path, container.policy());
     ObjectView view = reader.readAll(place).view();
     if (view.known() < place.majority()) {
@@ -88,6 +77,6 @@ final class DueObjects {
         versioning == Versioning.NEVER ? EventKind.EXPIRED : EventKind.EXPIRED_AND_HIDDEN;
     Deletion.Result result =
         deletion.send(place, new Delete(versioning).at(clock).withEvent(events.of(kind, path)));
-    return result.gone() >= place.majority() ? Outcome.REMOVED : Outcome.LEFT;
+    return result.gone() >= place.majority() ? Outcome.DONE : Outcome.LEFT;
   }
 }

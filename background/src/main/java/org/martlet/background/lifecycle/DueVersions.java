@@ -7,7 +7,6 @@ import org.martlet.background.backend.EventNotes;
 import org.martlet.background.backend.ObjectReader;
 import org.martlet.background.backend.ObjectView;
 import org.martlet.background.backend.Place;
-import org.martlet.background.lifecycle.DueObjects.Outcome;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.RuleFilter;
@@ -58,11 +57,7 @@ final class DueVersions {
         return Outcome.STAYS;
       }
     }
-    ObjectPath path =
-        ObjectPath.object(
-            container.path().account(),
-            String.valueOf(container.path().container()),
-            listed.name());
+    ObjectPath path = container.object(listed.name());
     VersionId version = VersionId.parse(listed.version());
     Place place = backends.place(path, container.policy());
     ObjectView view = reader.readAll(place.of(version)).view();
@@ -87,6 +82,6 @@ final class DueVersions {
     if (result.isLocked()) {
       return Outcome.STAYS;
     }
-    return result.gone() >= place.majority() ? Outcome.REMOVED : Outcome.LEFT;
+    return result.gone() >= place.majority() ? Outcome.DONE : Outcome.LEFT;
   }
 }

@@ -61,6 +61,7 @@ public final class HttpAgedSource implements AgedSource {
             .add("prefix", wanted.prefix())
             .add("known", Boolean.toString(wanted.isKnown()))
             .add("limit", Integer.toString(limit));
+    wanted.warmerThan().ifPresent(name -> query.add("warmer_than", name));
     JsonPage.Asked asked = new JsonPage.Asked(AGED + query, "after", "rows", MAX_ANSWER);
     JsonPage<Aged> page = JsonPage.get(calls, asked, from, json -> row(wanted.part(), json));
     return new Page<>(page.items(), page.next());

@@ -46,6 +46,10 @@ record RuledContainer(
         && versions.equals(before.versions);
   }
 
+  ObjectPath object(String name) {
+    return ObjectPath.object(path.account(), String.valueOf(path.container()), name);
+  }
+
   Versioning versioning() {
     if (versions.isEmpty()) {
       return Versioning.NEVER;

@@ -168,7 +168,8 @@ final class FakeVersions {
               "",
               0,
               100,
-              false);
+              false,
+              Optional.empty());
       boolean isDue =
           aged(machine, wanted).stream()
               .anyMatch(

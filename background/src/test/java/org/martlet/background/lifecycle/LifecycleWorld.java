@@ -25,7 +25,9 @@ import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.RingDevice;
 
 /// A cluster of machines with clocks of their own, one container with rules, and time that a test
@@ -47,6 +49,11 @@ final class LifecycleWorld implements Transport {
   private Runnable meanwhile = () -> {};
 
   Instant now = Instant.parse("2026-12-01T12:00:00Z");
+
+  /// Each transition, as a name and a class.
+  final List<String> moved = new ArrayList<>();
+
+  boolean refusesMoves;
 
   /// What devices were asked for.
   final List<AgedSource.Wanted> asked = new ArrayList<>();
@@ -101,8 +108,38 @@ final class LifecycleWorld implements Transport {
         new LifecycleConfig(Duration.ofHours(1), 1),
         cluster.backends(this),
         EventNotes.NONE,
+        this::move,
         List.of(cluster.local(machine, new Source(machine))),
         () -> now.plus(ahead.getOrDefault(machine, Duration.ZERO)));
+  }
+
+  LifecycleTransitions transitions(int machine) {
+    return new LifecycleTransitions(
+        new LifecycleConfig(Duration.ofHours(1), 1),
+        cluster.backends(this),
+        this::move,
+        List.of(cluster.local(machine, new Source(machine))),
+        () -> now);
+  }
+
+  private Outcome move(ObjectPath path, ObjectHead head, String to) throws ReplicaFault {
+    if (refusesMoves) {
+      throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "devices are away");
+    }
+    ObjectPath stored =
+        versions.all.stream()
+            .filter(version -> version.moment.equals(head.data()))
+            .map(FakeVersions.Version::path)
+            .findAny()
+            .orElse(path);
+    PRIMARIES.forEach(
+        device -> cluster.on(device, 0, stored).headers.put(Attributes.STORAGE_CLASS, to));
+    moved.add(stored.object() + " " + to);
+    return Outcome.DONE;
+  }
+
+  void keepVersions() {
+    listings.attributes.get("c").set(ListingAttributes.VERSIONING, "true");
   }
 
   /// Forgets what a machine's service knew.

@@ -14,7 +14,8 @@ public record Rule(
     RuleFilter filter,
     Optional<Expiration> expiration,
     Optional<NoncurrentVersionExpiration> versions,
-    OptionalInt uploads) {
+    OptionalInt uploads,
+    Transitions transitions) {
   /// The age in days from which delete markers go that hide nothing; empty if they stay.
   ///
   /// As at Amazon, a rule that removes objects by age removes such delete markers as well. They

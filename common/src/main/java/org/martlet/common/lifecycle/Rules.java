@@ -40,6 +40,16 @@ public record Rules(List<Rule> all) {
             List.of(stored.split(StoredRule.END, -1)).stream().map(StoredRule::read).toList());
   }
 
+  /// The transitions of the enabled rules. The coldest class comes first: it wins if several are
+  /// due.
+  public List<Move> moves() {
+    return all.stream()
+        .filter(Rule::enabled)
+        .flatMap(rule -> rule.transitions().all().stream().map(one -> new Move(rule, one)))
+        .sorted(Comparator.comparingInt(move -> -ClassOrder.rank(move.storageClass())))
+        .toList();
+  }
+
   /// Whether an open multipart upload must be aborted.
   ///
   /// @param begun when it began

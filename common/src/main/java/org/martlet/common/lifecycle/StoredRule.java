@@ -1,12 +1,16 @@
 package org.martlet.common.lifecycle;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
 
@@ -14,7 +18,8 @@ import org.martlet.common.http.QueryString;
 ///
 /// - Shape: `name=value&...`, percent-encoded; `id`, `on`, `form`, `prefix`, `tag.<key>`, `more`,
 ///   `less`, `days`, `from`, `markers`, `old` (versions: days), `newer` (versions that stay),
-///   `uploads`. Missing conditions are left out.
+///   `uploads`, `to` (transitions, between commas: `<class>.days.<n>`, `<class>.from.<day>` or
+///   `<class>.old.<days>.<newer>`), `small`. Missing conditions are left out.
 final class StoredRule {
   /// Separates two rules. In values, it is encoded.
   static final String END = ";";
@@ -23,7 +28,9 @@ final class StoredRule {
   private static final Set<String> NAMES =
       Set.of(
           "id", "on", "form", "prefix", "more", "less", "days", "from", "markers", "old", "newer",
-          "uploads");
+          "uploads", "to", "small");
+  private static final Pattern TRANSITION =
+      Pattern.compile("([A-Z0-9_]+)\\.(?:days\\.(\\d+)|from\\.(\\d+)|old\\.(\\d+)\\.(\\d+))");
 
   private StoredRule() {}
 
@@ -55,7 +62,23 @@ final class StoredRule {
               }
             });
     rule.uploads().ifPresent(days -> out.add("uploads", Integer.toString(days)));
+    List<String> transitions = rule.transitions().all().stream().map(StoredRule::write).toList();
+    if (!transitions.isEmpty()) {
+      out.add("to", String.join(",", transitions));
+    }
+    if (rule.transitions().archivesSmall()) {
+      out.add("small", "true");
+    }
     return out.toString();
+  }
+
+  private static String write(Transition transition) {
+    return transition.storageClass()
+        + switch (transition) {
+          case Transition.After after -> ".days." + after.days();
+          case Transition.From from -> ".from." + from.day();
+          case Transition.Noncurrent old -> ".old." + old.days() + "." + old.newer();
+        };
   }
 
   static Rule read(String text) {
@@ -84,7 +107,32 @@ final class StoredRule {
         versions(in),
         in.contains("uploads")
             ? OptionalInt.of(Integer.parseInt(in.getOr("uploads", "")))
-            : OptionalInt.empty());
+            : OptionalInt.empty(),
+        transitions(in));
+  }
+
+  private static Transitions transitions(QueryString in) {
+    return new Transitions(
+        Optional.ofNullable(in.get("to")).stream()
+            .flatMap(all -> Stream.of(all.split(",", -1)))
+            .map(StoredRule::transition)
+            .toList(),
+        in.getOr("small", "").equals("true"));
+  }
+
+  private static Transition transition(String text) {
+    Matcher parts = TRANSITION.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("a rule has the unknown transition \"" + text + "\"");
+    }
+    String to = parts.group(1);
+    if (parts.group(2) != null) {
+      return new Transition.After(to, Integer.parseInt(parts.group(2)));
+    }
+    return parts.group(3) != null
+        ? new Transition.From(to, Long.parseLong(parts.group(3)))
+        : new Transition.Noncurrent(
+            to, Integer.parseInt(parts.group(4)), Integer.parseInt(parts.group(5)));
   }
 
   private static Optional<Expiration> expiration(QueryString in) {

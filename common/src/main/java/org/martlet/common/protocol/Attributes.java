@@ -72,6 +72,10 @@ public final class Attributes {
 
   public static final String ASKED_LEGAL_HOLD = SYSTEM + "Lock-Hold";
 
+  /// The storage class for which a new object asks, under its name in Swift's API. It is not
+  /// stored.
+  public static final String ASKED_CLASS = "X-Object-Storage-Class";
+
   /// Makes a device queue a note when the body is replaced or deleted.
   public static final String QUEUE_IF_REPLACED = SYSTEM + "Queue-If-Replaced";
 
@@ -166,6 +170,11 @@ public final class Attributes {
           FieldName.startsWith(name, S3) || FieldName.lower(name).endsWith("-etag");
       case OF_DLO, NONE -> false;
     };
+  }
+
+  /// The storage class that an object shows.
+  public static String storageClass(Headers attributes) {
+    return attributes.getOr(STORAGE_CLASS, StoragePolicy.STANDARD);
   }
 
   /// Whether an object was uploaded in parts.

@@ -40,6 +40,10 @@ public record S3Row(
     return new S3Row(name, true, 0, "", 0, "", false, false);
   }
 
+  public String shownClass() {
+    return storageClass.isEmpty() ? StoragePolicy.STANDARD : storageClass;
+  }
+
   public S3Row withEtag(String other) {
     return new S3Row(
         name, isPrefix, bytes, other, modified, version, isLatest, isDeletion, storageClass);

@@ -108,6 +108,11 @@ public record StoragePolicy(
         index, name, other, deprecated, consistency, erasure, storageClass, replicateBelow);
   }
 
+  /// Whether a policy can have a storage class of this name.
+  public static boolean isClassName(String name) {
+    return !name.equals(STANDARD) && CLASS.matcher(name).matches();
+  }
+
   private static void checkClass(String name) {
     if (name.equals(STANDARD)) {
       throw new IllegalArgumentException(

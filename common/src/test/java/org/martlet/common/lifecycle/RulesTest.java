@@ -54,13 +54,22 @@ class RulesTest {
             .greaterOrEqual(1)
             .optional()
             .map(some -> some.map(OptionalInt::of).orElse(OptionalInt.empty()));
+    Arbitrary<String> name = Arbitraries.of("GLACIER", "STANDARD_IA", "COLD_2");
+    Arbitrary<Integer> count = Arbitraries.integers().greaterOrEqual(0);
+    Arbitrary<Transition> transition =
+        Arbitraries.oneOf(
+            Combinators.combine(name, count).as(Transition.After::new),
+            Combinators.combine(name, count).as(Transition.From::new),
+            Combinators.combine(name, count, count).as(Transition.Noncurrent::new));
     return Combinators.combine(
             any,
             Arbitraries.of(true, false),
             filter,
             expiration.optional(),
             versions.optional(),
-            uploads)
+            uploads,
+            Combinators.combine(transition.list().ofMaxSize(3), Arbitraries.of(true, false))
+                .as(Transitions::new))
         .as(Rule::new)
         .list()
         .ofMinSize(1)
@@ -96,6 +105,9 @@ class RulesTest {
     assertThat(Rules.parse(known).all()).hasSize(1);
     assertThatIllegalArgumentException().isThrownBy(() -> Rules.parse(known + "&owner=x"));
     assertThatIllegalArgumentException().isThrownBy(() -> Rules.parse(known + ";"));
+    for (String to : List.of("", "A", "A.days.1.2", "A.old.1", "A.hours.1", "A.days.9999999999")) {
+      assertThatIllegalArgumentException().isThrownBy(() -> Rules.parse(known + "&to=" + to));
+    }
     assertThatIllegalArgumentException().isThrownBy(() -> Rules.parse("id=a&days=3"));
   }
 
@@ -111,7 +123,8 @@ class RulesTest {
             OptionalLong.empty()),
         Optional.of(expiration),
         Optional.empty(),
-        OptionalInt.empty());
+        OptionalInt.empty(),
+        Transitions.NONE);
   }
 
   private static Optional<Rules.End> end(List<Rule> rules, String name) {
@@ -164,5 +177,42 @@ class RulesTest {
     assertThat(filter.takes(Map.of("a", "2", "b", ""))).isFalse();
     assertThat(List.of(10L, 11L, 19L, 20L).stream().map(size -> filter.takes("o", size)))
         .containsExactly(false, true, true, false);
+  }
+
+  @Test
+  void storedRulesKeepTheirBytes() {
+    String stored =
+        "id=a&on=true&form=single&days=3&old=2&newer=1&uploads=7;"
+            + "id=b&on=true&form=single&to=STANDARD_IA.days.30%2CCOLD.from.20000%2CGLACIER.old.5.2&small=true";
+
+    Rules rules = Rules.parse(stored);
+
+    assertThat(rules.stored()).isEqualTo(stored);
+    assertThat(rules.moves())
+        .map(Move::transition)
+        .containsExactly(
+            new Transition.From("COLD", 20_000),
+            new Transition.Noncurrent("GLACIER", 5, 2),
+            new Transition.After("STANDARD_IA", 30));
+  }
+
+  private static Move move(String rest) {
+    return Rules.parse("id=a&on=true&form=single&" + rest).moves().getFirst();
+  }
+
+  @Test
+  void smallObjectsMoveOnlyIfTheOwnerSaysSo() {
+    assertThat(move("to=GLACIER.days.1").least()).isEqualTo(131_072);
+    assertThat(move("to=GLACIER.days.1&small=true").least()).isZero();
+    assertThat(move("to=GLACIER_IR.days.1&small=true").least()).isEqualTo(131_072);
+    assertThat(move("to=GLACIER_IR.days.1&more=5").least()).isEqualTo(6);
+    assertThat(move("to=GLACIER_IR.days.1&less=5").least()).isZero();
+  }
+
+  @Test
+  void objectsMoveToColderClassesOnly() {
+    assertThat(List.of("STANDARD", "STANDARD_IA", "GLACIER_IR", "GLACIER", "COLD"))
+        .filteredOn(now -> move("to=GLACIER_IR.days.1").takes("o", 1 << 20, Map.of(), now))
+        .containsExactly("STANDARD", "STANDARD_IA");
   }
 }

@@ -7,8 +7,10 @@ import org.martlet.common.http.Headers;
 import org.martlet.launcher.declare.Plan.Step;
 import org.martlet.launcher.declare.Setting.Target;
 import org.martlet.launcher.user.ProxyClient.Call;
+import org.martlet.launcher.user.UserApi;
 import org.martlet.launcher.user.UserApi.Refused;
 import org.martlet.proxyserver.s3.BucketName;
+import org.martlet.proxyserver.swift.PolicyChangeController;
 
 /// A table `[[bucket]]`.
 ///
@@ -58,9 +60,7 @@ record DeclaredBucket(
     } else {
       String now = target.head().get().firstValue(STORAGE_POLICY).orElse("");
       if (storagePolicy.filter(wanted -> !wanted.equalsIgnoreCase(now)).isPresent()) {
-        throw new Refused(
-            409,
-            "it has the storage policy " + now + ", which cannot change: copy it to a new bucket");
+        addChange(plan, target, now, storagePolicy.get());
       }
       for (Conflict conflict : conflicts) {
         if (Xml.text(target.document(conflict.subresource), conflict.element)
@@ -72,6 +72,19 @@ record DeclaredBucket(
     for (Setting setting : settings) {
       setting.addTo(plan, target);
     }
+  }
+
+  private void addChange(Plan plan, Target target, String now, String wanted) throws Refused {
+    mustBeOffered(plan, wanted);
+    Headers change = Headers.of(PolicyChangeController.CHANGE, wanted);
+    plan.add(
+        new Step(
+            subject(),
+            "storage_policy",
+            line,
+            List.of(now),
+            List.of(wanted + ", to which the cluster moves all objects"),
+            () -> UserApi.body(target.account().swift("POST", target.path(), change))));
   }
 
   private void addCreation(Plan plan, Target target) throws Refused {

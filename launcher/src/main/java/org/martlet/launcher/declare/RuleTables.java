@@ -29,6 +29,7 @@ final class RuleTables {
     rule.optionalText("id").ifPresent(id -> out.element("ID", id));
     out.element("Status", rule.bool("enabled", true) ? "Enabled" : "Disabled");
     filter(rule, out);
+    rule.tables("transition", transition -> transition(transition, out));
     int days = count(rule, "expire_days", Integer.MAX_VALUE);
     boolean markers = rule.bool("expire_delete_markers", false);
     if (days > 0 && markers) {
@@ -52,6 +53,28 @@ final class RuleTables {
       out.start("AbortIncompleteMultipartUpload").element("DaysAfterInitiation", uploads).end();
     }
     return out.end();
+  }
+
+  /// `[[bucket.lifecycle.transition]]`.
+  private static XmlWriter transition(ConfigTable table, XmlWriter out) {
+    int days = table.integer("days", 0, 0, Integer.MAX_VALUE);
+    int noncurrent = table.integer("noncurrent_days", 0, 0, Integer.MAX_VALUE);
+    int newer = count(table, "keep_noncurrent", MAX_NEWER);
+    boolean isNoncurrent = table.has("noncurrent_days");
+    if (table.has("days") == isNoncurrent) {
+      table.problem("days", "or noncurrent_days must be set, and not both");
+    } else if (newer > 0 && !isNoncurrent) {
+      table.problem("keep_noncurrent", "needs noncurrent_days");
+    }
+    if (isNoncurrent) {
+      out.start("NoncurrentVersionTransition").element("NoncurrentDays", noncurrent);
+      if (newer > 0) {
+        out.element("NewerNoncurrentVersions", newer);
+      }
+    } else {
+      out.start("Transition").element("Days", days);
+    }
+    return out.element("StorageClass", table.requiredText("storage_class")).end();
   }
 
   /// 0 if it is not set; 1 after a problem, so that this causes no second one.

@@ -5,9 +5,12 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.inventory.ReportWriter;
+import org.martlet.background.lifecycle.ClassMover;
+import org.martlet.background.lifecycle.Outcome;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
@@ -16,8 +19,9 @@ import org.martlet.proxyserver.service.container.KeyFailure;
 
 /// Has the proxy's services write the reports of inventories, within the budget of background work.
 ///
-/// These services also open the ETags in events. They are created when they are first needed.
-public final class ReportService implements ReportWriter, AutoCloseable {
+/// These services also open the ETags in events, and move objects for lifecycle rules. They are
+/// created when they are first needed.
+public final class ReportService implements ReportWriter, ClassMover, AutoCloseable {
   private final Supplier<InventoryReports> start;
   private final Budget budget;
   private @Nullable InventoryReports services;
@@ -54,6 +58,28 @@ public final class ReportService implements ReportWriter, AutoCloseable {
           failure);
     } catch (IllegalArgumentException e) {
       throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, String.valueOf(e.getMessage()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ReplicaFault(ReplicaFault.Kind.STOPPED, "it is stopping", e);
+    }
+  }
+
+  @Override
+  public Outcome move(ObjectPath path, ObjectHead head, String storageClass) throws ReplicaFault {
+    try {
+      return switch (services().transition(path, head, storageClass, budget)) {
+        case MOVED -> Outcome.DONE;
+        case IN_PLACE, MISSING -> Outcome.STAYS;
+        case DEVICES_AWAY -> Outcome.LEFT;
+      };
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.RIVAL) {
+        return Outcome.LEFT;
+      }
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE,
+          "its transition to " + storageClass + ": " + failure.getMessage(),
+          failure);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ReplicaFault(ReplicaFault.Kind.STOPPED, "it is stopping", e);

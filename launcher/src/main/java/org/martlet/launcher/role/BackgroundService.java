@@ -32,10 +32,10 @@ import org.martlet.background.event.HttpEventSource;
 import org.martlet.background.event.SealedEtags;
 import org.martlet.background.inventory.Inventories;
 import org.martlet.background.inventory.InventorySource;
-import org.martlet.background.inventory.ReportWriter;
 import org.martlet.background.lifecycle.AgedSource;
 import org.martlet.background.lifecycle.HttpAgedSource;
 import org.martlet.background.lifecycle.LifecycleExpirer;
+import org.martlet.background.lifecycle.LifecycleTransitions;
 import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.HttpClearedContainers;
 import org.martlet.background.segments.SegmentRemover;
@@ -269,7 +269,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         BackgroundConfig config,
         Services services,
         SharedRuntime runtime,
-        ReportWriter reports,
+        ReportService reports,
         SealedEtags etags) {
       Backends backends = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
       EventNotes notes =
@@ -309,7 +309,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             devices(containers, HttpClearedContainers::new);
         made.add(new SegmentRemover(config.segments(), backends, cleared, runtime.clock()));
         Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
-        made.add(new LifecycleExpirer(config.lifecycle(), backends, notes, aged, runtime.clock()));
+        made.add(
+            new LifecycleExpirer(
+                config.lifecycle(), backends, notes, reports, aged, runtime.clock()));
+        made.add(
+            new LifecycleTransitions(config.lifecycle(), backends, reports, aged, runtime.clock()));
         Iterable<LocalDevice<InventorySource>> inventories =
             devices(containers, InventorySource::over);
         made.add(

@@ -18,15 +18,26 @@ record DetailSheet(ClusterStatus status) {
   /// What the background services do, by the first word of their names.
   private static final Map<String, String> SERVICES =
       Map.of(
-          "account-reaper", "empties deleted accounts",
-          "events", "sends event notifications to that receiver",
-          "expirer", "deletes objects that have expired",
-          "inventory", "writes S3 Inventory reports",
-          "lifecycle", "applies the lifecycle rules of buckets",
-          "reconciler", "moves objects that were written under the wrong storage policy",
-          "segment-remover", "removes segments that no large object needs",
-          "sweeper", "removes fragments that no object needs",
-          "unclaimed", "drops event notifications whose receiver is no longer configured");
+          "account-reaper",
+          "empties deleted accounts",
+          "events",
+          "sends event notifications to that receiver",
+          "expirer",
+          "deletes objects that have expired",
+          "inventory",
+          "writes S3 Inventory reports",
+          "lifecycle",
+          "applies the lifecycle rules of buckets",
+          "transitions",
+          "moves objects to other storage classes",
+          "reconciler",
+          "moves objects that were written under the wrong storage policy",
+          "segment-remover",
+          "removes segments that no large object needs",
+          "sweeper",
+          "removes fragments that no object needs",
+          "unclaimed",
+          "drops event notifications whose receiver is no longer configured");
 
   void addTo(Sheet sheet) {
     consistency(sheet);

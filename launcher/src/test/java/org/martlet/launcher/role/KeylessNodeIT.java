@@ -135,6 +135,19 @@ class KeylessNodeIT extends NodeCase {
   }
 
   @Test
+  void aTransitionMovesTheBody() throws Exception {
+    String large = BODY.repeat(50_000);
+    Place object = store("AUTH_cooled");
+    send("PUT", object.path(), large);
+
+    set("AUTH_cooled", ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&to=COLD.from.1");
+
+    Waiting.await("its row", () -> get("/AUTH_cooled/c?format=json").contains("COLD"));
+    assertThat(head(object).attributes().get(Attributes.CODED)).isNotNull();
+    assertThat(get(object.path())).isEqualTo(large);
+  }
+
+  @Test
   void theReconcilerMoves() throws Exception {
     Place object = store("AUTH_moved", "X-Object-Meta-Color", "blue");
     Place wrong = devices.place(object.path(), 1);

@@ -71,6 +71,7 @@ abstract class NodeCase {
           [[storage_policy]]
           index = 1
           name = "silver"
+          storage_class = "COLD"
           """,
           "object-server.toml",
           """

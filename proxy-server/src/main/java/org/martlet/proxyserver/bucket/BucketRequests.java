@@ -69,7 +69,7 @@ public final class BucketRequests implements Filter.Next {
 
   private Response preview(RequestContext request) throws IOException, InterruptedException {
     ObjectPath bucket = bucket(request, "POST", Action.GET_LIFECYCLE_CONFIGURATION);
-    Rules rules = BucketLifecycle.rules(JsonApi.bytes(request));
+    Rules rules = BucketLifecycle.rules(request.headers(), JsonApi.bytes(request));
     return JsonApi.answer(
         200,
         new LifecyclePreview(containers, tags, uploads, new SwiftCaller(request), bucket, rules)

@@ -71,14 +71,16 @@ final class LifecyclePreview {
         "later",
         removals.later(),
         "first",
-        removals.first());
+        removals.first(),
+        "transitions",
+        removals.transitions());
   }
 
   /// Those of the rules for objects and versions, without any that another one includes.
   private List<String> prefixes() {
     List<String> all =
         enabled.stream()
-            .filter(rule -> rule.expiration().isPresent() || rule.versions().isPresent())
+            .filter(rule -> concerns(rule, true) || concerns(rule, false))
             .map(rule -> rule.filter().prefix().orElse(""))
             .sorted()
             .toList();
@@ -113,14 +115,15 @@ final class LifecyclePreview {
     return true;
   }
 
+  private static boolean concerns(Rule rule, boolean current) {
+    return (current ? rule.expiration() : rule.versions()).isPresent()
+        || rule.transitions().all().stream().anyMatch(one -> one.isOfCurrent() == current);
+  }
+
   private boolean needsTags(S3Row row) {
     return !row.isDeletion()
         && enabled.stream()
-            .filter(
-                rule ->
-                    Removals.isCurrent(row)
-                        ? rule.expiration().isPresent()
-                        : rule.versions().isPresent())
+            .filter(rule -> concerns(rule, Removals.isCurrent(row)))
             .map(Rule::filter)
             .anyMatch(filter -> !filter.tags().isEmpty() && filter.takes(row.name(), row.bytes()));
   }

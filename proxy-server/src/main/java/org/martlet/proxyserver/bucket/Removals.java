@@ -41,6 +41,7 @@ final class Removals {
 
   private final Rules rules;
   private final long today;
+  private final PlannedMoves moves;
   private final Map<Kind, Total> due = new EnumMap<>(Kind.class);
   private final Map<Kind, Total> later = new EnumMap<>(Kind.class);
   private final List<Removal> first = new ArrayList<>();
@@ -53,6 +54,7 @@ final class Removals {
   Removals(Rules rules, long today) {
     this.rules = rules;
     this.today = today;
+    this.moves = new PlannedMoves(rules, today);
   }
 
   /// Takes the next row of a listing, which has the newest version of each name first.
@@ -63,11 +65,9 @@ final class Removals {
     if (!isCurrent(row)) {
       addNoncurrent(row, tags);
     } else if (!row.isDeletion()) {
-      count(
-          Kind.OBJECT,
-          row.name(),
-          row.bytes(),
-          rules.end(row.name(), row.bytes(), tags, written(row)));
+      Optional<Rules.End> end = rules.end(row.name(), row.bytes(), tags, written(row));
+      count(Kind.OBJECT, row.name(), row.bytes(), end);
+      moves.add(row, tags, Days.of(written(row)), 0, end.filter(any -> row.version().isEmpty()));
     }
     isLoneMarker = previous == null && row.isLatest() && row.isDeletion();
     previous = row;
@@ -91,6 +91,7 @@ final class Removals {
                     .mapToInt(versions -> versions.days())
                     .findAny());
     count(row.isDeletion() ? Kind.MARKER : Kind.VERSION, row.name(), row.bytes(), end);
+    moves.add(row, tags, since, noncurrent, end);
     noncurrent += row.isDeletion() ? 0 : 1;
   }
 
@@ -143,6 +144,10 @@ final class Removals {
 
   List<Total> later() {
     return List.copyOf(later.values());
+  }
+
+  List<PlannedMoves.Total> transitions() {
+    return moves.totals();
   }
 
   /// What goes first.

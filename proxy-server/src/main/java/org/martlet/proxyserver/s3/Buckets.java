@@ -105,16 +105,19 @@ final class Buckets {
             .flatMap(document -> document.child("Tags"))
             .map(TagRules::ofNewBucket)
             .orElse(Tags.NONE);
-    mustAllow(request, wanted.flatMap(document -> document.textOf(LOCATION)).orElse(""), tags);
+    String location = wanted.flatMap(document -> document.textOf(LOCATION)).orElse("");
+    mustAllow(request, location.split(":", -1)[0], tags);
     if (!tags.isEmpty()) {
       settings.addAll(ContainerTags.attributes(tags));
     }
-    Optional<StoragePolicy> policy = policy(request);
+    Optional<StoragePolicy> policy = policy(request, location);
     Headers attributes = access.map(Access::attributes).orElseGet(Headers::new);
     if (before.exists()) {
       mustMatch(request, before, settings, access);
-      if (policy.filter(named -> named.index() != before.policy()).isPresent()) {
-        throw differs(request, "it has another storage policy. Nothing changes that");
+      if (policy.filter(named -> named.index() != before.bodyPolicy()).isPresent()) {
+        throw differs(
+            request,
+            "it has another storage policy. X-Change-Storage-Policy in Swift's API changes that");
       }
       containers.putAgain(request.caller(), bucket, attributes);
     } else {
@@ -132,19 +135,31 @@ final class Buckets {
     return Response.empty(200, Headers.of("Location", "/" + name));
   }
 
-  /// The storage policy that the request names, as in Swift's API.
-  private Optional<StoragePolicy> policy(S3Request request) {
-    return Optional.ofNullable(request.headers().get(STORAGE_POLICY))
-        .map(
-            name ->
-                containers
-                    .offeredPolicy(name)
-                    .orElseThrow(
-                        () ->
-                            S3Errors.invalidArgument(
-                                STORAGE_POLICY,
-                                name,
-                                "New buckets cannot have this storage policy.")));
+  /// The storage policy that the request names: as in Swift's API, or as at Ceph after a colon in
+  /// the location.
+  private Optional<StoragePolicy> policy(S3Request request, String location) {
+    Optional<String> header = Optional.ofNullable(request.headers().get(STORAGE_POLICY));
+    if (location.contains(":")) {
+      String name = location.substring(location.indexOf(':') + 1);
+      Optional<StoragePolicy> policy = containers.offeredPolicy(name);
+      if (policy.isEmpty() || !header.orElse(name).equalsIgnoreCase(name)) {
+        throw new S3Exception(
+                ErrorCode.INVALID_LOCATION_CONSTRAINT,
+                "After the colon, name a storage policy of /info, and no other one in "
+                    + STORAGE_POLICY
+                    + ".")
+            .with(LOCATION, location);
+      }
+      return policy;
+    }
+    return header.map(
+        name ->
+            containers
+                .offeredPolicy(name)
+                .orElseThrow(
+                    () ->
+                        S3Errors.invalidArgument(
+                            STORAGE_POLICY, name, "New buckets cannot have this storage policy.")));
   }
 
   private static boolean hasAcl(ContainerInfo bucket) {

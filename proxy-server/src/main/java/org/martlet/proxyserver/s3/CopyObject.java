@@ -3,9 +3,11 @@ package org.martlet.proxyserver.s3;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
@@ -39,12 +41,20 @@ final class CopyObject {
   private final ObjectWrites writes;
   private final AclRequests acls;
   private final LifecycleHeaders lifecycle;
+  private final UnaryOperator<String> shownClass;
 
-  CopyObject(Objects objects, ObjectWrites writes, AclRequests acls, LifecycleHeaders lifecycle) {
+  /// @param shownClass the storage class of an object whose writer has named that one
+  CopyObject(
+      Objects objects,
+      ObjectWrites writes,
+      AclRequests acls,
+      LifecycleHeaders lifecycle,
+      UnaryOperator<String> shownClass) {
     this.objects = objects;
     this.writes = writes;
     this.acls = acls;
     this.lifecycle = lifecycle;
+    this.shownClass = shownClass;
   }
 
   /// The object that a request copies.
@@ -74,18 +84,19 @@ final class CopyObject {
       carried.remove(Carried.TAGS);
       ObjectTags.add(TagRules.ofNewObject(request.headers()), given);
     }
-    boolean keepsAllElse =
-        from.path().equals(to) && from.version().isEmpty() && !replaces && !hasNewClass(request);
+    boolean keepsAllElse = from.path().equals(to) && from.version().isEmpty() && !replaces;
     Optional<ChecksumAlgorithm> algorithm = ChecksumAlgorithm.wantedIn(request.headers());
     try (ObjectCopy copy =
         from.open(objects, request.caller(), conditions(request), Optional.empty())) {
 
-      if (keepsAllElse && !hasNewEncryption(request, copy.source().encryption(), asked)) {
+      if (keepsAllElse
+          && !hasNewClass(request, copy.source())
+          && !hasNewEncryption(request, copy.source().encryption(), asked)) {
         throw new S3Exception(
             ErrorCode.INVALID_REQUEST,
             "This copy request is illegal because it is trying to copy an object to itself without"
-                + " changing the object's metadata or encryption attributes. To change only the"
-                + " encryption, name it, and leave out x-amz-metadata-directive.");
+                + " changing the object's metadata, storage class or encryption attributes. To change"
+                + " only the encryption, name it, and leave out x-amz-metadata-directive.");
       }
       Headers source = copy.source().attributes();
       Objects.NewObject wanted = copy.newObject(carried, given);
@@ -97,6 +108,7 @@ final class CopyObject {
             "The source has tags, and you may not read them. Copy it without: x-amz-tagging-directive: REPLACE.");
       }
       acls.add(request, to, wanted.attributes());
+      ObjectWrites.addClass(request, wanted.attributes());
       writes.addLock(request, to, wanted.attributes());
       try (UploadBody body =
           UploadBody.ofCopy(copy.body(), algorithm.orElseGet(() -> algorithmOf(source)))) {
@@ -131,10 +143,13 @@ final class CopyObject {
   /// Whether a copy of an object onto itself shall give it another storage class.
   ///
   /// s3cmd names a class in each copy, but with the directive to change nothing. When it moves an
-  /// object onto itself, it would then delete the object: this copy must fail.
-  private static boolean hasNewClass(S3Request request) {
-    return request.headers().contains(ObjectWrites.STORAGE_CLASS)
-        && !request.headers().contains("x-amz-metadata-directive");
+  /// object onto itself, it would then delete the object: this copy must fail, unless the class
+  /// does change.
+  private boolean hasNewClass(S3Request request, Found source) {
+    String named = request.headers().get(ObjectWrites.STORAGE_CLASS);
+    return named != null
+        && (!request.headers().contains("x-amz-metadata-directive")
+            || !shownClass.apply(named).equals(Attributes.storageClass(source.attributes())));
   }
 
   /// Whether a copy of an object onto itself shall encrypt it anew, or take SSE-C away.

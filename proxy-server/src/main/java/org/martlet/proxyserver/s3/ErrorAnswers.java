@@ -22,6 +22,7 @@ import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
 import org.martlet.proxyserver.service.container.SizeFailure;
+import org.martlet.proxyserver.service.container.StorageClassFailure;
 
 /// Turns every failure into an error that clients of S3 expect.
 final class ErrorAnswers {
@@ -65,6 +66,9 @@ final class ErrorAnswers {
           new S3Exception(
               ErrorCode.INVALID_REQUEST,
               "A segment of this large object is gone, has changed, or you may not read it.");
+      case StorageClassFailure unknown ->
+          new S3Exception(ErrorCode.INVALID_STORAGE_CLASS, String.valueOf(unknown.text()))
+              .with("StorageClassRequested", unknown.requested());
       case KeyFailure key -> EncryptionErrors.of(key);
       case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);

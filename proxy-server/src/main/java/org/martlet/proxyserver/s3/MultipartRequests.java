@@ -56,6 +56,7 @@ final class MultipartRequests {
     Headers attributes = ObjectFields.stored(request.headers());
     ObjectTags.add(TagRules.ofNewObject(request.headers()), attributes);
     acls.add(request, path, attributes);
+    ObjectWrites.addClass(request, attributes);
     writes.addLock(request, path, attributes);
     ConditionalWrites.in(request.headers())
         .ifPresent(condition -> UploadCondition.addTo(attributes, condition));

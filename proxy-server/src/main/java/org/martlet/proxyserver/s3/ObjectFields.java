@@ -4,11 +4,13 @@ import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -94,6 +96,8 @@ final class ObjectFields {
     if (!missing.isEmpty()) {
       shown.set("x-amz-missing-meta", missing.size());
     }
+    Optional.ofNullable(attributes.get(Attributes.STORAGE_CLASS))
+        .ifPresent(name -> shown.set(ObjectWrites.STORAGE_CLASS, name));
     String etag = MarkedEtags.of(attributes);
     if (!etag.isEmpty()) {
       shown.set("ETag", quoted(etag));

@@ -2,10 +2,10 @@ package org.martlet.proxyserver.s3;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.Set;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.UploadBody;
@@ -32,22 +32,6 @@ import org.martlet.proxyserver.service.seal.Encryption;
 final class ObjectWrites {
   private static final String ENCODING = "Content-Encoding";
   static final String STORAGE_CLASS = "x-amz-storage-class";
-
-  /// Amazon's storage classes. Here all of them mean the bucket's storage policy.
-  private static final Set<String> CLASSES =
-      Set.of(
-          "STANDARD",
-          "REDUCED_REDUNDANCY",
-          "STANDARD_IA",
-          "ONEZONE_IA",
-          "INTELLIGENT_TIERING",
-          "GLACIER",
-          "GLACIER_IR",
-          "DEEP_ARCHIVE",
-          "OUTPOSTS",
-          "SNOW",
-          "EXPRESS_ONEZONE",
-          "FSX_OPENZFS");
 
   private final Objects objects;
   private final ObjectAccess access;
@@ -85,6 +69,7 @@ final class ObjectWrites {
     }
     ObjectTags.add(TagRules.ofNewObject(request.headers()), attributes);
     acls.add(request, path, attributes);
+    addClass(request, attributes);
     UploadBody body = request.body();
     addLock(request, path, attributes);
     if (LockFields.areIn(request.headers()) && !body.hasChecksum()) {
@@ -139,6 +124,12 @@ final class ObjectWrites {
     }
   }
 
+  /// Lets a new object ask for the request's storage class.
+  static void addClass(S3Request request, Headers attributes) {
+    Optional.ofNullable(request.headers().get(STORAGE_CLASS))
+        .ifPresent(name -> attributes.set(Attributes.ASKED_CLASS, name));
+  }
+
   /// Lets a new object begin with the lock that the request asks for.
   void addLock(S3Request request, ObjectPath path, Headers attributes) {
     LockFields.add(
@@ -153,11 +144,6 @@ final class ObjectWrites {
     ObjectPath path = request.object();
     checkKey(String.valueOf(path.object()));
     ConditionalWrites.in(request.headers());
-    String storageClass = request.headers().getOr(STORAGE_CLASS, "STANDARD");
-    if (!CLASSES.contains(storageClass)) {
-      throw new S3Exception(ErrorCode.INVALID_STORAGE_CLASS)
-          .with("StorageClassRequested", storageClass);
-    }
     access.writable(request.caller(), path);
     return path;
   }

@@ -74,7 +74,8 @@ final class OperationTable {
             encryption,
             lifecycle,
             limits.keyBytes());
-    this.copyObject = new CopyObject(layers.objects(), writes, acls, lifecycle);
+    this.copyObject =
+        new CopyObject(layers.objects(), writes, acls, lifecycle, layers.classes()::shownFor);
     this.answers =
         new SlowAnswers(
             failure -> ErrorAnswers.of(failure, Optional.empty(), true),
@@ -90,7 +91,7 @@ final class OperationTable {
     this.set =
         new SettingRequests(
             containers,
-            new BucketLifecycle(containers),
+            new BucketLifecycle(containers, layers.classes()),
             new Inventories(containers, services.access(), layers.versions(), encryption),
             encryption);
     this.notifications =

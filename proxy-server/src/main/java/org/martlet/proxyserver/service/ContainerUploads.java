@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Containers;
@@ -56,7 +57,12 @@ final class ContainerUploads implements UploadStore {
     for (JsonNode row : listing.parsed()) {
       boolean isPrefix = row.has("subdir");
       String name = row.path(isPrefix ? "subdir" : "name").asString("");
-      rows.add(new Row(name, isPrefix, row.path("content_type").asString("")));
+      rows.add(
+          new Row(
+              name,
+              isPrefix,
+              row.path("content_type").asString(""),
+              row.path("storage_class").asString(StoragePolicy.STANDARD)));
     }
     return rows;
   }

@@ -10,11 +10,14 @@ import org.martlet.clusterclient.object.ObjectLockProtocol;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.proxyserver.service.classes.ClassedObjects;
+import org.martlet.proxyserver.service.classes.StorageClasses;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.digest.Md5Workers;
 import org.martlet.proxyserver.service.large.DynamicLargeObjects;
 import org.martlet.proxyserver.service.large.LargeObjects;
 import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.proxyserver.service.object.BodyPolicies;
 import org.martlet.proxyserver.service.object.Coding;
 import org.martlet.proxyserver.service.object.CodingStore;
 import org.martlet.proxyserver.service.object.DefaultEncryption;
@@ -150,10 +153,18 @@ public record ObjectLayers(
         heap);
   }
 
-  /// The same layers, with one more that enforces quotas.
+  /// The storage classes that users may choose.
+  public StorageClasses classes() {
+    BodyPolicies bodies = coding.policies();
+    return new StorageClasses(
+        bodies.policies(), bodies.access(), coding::refusal, coding::isFinalized);
+  }
+
+  /// The same layers, with those that enforce quotas and admit storage classes.
   public ObjectLayers withQuotas(
       ObjectAccess access, StoragePolicies policies, OpenPartsCache open) {
-    Objects limited = new QuotaObjects(objects, access, policies, open);
+    Objects limited =
+        new ClassedObjects(new QuotaObjects(objects, access, policies, open), access, classes());
     return new ObjectLayers(
         limited,
         stored,

@@ -126,8 +126,24 @@ final class QuotaObjects extends ObjectLayer {
             Quotas.room(account, () -> all.get().bytes()),
             policies
                 .find(info.policy())
-                .map(of -> Quotas.room(account, of, () -> all.get().bytesOf(of)))
+                .map(of -> Quotas.room(account, of, 0, () -> all.get().bytesOf(of)))
                 .orElse(Quotas.UNLIMITED));
+    if (info.bodyPolicy() != info.policy()) {
+      // The quota was set after a change in place. The account counts the container elsewhere.
+      inAccount =
+          Math.min(
+              inAccount,
+              policies
+                  .find(info.bodyPolicy())
+                  .map(
+                      of ->
+                          Quotas.room(
+                              account,
+                              of,
+                              info.objects(),
+                              () -> all.get().bytesOf(of) + info.bytes()))
+                  .orElse(Quotas.UNLIMITED));
+    }
     return inAccount >= inContainer || caller.setsQuotasOf(container.account())
         ? inContainer
         : inAccount;

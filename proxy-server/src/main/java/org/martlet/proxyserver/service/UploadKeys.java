@@ -46,7 +46,10 @@ final class UploadKeys {
             .map(
                 token ->
                     new Uploads.Listed.Upload(
-                        unescaped(name.substring(0, end)), token, UploadInitiator.in(row.type())))
+                        unescaped(name.substring(0, end)),
+                        token,
+                        UploadInitiator.in(row.type()),
+                        row.storageClass()))
         : Optional.empty();
   }
 

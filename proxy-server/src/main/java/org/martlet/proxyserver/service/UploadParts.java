@@ -110,9 +110,10 @@ final class UploadParts {
     AtomicLong size = new AtomicLong();
     Body counted = Bodies.watching(body, chunk -> size.addAndGet(chunk.size()));
     ObjectPath bytes = in(upload, bytes(upload, number, attempt));
-    Stored stored =
-        objects.write(
-            caller, bytes, upload.newObject(Headers.of("Content-Type", TYPE), md5), counted);
+    Headers ofBytes = Headers.of("Content-Type", TYPE);
+    Optional.ofNullable(upload.attributes().get(Attributes.STORAGE_CLASS))
+        .ifPresent(name -> ofBytes.set(Attributes.STORAGE_CLASS, name));
+    Stored stored = objects.write(caller, bytes, upload.newObject(ofBytes, md5), counted);
     UploadedPart part =
         new UploadedPart(
             number, stored.etag(), size.get(), stored.at().secondsRoundedUp(), facts.get().copy());

@@ -14,7 +14,7 @@ interface UploadStore {
   ///
   /// @param name the name of an object, or the common prefix of several, up to the delimiter
   /// @param type the object's content type
-  record Row(String name, boolean isPrefix, String type) {}
+  record Row(String name, boolean isPrefix, String type, String storageClass) {}
 
   /// Makes sure that there is a place for uploads to a container.
   ///

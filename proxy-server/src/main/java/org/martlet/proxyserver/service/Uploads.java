@@ -382,7 +382,8 @@ public final class Uploads {
   /// An entry in a list of open uploads.
   public sealed interface Listed {
     /// @param initiator see [OpenUpload#initiator]
-    record Upload(String key, UploadToken token, Optional<String> initiator) implements Listed {}
+    record Upload(String key, UploadToken token, Optional<String> initiator, String storageClass)
+        implements Listed {}
 
     /// The common prefix of several keys, up to the delimiter.
     record Prefix(String text) implements Listed {}

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.swift;
 
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
@@ -29,6 +30,8 @@ final class ClientHeaders {
     Headers visible = answer.copy().removeIf(ClientHeaders::isOfServers);
     HOP_BY_HOP.forEach(visible::remove);
     normalizeTimestamp(visible);
+    Optional.ofNullable(answer.get(Attributes.STORAGE_CLASS))
+        .ifPresent(name -> visible.set(Attributes.ASKED_CLASS, name));
     return visible.set("Accept-Ranges", "bytes");
   }
 

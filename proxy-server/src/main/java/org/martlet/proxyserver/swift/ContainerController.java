@@ -217,6 +217,14 @@ public final class ContainerController implements Controller {
     if (policy.deprecated()) {
       throw ApiException.badRequest("Storage Policy '" + policy.name() + "' is deprecated");
     }
-    return Optional.of(policy);
+    ContainerInfo present = known(request);
+    if (present.bodyPolicy() == present.policy()) {
+      return Optional.of(policy);
+    }
+    // After a change in place, its servers still compare with the policy of the records.
+    if (policy.index() != present.bodyPolicy()) {
+      throw new Failure(Failure.Kind.CONFLICT);
+    }
+    return policies.find(present.policy());
   }
 }

@@ -96,6 +96,9 @@ final class ContainerEffects {
     if (field.contains("remove-unreferenced-segments")) {
       return List.of(Action.PUT_LIFECYCLE_CONFIGURATION, Action.CONFIGURE_CONTAINER);
     }
+    if (given.equalsIgnoreCase(PolicyChangeController.CHANGE)) {
+      return List.of(Action.PUT_LIFECYCLE_CONFIGURATION, Action.CHANGE_STORAGE_POLICY);
+    }
     if (field.equals("x-versions-enabled")) {
       return List.of(Action.PUT_BUCKET_VERSIONING);
     }

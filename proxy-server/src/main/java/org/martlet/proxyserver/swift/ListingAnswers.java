@@ -85,7 +85,7 @@ public final class ListingAnswers {
     VersionedWritesHeaders.show(info, headers);
     VersioningHeaders.show(info, headers);
     policies
-        .find(info.policy())
+        .find(info.bodyPolicy())
         .map(StoragePolicy::name)
         .ifPresent(name -> headers.set("X-Storage-Policy", name));
     String name = String.valueOf(request.path().container());

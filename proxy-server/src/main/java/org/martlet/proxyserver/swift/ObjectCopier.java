@@ -99,6 +99,7 @@ final class ObjectCopier {
           "The source has expired: give the copy an X-Delete-After, or X-Fresh-Metadata.");
     }
     link(request, to, wanted.attributes(), length);
+    StoredHeaders.addClass(request.headers(), wanted.attributes());
     constraints.checkMetadata(Constraints.Target.OBJECT, wanted.attributes());
     if (RequestFlags.isTrue(request.headers(), NOT_MORE_PUBLIC)) {
       mustNotPublish(request, source, to, wanted.attributes());

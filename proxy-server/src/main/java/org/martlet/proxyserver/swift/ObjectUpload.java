@@ -35,6 +35,7 @@ public final class ObjectUpload {
         link.isEmpty()
             ? StoredHeaders.ofPut(headers, name, request.start())
             : SymlinkHeaders.stored(headers, link.get(), name, request.start());
+    StoredHeaders.addClass(headers, kept);
     return new Objects.NewObject(kept, etag(headers), creationOnly)
         .onlyIf(ConditionHeaders.ofUpload(headers));
   }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestFlags;
 
@@ -69,6 +70,14 @@ final class StoredHeaders {
       stored.set("X-Delete-At", deleteAt);
     }
     return stored;
+  }
+
+  /// Lets a new object ask for the request's storage class.
+  static void addClass(Headers request, Headers attributes) {
+    String name = request.getOr(Attributes.ASKED_CLASS, "");
+    if (!name.isEmpty()) {
+      attributes.set(Attributes.ASKED_CLASS, name);
+    }
   }
 
   private static String checkContentType(String type) {

@@ -1,9 +1,11 @@
 package org.martlet.proxyserver.swift;
 
+import com.google.common.base.Strings;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestCaller;
 import org.martlet.proxyserver.front.RequestContext;
@@ -11,6 +13,7 @@ import org.martlet.proxyserver.front.RequestFlags;
 import org.martlet.proxyserver.rights.Verdict;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Effect;
+import org.martlet.proxyserver.service.policy.ConditionKey;
 
 /// The sender of a request to Swift's API. Header fields of the S3 API have no meaning here, so
 /// conditions of policies find none of them.
@@ -27,12 +30,18 @@ public final class SwiftCaller extends RequestCaller {
   private SwiftCaller(RequestContext request, @Nullable ObjectPath target) {
     super(
         request,
-        key ->
-            key.equals("s3:objectcreationoperation") && CREATING.contains(request.method())
-                ? "true"
-                : null,
+        key -> CREATING.contains(request.method()) ? ofCreation(request, key) : null,
         request.audit());
     this.target = target;
+  }
+
+  private static @Nullable String ofCreation(RequestContext request, String key) {
+    return switch (key) {
+      case "s3:objectcreationoperation" -> "true";
+      case ConditionKey.STORAGE_CLASS ->
+          Strings.emptyToNull(request.headers().get(Attributes.ASKED_CLASS));
+      default -> null;
+    };
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.bucket.Removals.Example;
@@ -16,7 +17,8 @@ class RemovalsTest {
     String document =
         "<LifecycleConfiguration><Rule><Status>Enabled</Status><Filter/>%s</Rule></LifecycleConfiguration>"
             .formatted(actions);
-    Removals removals = new Removals(BucketLifecycle.rules(document.getBytes(UTF_8)), 20);
+    Removals removals =
+        new Removals(BucketLifecycle.rules(new Headers(), document.getBytes(UTF_8)), 20);
     for (S3Row row : rows) {
       removals.add(row, Map.of());
     }
@@ -70,5 +72,29 @@ class RemovalsTest {
             row("b", 1, 1, false),
             row("c", 1, 0, true));
     assertThat(removals.first()).extracting(Example::key).containsExactly("a", "c");
+  }
+
+  @Test
+  void eachVersionCountsWithItsNextTransitionUnlessItGoesBefore() {
+    int large = 200_000;
+    Removals removals =
+        onDay20(
+            """
+            <Transition><Days>3</Days><StorageClass>STANDARD_IA</StorageClass></Transition>
+            <Transition><Days>9</Days><StorageClass>GLACIER</StorageClass></Transition>
+            <NoncurrentVersionTransition><NoncurrentDays>1</NoncurrentDays>
+            <StorageClass>COLD</StorageClass></NoncurrentVersionTransition>
+            <NoncurrentVersionExpiration><NoncurrentDays>9</NoncurrentDays></NoncurrentVersionExpiration>""",
+            row("a", 17, large, true),
+            row("a", 2, large, false),
+            row("a", 1, large, false),
+            row("b", 1, large, true),
+            row("small", 1, 5, true));
+
+    assertThat(removals.transitions())
+        .containsExactly(
+            new PlannedMoves.Total("STANDARD_IA", false, 1, large),
+            new PlannedMoves.Total("COLD", true, 1, large),
+            new PlannedMoves.Total("GLACIER", true, 1, large));
   }
 }

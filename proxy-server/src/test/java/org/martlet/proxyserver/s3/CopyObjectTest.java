@@ -56,7 +56,7 @@ class CopyObjectTest {
             new EncryptionOffer(ScopeKeys.NONE, false),
             lifecycle,
             1024);
-    CopyObject copyObject = new CopyObject(objects, writes, acls, lifecycle);
+    CopyObject copyObject = new CopyObject(objects, writes, acls, lifecycle, name -> name);
     List<String> all = new ArrayList<>(List.of("x-amz-copy-source", "photos/a"));
     all.addAll(List.of(headers));
     Response answer =
@@ -84,7 +84,6 @@ class CopyObjectTest {
     assertThat(written.getLast().later().get().get(Attributes.CHECKSUM)).startsWith("SHA1 FULL_");
     assertThatThrownBy(() -> copy("x-amz-checksum-algorithm", "SHA0"))
         .isInstanceOf(S3Exception.class);
-    assertThatThrownBy(() -> copy("x-amz-storage-class", "GOLD")).isInstanceOf(S3Exception.class);
   }
 
   @Test

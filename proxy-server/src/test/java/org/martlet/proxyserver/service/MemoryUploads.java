@@ -133,8 +133,11 @@ public final class MemoryUploads {
           part.delimiter().isEmpty() ? -1 : name.indexOf(part.delimiter(), part.prefix().length());
       return end < 0
           ? new Row(
-              name, false, memory.all.get(path).attributes().getOr(Attributes.LISTED_TYPE, ""))
-          : new Row(name.substring(0, end + part.delimiter().length()), true, "");
+              name,
+              false,
+              memory.all.get(path).attributes().getOr(Attributes.LISTED_TYPE, ""),
+              "STANDARD")
+          : new Row(name.substring(0, end + part.delimiter().length()), true, "", "");
     }
   }
 }

@@ -26,6 +26,7 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.service.container.AccountInfo;
@@ -105,6 +106,16 @@ class QuotaObjectsTest {
             CompletableFuture.completedFuture(
                 left.getAndDecrement() > 0 ? Chunk.of(new byte[1]) : Chunk.END),
         () -> {});
+  }
+
+  @Test
+  void aChangedContainerCountsAgainstTheQuotaOfItsNewPolicy() throws InterruptedException {
+    account.put("X-Account-Sysmeta-Quota-Bytes-Policy-1", "15");
+    assertThat(stores(of(6))).isTrue();
+
+    container.put(ListingAttributes.BODY_POLICY, "1");
+    assertThat(stores(of(5))).isTrue();
+    assertThat(stores(of(6))).isFalse();
   }
 
   @ParameterizedTest

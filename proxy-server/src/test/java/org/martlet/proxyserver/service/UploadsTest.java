@@ -356,8 +356,8 @@ class UploadsTest {
     assertThat(keys(all)).containsExactly("a/1", "a/2", "b", "b", "b\1", "b!", "c");
     assertThat(uploads.open(caller, container(), new Wanted("b", "", "", "", 2)))
         .containsExactly(
-            new Listed.Upload("b", first.token(), first.initiator()),
-            new Listed.Upload("b", second.token(), second.initiator()));
+            new Listed.Upload("b", first.token(), first.initiator(), "STANDARD"),
+            new Listed.Upload("b", second.token(), second.initiator(), "STANDARD"));
     assertThat(keys(new Wanted("", "/", "", "", 10)))
         .containsExactly("a/*", "b", "b", "b\1", "b!", "c");
     assertThat(keys(new Wanted("", "/", "a/", "", 2))).containsExactly("b", "b");

@@ -10,6 +10,8 @@ import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
+import org.martlet.common.lifecycle.ClassOrder;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.containerserver.listing.ScanLimit;
 import org.martlet.containerserver.listing.row.AgeEntry;
@@ -34,8 +36,24 @@ public final class AgedRows {
   /// Selects a part of the index.
   ///
   /// @param newer how many newer old versions of the same object must exist beside an old version
-  public record Part(AgeKind kind, int newer) {
+  /// @param warmerThan only bodies in a storage class from which a transition leads to this one
+  public record Part(AgeKind kind, int newer, Optional<String> warmerThan) {
     public static final Part CURRENT = new Part(AgeKind.CURRENT, 0);
+
+    public Part(AgeKind kind, int newer) {
+      this(kind, newer, Optional.empty());
+    }
+
+    private boolean takesClass(KeyValueReader stored, ListingId id, String row)
+        throws KeyValueFault {
+      return warmerThan.isEmpty()
+          || read(stored, id, kind == AgeKind.OLDER ? RowPlace.OLDER : RowPlace.LISTED, row)
+              .filter(listed -> !listed.deleted())
+              .map(listed -> ListedForm.parse(listed.etag()).storageClass())
+              .filter(
+                  present -> present.isEmpty() || ClassOrder.isColder(warmerThan.get(), present))
+              .isPresent();
+    }
 
     private boolean takes(OlderRows older, String row) throws KeyValueFault {
       return switch (kind) {
@@ -103,7 +121,9 @@ public final class AgedRows {
           more = cursor.seek(start(id, wanted, new Position(day, "")));
           continue;
         }
-        if (wanted.isOfSize(entry) && wanted.part().takes(older, entry.row())) {
+        if (wanted.isOfSize(entry)
+            && wanted.part().takesClass(stored, id, entry.row())
+            && wanted.part().takes(older, entry.row())) {
           found.add(entry);
           end.found(entry.row().length());
         }
@@ -124,17 +144,22 @@ public final class AgedRows {
       throws KeyValueFault {
     boolean isOlder = wanted.part().kind() == AgeKind.OLDER;
     RowPlace place = isOlder ? RowPlace.OLDER : RowPlace.GONE;
-    byte @Nullable [] value =
-        stored.get(
-            ListingKeys.ROWS, ListingKeys.row(id, place, row.getBytes(StandardCharsets.UTF_8)));
-    if (value == null) {
+    ListingRow listed = read(stored, id, place, row).orElse(null);
+    if (listed == null) {
       return false;
     }
-    ListingRow listed = RowType.OBJECTS.decode(row, value);
     return (isOlder ? AgeEntry.older(stored, id, row, listed) : AgeEntry.of(row, listed, place))
             .filter(entry -> entry.day() <= wanted.to() && wanted.isOfSize(entry))
             .isPresent()
         && wanted.part().takes(new OlderRows(stored, id), row);
+  }
+
+  private static Optional<ListingRow> read(
+      KeyValueReader stored, ListingId id, RowPlace place, String row) throws KeyValueFault {
+    byte @Nullable [] value =
+        stored.get(
+            ListingKeys.ROWS, ListingKeys.row(id, place, row.getBytes(StandardCharsets.UTF_8)));
+    return value == null ? Optional.empty() : Optional.of(RowType.OBJECTS.decode(row, value));
   }
 
   private static byte[] start(ListingId id, Wanted wanted, Position from) {

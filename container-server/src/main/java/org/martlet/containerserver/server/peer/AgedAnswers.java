@@ -85,7 +85,10 @@ final class AgedAnswers {
           case "markers" -> AgeKind.MARKER;
           default -> throw new Refused(400, "The query's of must be older or markers");
         };
-    return new AgedRows.Part(kind, (int) query.number("newer", 0, MAX_NEWER));
+    return new AgedRows.Part(
+        kind,
+        (int) query.number("newer", 0, MAX_NEWER),
+        query.has("warmer_than") ? Optional.of(query.text("warmer_than")) : Optional.empty());
   }
 
   /// Whether one version is among what is wanted.

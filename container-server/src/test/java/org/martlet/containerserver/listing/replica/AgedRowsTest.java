@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
@@ -233,5 +234,24 @@ class AgedRowsTest {
     assertThat(work.agedRows(ID.path(), all(), first, 10, TIME)).isEmpty();
     await(work.indexAges(ID.path(), TIME));
     assertThat(aged(all(), 10)).containsExactly(TODAY + 1 + " o");
+  }
+
+  @Test
+  void aTransitionFindsOnlyBodiesInWarmerClasses() throws Exception {
+    for (String name : List.of("", "STANDARD_IA", "GLACIER", "DEEP_ARCHIVE")) {
+      merge(row("in" + name, 1, 0, true));
+      for (Timestamp at : List.of(at(3), at(5))) {
+        String etag = new ListedForm("abc", name, "").field();
+        ListedVersion version = new ListedVersion(at, Timestamp.ZERO, false);
+        merge(new ListingRow("in" + name, at, at, at, false, 3, etag, "", 0, version));
+      }
+    }
+    await(work.indexAges(ID.path(), TIME));
+
+    for (AgeKind kind : List.of(AgeKind.CURRENT, AgeKind.OLDER)) {
+      AgedRows.Part part = new AgedRows.Part(kind, 0, Optional.of("GLACIER"));
+      assertThat(aged(new AgedRows.Wanted(part, 0, TODAY + 9, "", 0, 9, false), 10))
+          .containsExactly(TODAY + " in", TODAY + " inSTANDARD_IA");
+    }
   }
 }

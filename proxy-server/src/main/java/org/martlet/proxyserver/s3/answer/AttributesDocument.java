@@ -71,7 +71,7 @@ public final class AttributesDocument {
       document.element("PartsCount", etag.substring(etag.indexOf('-') + 1)).end();
     }
     if (wanted.contains("StorageClass")) {
-      document.element("StorageClass", "STANDARD");
+      document.element("StorageClass", Attributes.storageClass(attributes));
     }
     String size = attributes.get("Content-Length");
     if (wanted.contains("ObjectSize") && size != null) {

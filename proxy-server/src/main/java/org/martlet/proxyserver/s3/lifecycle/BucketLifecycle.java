@@ -4,12 +4,17 @@ import com.google.common.base.Strings;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.lifecycle.Transition;
+import org.martlet.common.lifecycle.Transitions;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
+import org.martlet.proxyserver.service.classes.StorageClasses;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.Containers;
 
@@ -18,15 +23,17 @@ import org.martlet.proxyserver.service.container.Containers;
 /// - Errors: an [S3Exception], or a `Failure` of the service.
 /// - Threads: any; blocks.
 public final class BucketLifecycle {
-  /// From which size on objects move to other storage classes. There is one class only, so this is
-  /// always Amazon's default. Terraform waits until it reads the value that it has sent.
+  /// From which size on objects move to other storage classes, unless a rule has sizes.
   private static final String LEAST = "x-amz-transition-default-minimum-object-size";
 
   private static final String USUAL_LEAST = "all_storage_classes_128K";
+  private static final String LEAST_BY_CLASS = "varies_by_storage_class";
 
   private final Containers containers;
+  private final StorageClasses classes;
 
-  public BucketLifecycle(Containers containers) {
+  public BucketLifecycle(Containers containers, StorageClasses classes) {
+    this.classes = classes;
     this.containers = containers;
   }
 
@@ -42,7 +49,7 @@ public final class BucketLifecycle {
     }
     return new Response(
         200,
-        Headers.of("Content-Type", "application/xml", LEAST, USUAL_LEAST),
+        Headers.of("Content-Type", "application/xml", LEAST, least(rules)),
         Body.of(RuleWriter.write(rules)));
   }
 
@@ -51,19 +58,45 @@ public final class BucketLifecycle {
   /// @param request header fields
   public Response replace(Caller caller, ObjectPath bucket, Headers request, byte[] document)
       throws InterruptedException {
-    if (!request.getOr(LEAST, USUAL_LEAST).equals(USUAL_LEAST)) {
-      throw new S3Exception(
-          ErrorCode.NOT_IMPLEMENTED,
-          LEAST + " must be " + USUAL_LEAST + ": there is one storage class only.");
-    }
-    String stored = stored(document);
+    Rules rules = rules(request, document);
     VersioningSetting.mustHaveNoArchive(containers.fresh(caller, bucket));
-    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, stored));
-    return Response.empty(200, Headers.of(LEAST, USUAL_LEAST));
+    for (Rule rule : rules.all()) {
+      if (!rule.transitions().equals(Transitions.NONE)) {
+        mustBePossible(bucket, rule);
+      }
+    }
+    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, rules.stored()));
+    return Response.empty(200, Headers.of(LEAST, least(rules)));
   }
 
-  private static String stored(byte[] document) {
-    String stored = RuleReader.read(document).stored();
+  /// Servers of earlier releases cannot read such a rule, even if it is disabled.
+  private void mustBePossible(ObjectPath bucket, Rule rule) {
+    classes.mustBeFinalized();
+    for (Transition transition : rule.transitions().all()) {
+      String name = transition.storageClass();
+      if (classes.admit(bucket, name).isEmpty()) {
+        throw new S3Exception(
+            ErrorCode.NOT_IMPLEMENTED,
+            "No storage policy has the storage class %s, so no transition leads there. %s"
+                .formatted(name, classes.offer()));
+      }
+    }
+  }
+
+  private static String least(Rules rules) {
+    return rules.all().getFirst().transitions().archivesSmall() ? LEAST_BY_CLASS : USUAL_LEAST;
+  }
+
+  /// Checks a configuration as if it were to be stored, in a cluster that has its storage classes.
+  ///
+  /// @param request header fields
+  public static Rules rules(Headers request, byte[] document) {
+    String least = request.getOr(LEAST, USUAL_LEAST);
+    if (!least.equals(USUAL_LEAST) && !least.equals(LEAST_BY_CLASS)) {
+      throw S3Errors.invalidArgument(
+          LEAST, least, LEAST + " must be " + USUAL_LEAST + " or " + LEAST_BY_CLASS + ".");
+    }
+    String stored = RuleReader.read(document, least.equals(LEAST_BY_CLASS)).stored();
     if (stored.length() > Rules.MAX_BYTES) {
       throw new S3Exception(
           ErrorCode.INVALID_REQUEST,
@@ -73,17 +106,12 @@ public final class BucketLifecycle {
               + Rules.MAX_BYTES
               + " are possible. Use fewer rules, or shorter names and prefixes.");
     }
-    return stored;
+    return Rules.parse(stored);
   }
 
   /// Checks a configuration, and gives it the form in which it would be read back.
   public static byte[] asShown(byte[] document) {
-    return RuleWriter.write(rules(document));
-  }
-
-  /// Checks a configuration as if it were to be stored.
-  public static Rules rules(byte[] document) {
-    return Rules.parse(stored(document));
+    return RuleWriter.write(rules(new Headers(), document));
   }
 
   /// DeleteBucketLifecycle.

@@ -2,7 +2,6 @@ package org.martlet.proxyserver.s3.lifecycle;
 
 import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
-import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -23,6 +22,9 @@ import org.martlet.common.lifecycle.NoncurrentVersionExpiration;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.RuleFilter;
 import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.lifecycle.Transition;
+import org.martlet.common.lifecycle.Transitions;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -34,21 +36,23 @@ import org.martlet.proxyserver.s3.xml.XmlShape;
 /// Reads a `LifecycleConfiguration`. Rules that are unknown or not supported are refused, so every
 /// stored rule is applied exactly as written.
 ///
-/// - Errors: an [S3Exception]: `MalformedXML`, `InvalidArgument`, `InvalidRequest`, and
-///   `NotImplemented` for features of Amazon's that are missing here.
+/// - Errors: an [S3Exception]: `MalformedXML`, `InvalidArgument`, `InvalidRequest`.
 final class RuleReader {
   private static final int MAX_RULES = 1000;
   private static final int MAX_ID = 255;
   private static final String UPLOADS = "AbortIncompleteMultipartUpload";
   private static final String VERSIONS = "NoncurrentVersionExpiration";
-  private static final Set<String> ACTIONS = Set.of("Expiration", VERSIONS, UPLOADS);
+  static final String TRANSITION = "Transition";
+  static final String OLD_TRANSITION = "NoncurrentVersionTransition";
+  private static final Set<String> ACTIONS =
+      Set.of("Expiration", VERSIONS, UPLOADS, TRANSITION, OLD_TRANSITION);
   private static final int MAX_NEWER = 100;
   private static final String DAYS = "NoncurrentDays";
   private static final String NEWER = "NewerNoncurrentVersions";
   private static final String MARKERS = "ExpiredObjectDeleteMarker";
   private static final String LARGER = "ObjectSizeGreaterThan";
   private static final String SMALLER = "ObjectSizeLessThan";
-  private static final String ONE_CLASS = "there is one storage class only";
+  private static final String CLASS = "StorageClass";
 
   private static final XmlShape FILTER =
       parent(
@@ -68,25 +72,30 @@ final class RuleReader {
           parent("Expiration", leaf("Days"), leaf("Date"), leaf(MARKERS)),
           parent(VERSIONS, leaf(DAYS), leaf(NEWER)),
           parent(UPLOADS, leaf("DaysAfterInitiation")),
-          unsupported("Transition", ONE_CLASS),
-          unsupported("NoncurrentVersionTransition", ONE_CLASS));
+          parent(TRANSITION, leaf("Days"), leaf("Date"), leaf(CLASS)).repeated(),
+          parent(OLD_TRANSITION, leaf(DAYS), leaf(NEWER), leaf(CLASS)).repeated());
   private static final XmlShape SHAPE = parent("LifecycleConfiguration", RULE.repeated());
 
   private final Set<String> ids = new HashSet<>();
+  private final boolean archivesSmall;
   private int number;
 
-  private RuleReader() {}
+  private RuleReader(boolean archivesSmall) {
+    this.archivesSmall = archivesSmall;
+  }
 
-  static Rules read(byte[] document) {
+  /// @param archivesSmall see [Transitions]
+  static Rules read(byte[] document, boolean archivesSmall) {
     List<XmlElement> rules = new XmlReader().read(document, SHAPE).all("Rule");
     if (rules.isEmpty() || rules.size() > MAX_RULES) {
       throw malformed("A LifecycleConfiguration has 1 to " + MAX_RULES + " Rule.");
     }
-    RuleReader reader = new RuleReader();
+    RuleReader reader = new RuleReader(archivesSmall);
     List<Rule> read = new ArrayList<>();
     for (XmlElement rule : rules) {
       reader.number++;
       read.add(reader.rule(rule));
+      new TransitionOrder(reader.number, read.getLast()).check();
     }
     return new Rules(read);
   }
@@ -116,7 +125,45 @@ final class RuleReader {
         filter,
         rule.child("Expiration").map(given -> expiration(given, filter)),
         rule.child(VERSIONS).map(this::versions),
-        uploads(rule, filter));
+        uploads(rule, filter),
+        transitions(rule));
+  }
+
+  private Transitions transitions(XmlElement rule) {
+    List<Transition> all = new ArrayList<>();
+    rule.all(TRANSITION).forEach(given -> all.add(transition(given)));
+    for (XmlElement given : rule.all(OLD_TRANSITION)) {
+      int days = (int) number(DAYS, given.textOf(DAYS).orElse(""), 0, Integer.MAX_VALUE);
+      all.add(new Transition.Noncurrent(storageClass(given), days, newer(given)));
+    }
+    return new Transitions(all, archivesSmall);
+  }
+
+  private Transition transition(XmlElement given) {
+    Optional<String> days = given.textOf("Days");
+    Optional<String> date = given.textOf("Date");
+    if (days.isPresent() == date.isPresent()) {
+      throw malformed("Rule " + number + ": a Transition has either Days or Date.");
+    }
+    String to = storageClass(given);
+    return days.isPresent()
+        ? new Transition.After(to, (int) number("Days", days.get(), 0, Integer.MAX_VALUE))
+        : new Transition.From(to, day(date.get()));
+  }
+
+  private String storageClass(XmlElement given) {
+    return given
+        .textOf(CLASS)
+        .filter(StoragePolicy::isClassName)
+        .orElseThrow(
+            () ->
+                malformed(
+                    "Rule %d: a %s needs a StorageClass other than STANDARD, such as STANDARD_IA."
+                        .formatted(number, given.name())));
+  }
+
+  private int newer(XmlElement given) {
+    return given.textOf(NEWER).map(text -> (int) number(NEWER, text, 1, MAX_NEWER)).orElse(0);
   }
 
   private OptionalInt uploads(XmlElement rule, RuleFilter filter) {
@@ -139,10 +186,9 @@ final class RuleReader {
 
   private NoncurrentVersionExpiration versions(XmlElement given) {
     String days = given.textOf(DAYS).orElse("");
-    Optional<String> newer = given.textOf(NEWER);
+
     return new NoncurrentVersionExpiration(
-        (int) number(DAYS, days, 1, Integer.MAX_VALUE),
-        newer.isEmpty() ? 0 : (int) number(NEWER, newer.get(), 1, MAX_NEWER));
+        (int) number(DAYS, days, 1, Integer.MAX_VALUE), newer(given));
   }
 
   /// The rule's id. Rules without one get one, as at Amazon.

@@ -6,6 +6,7 @@ import org.martlet.common.lifecycle.NoncurrentVersionExpiration;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.RuleFilter;
 import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.lifecycle.Transition;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// Writes a `LifecycleConfiguration` with the elements that the client sent.
@@ -24,6 +25,7 @@ final class RuleWriter {
     out.start("Rule").element("ID", rule.id());
     filter(rule.filter());
     out.element("Status", rule.enabled() ? "Enabled" : "Disabled");
+    rule.transitions().all().forEach(this::transition);
     rule.expiration().ifPresent(this::expiration);
     rule.versions().ifPresent(this::versions);
     rule.uploads()
@@ -69,10 +71,25 @@ final class RuleWriter {
   }
 
   private void versions(NoncurrentVersionExpiration versions) {
-    out.start("NoncurrentVersionExpiration").element("NoncurrentDays", versions.days());
-    if (versions.newer() > 0) {
-      out.element("NewerNoncurrentVersions", versions.newer());
-    }
+    out.start("NoncurrentVersionExpiration");
+    noncurrent(versions.days(), versions.newer());
     out.end();
+  }
+
+  private void transition(Transition transition) {
+    out.start(transition.isOfCurrent() ? RuleReader.TRANSITION : RuleReader.OLD_TRANSITION);
+    switch (transition) {
+      case Transition.After after -> out.element("Days", after.days());
+      case Transition.From from -> out.element("Date", XmlWriter.date(from.day() * Days.SECONDS));
+      case Transition.Noncurrent old -> noncurrent(old.days(), old.newer());
+    }
+    out.element("StorageClass", transition.storageClass()).end();
+  }
+
+  private void noncurrent(int days, int newer) {
+    out.element("NoncurrentDays", days);
+    if (newer > 0) {
+      out.element("NewerNoncurrentVersions", newer);
+    }
   }
 }

@@ -39,7 +39,7 @@ final class ObjectList {
         if (query.showsOwners()) {
           out.owner(owner);
         }
-        out.xml().element("StorageClass", "STANDARD").end();
+        out.xml().element("StorageClass", row.shownClass()).end();
       }
     }
     return out.commonPrefixes(page);

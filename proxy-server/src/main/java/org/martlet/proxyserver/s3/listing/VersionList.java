@@ -70,7 +70,7 @@ final class VersionList {
       out.xml()
           .element("ETag", row.etag())
           .element("Size", row.bytes())
-          .element("StorageClass", "STANDARD");
+          .element("StorageClass", row.shownClass());
     }
     out.owner(owner).xml().end();
   }

@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.proxyserver.service.OpenUpload;
@@ -41,7 +42,9 @@ public final class UploadLists {
     XmlWriter document = UploadAnswers.names(XmlWriter.answer("ListPartsResult"), path);
     document.element("UploadId", upload.token().text());
     UploadAnswers.people(document, upload.initiator(), path);
-    document.element("StorageClass", "STANDARD").element("PartNumberMarker", query.after());
+    document
+        .element("StorageClass", Attributes.storageClass(upload.attributes()))
+        .element("PartNumberMarker", query.after());
     document.element("NextPartNumberMarker", shown.isEmpty() ? 0 : shown.getLast().number());
     document.element("MaxParts", limit).element("IsTruncated", isTruncated);
     UploadChecksum checksum = UploadChecksum.of(upload.attributes());
@@ -135,7 +138,7 @@ public final class UploadLists {
         .element("UploadId", upload.token().text());
     UploadAnswers.people(document, upload.initiator(), bucket);
     document
-        .element("StorageClass", "STANDARD")
+        .element("StorageClass", upload.storageClass())
         .element(
             "Initiated", UploadAnswers.time(upload.token().begun().toInstant().getEpochSecond()))
         .end();

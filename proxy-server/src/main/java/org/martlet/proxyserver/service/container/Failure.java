@@ -17,6 +17,7 @@ public sealed class Failure extends RuntimeException
         KeyFailure,
         SegmentFailure,
         SizeFailure,
+        StorageClassFailure,
         SymlinkFailure {
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service.container;
 
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicy;
@@ -48,6 +49,12 @@ public final class Quotas {
     return policy == null ? all : all + "-Policy-" + policy.index();
   }
 
+  /// Whether an account has a quota for this policy.
+  public static boolean limits(AccountInfo account, StoragePolicy policy) {
+    return Stream.of(Kind.values())
+        .anyMatch(kind -> account.header(accountField(kind, policy)) != null);
+  }
+
   /// Whether a value is a valid quota: only digits.
   public static boolean isValid(String value) {
     return !value.isEmpty() && value.chars().allMatch(c -> c >= '0' && c <= '9');
@@ -76,10 +83,11 @@ public final class Quotas {
   }
 
   /// The same for what its account has in one policy.
-  public static long room(AccountInfo account, StoragePolicy policy, LongSupplier more) {
+  public static long room(
+      AccountInfo account, StoragePolicy policy, long moreObjects, LongSupplier more) {
     String used = AccountInfo.USED_BY_POLICY + policy.name();
     long bytes = account.number(used + "-Bytes-Used");
-    long objects = account.number(used + "-Object-Count");
+    long objects = account.number(used + "-Object-Count") + moreObjects;
     return room(
         left(account.header(accountField(Kind.COUNT, policy)), () -> objects),
         left(account.header(accountField(Kind.BYTES, policy)), () -> bytes + more.getAsLong()));

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Conditions;
+import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
@@ -26,8 +27,8 @@ import org.martlet.proxyserver.service.seal.Encryption;
 public final class ObjectCopy implements AutoCloseable {
   private static final String TYPE = "Content-Type";
 
-  /// What a copy may take from its source besides the content and its type. It never takes the ACL
-  /// or the lock.
+  /// What a copy may take from its source besides the content and its type. It never takes the ACL,
+  /// the lock or the storage class.
   public enum Carried {
     /// User metadata, headers such as `Cache-Control`, and the expiry.
     METADATA,
@@ -111,7 +112,7 @@ public final class ObjectCopy implements AutoCloseable {
 
   private static boolean isCarried(String name, Set<Carried> carried, boolean isWhole) {
     return switch (Attributes.kind(name)) {
-      case DATA -> true;
+      case DATA -> !FieldName.same(name, Attributes.STORAGE_CLASS);
       case OF_WHOLE -> isWhole;
       case METADATA -> carried.contains(Carried.METADATA);
       case OF_SLO, OF_DLO, NONE -> false;

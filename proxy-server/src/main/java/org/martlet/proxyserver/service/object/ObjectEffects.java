@@ -43,7 +43,7 @@ public final class ObjectEffects {
     Optional<String> acl = ObjectAcls.in(attributes);
     Effect retained =
         retaining(
-            Effect.of(Action.PUT_OBJECT, path).withTags(tags),
+            classing(Effect.of(Action.PUT_OBJECT, path).withTags(tags), attributes),
             Retention.parse(attributes.getOr(Attributes.ASKED_RETENTION, "")));
     Effect plain =
         ObjectLockConfiguration.asksForHold(attributes) ? holding(retained, true) : retained;
@@ -92,6 +92,12 @@ public final class ObjectEffects {
               .orElse(effect)
               .with(ConditionKey.ENCRYPTION, BucketEncryption.AWS_KMS);
     };
+  }
+
+  /// An effect that gives an object the storage class that it brings along, if any.
+  private static Effect classing(Effect effect, Headers attributes) {
+    String name = attributes.get(Attributes.STORAGE_CLASS);
+    return name == null ? effect : effect.with(ConditionKey.STORAGE_CLASS, name);
   }
 
   /// An effect that sets a retention, or none.

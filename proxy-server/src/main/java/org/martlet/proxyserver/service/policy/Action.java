@@ -86,6 +86,8 @@ public enum Action {
   /// A change of a container that reaches beyond it, such as its quota or its archive.
   CONFIGURE_CONTAINER("ConfigureContainer", On.SWIFT, Need.ACCOUNT),
 
+  /// A change of a container's storage policy in place, which rewrites all its objects.
+  CHANGE_STORAGE_POLICY("ChangeStoragePolicy", On.SWIFT, Need.OWNER_ALONE),
   /// What Swift lets writers do with versions: change the current one in place, let it expire, and
   /// make another one current.
   WRITE_VERSIONS("WriteVersions", On.SWIFT, Need.NAMED_WRITER),

@@ -28,6 +28,7 @@ public record ConditionKey(String name, Type type) {
   public static final String ENCRYPTION = "s3:x-amz-server-side-encryption";
   public static final String KMS_KEY_ID = ENCRYPTION + "-aws-kms-key-id";
   public static final String CUSTOMER_ALGORITHM = ENCRYPTION + "-customer-algorithm";
+  public static final String STORAGE_CLASS = "s3:x-amz-storage-class";
   public static final String LOCATION = "s3:locationconstraint";
   public static final String LEGAL_HOLD = "s3:object-lock-legal-hold";
   public static final String LOCK_MODE = "s3:object-lock-mode";
@@ -92,7 +93,7 @@ public record ConditionKey(String name, Type type) {
           "s3:x-amz-object-ownership",
           ENCRYPTION,
           CUSTOMER_ALGORITHM,
-          "s3:x-amz-storage-class",
+          STORAGE_CLASS,
           "s3:x-amz-website-redirect-location");
 
   private static final Set<String> OF_LISTINGS = Set.of("s3:prefix", "s3:delimiter", "s3:max-keys");

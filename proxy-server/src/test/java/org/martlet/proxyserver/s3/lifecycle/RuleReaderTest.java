@@ -21,7 +21,7 @@ class RuleReaderTest {
 
   private static Rules read(String rules) {
     String document = ROOT + rules + "</LifecycleConfiguration>";
-    return RuleReader.read(document.getBytes(StandardCharsets.UTF_8));
+    return RuleReader.read(document.getBytes(StandardCharsets.UTF_8), false);
   }
 
   private static String rule(String content) {
@@ -59,7 +59,7 @@ class RuleReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "<Filter/>|Transition|NotImplemented",
+        "<Filter/>|Transition|MalformedXML",
         "<Filter/>|Whatever|MalformedXML",
         "<Filter/>|Expiration><Days>0</Days></Expiration><X|MalformedXML",
         "|Expiration|MalformedXML",
@@ -178,6 +178,60 @@ class RuleReaderTest {
             S3Exception.class, problem -> assertThat(problem.code().text()).isEqualTo(code));
   }
 
+  /// Of `3 GLACIER, 2027-01-31 COLD, old 3 COLD`; the class `-` is an expiration.
+  private static String transitions(String brief) {
+    StringBuilder xml = new StringBuilder();
+    for (String one : brief.split(", ")) {
+      boolean isOld = one.startsWith("old ");
+      String[] words = one.replace("old ", "").split(" ");
+      boolean expires = words[1].equals("-");
+      xml.append(
+          "<%1$s><%2$s>%3$s</%2$s>%4$s</%1$s>"
+              .formatted(
+                  (isOld ? "NoncurrentVersion" : "") + (expires ? "Expiration" : "Transition"),
+                  isOld ? "NoncurrentDays" : words[0].startsWith("20") ? "Date" : "Days",
+                  words[0],
+                  expires ? "" : "<StorageClass>" + words[1] + "</StorageClass>"));
+    }
+    return xml.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "9 GLACIER, 0 STANDARD_IA, old 0 GLACIER, 10 -, old 1 -",
+        "2027-01-31T00:00:00.000Z COLD, old 3 COLD"
+      })
+  void transitionsComeBackAsTheyWerePut(String brief) {
+    String whole = rule("<Filter></Filter>" + ON + transitions(brief));
+
+    assertThat(RuleWriter.write(Rules.parse(read(whole).stored()))).asString().contains(whole);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1 STANDARD|other than STANDARD",
+        "1 a.b|needs a StorageClass",
+        "-1 GLACIER|whole number from 0",
+        "2027-01-31T01:00:00Z COLD|midnight",
+        "1 GLACIER, 2 GLACIER|must be different",
+        "1 GLACIER, 2 STANDARD_IA|STANDARD_IA must come before that to GLACIER",
+        "old 2 STANDARD_IA, old 2 GLACIER|must come before",
+        "1 WARM, 2 COLD|no transition leads",
+        "1 GLACIER, 2027-01-31 COLD|mixed",
+        "1 GLACIER, 2027-01-31 -|mixed",
+        "3 GLACIER, 3 -|before the Expiration",
+        "2027-01-31 COLD, 2027-01-31 -|before the Expiration",
+        "old 3 COLD, old 3 -|before the Noncurrent"
+      })
+  void aTransitionThatCannotHappenIsRefused(String brief, String reason) {
+    assertThatThrownBy(() -> read(rule("<Filter/>" + ON + transitions(brief))))
+        .isInstanceOf(S3Exception.class)
+        .hasMessageContainingAll("Rule 1", reason);
+  }
+
   @Test
   void eachRuleHasItsOwnName() {
     assertThatThrownBy(() -> read(rule("<Filter/>" + ON + DAYS) + rule("<Filter/>" + ON + DAYS)))
@@ -191,7 +245,9 @@ class RuleReaderTest {
   @Test
   void brokenDocumentsAreRefused() {
     byte[] good =
-        (ROOT + rule("<Filter/>" + ON + DAYS) + "</LifecycleConfiguration>")
+        (ROOT
+                + rule("<Filter/>" + ON + DAYS + transitions("1 GLACIER, old 2 COLD"))
+                + "</LifecycleConfiguration>")
             .getBytes(StandardCharsets.UTF_8);
     Random random = new Random(7);
     for (int i = 0; i < 3000; i++) {
@@ -200,7 +256,7 @@ class RuleReaderTest {
         bad[random.nextInt(bad.length)] = (byte) (random.nextBoolean() ? '<' : random.nextInt());
       }
       try {
-        RuleWriter.write(RuleReader.read(bad));
+        RuleWriter.write(RuleReader.read(bad, false));
       } catch (S3Exception refused) {
         assertThat(refused.text()).isNotEmpty();
       }

@@ -87,7 +87,7 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
       case SIZE -> Long.toString(row.bytes());
       case LAST_MODIFIED -> XmlWriter.date(row.modified());
       case ETAG -> etag(row).orElse("");
-      case STORAGE_CLASS -> "STANDARD";
+      case STORAGE_CLASS -> row.shownClass();
       case IS_MULTIPART ->
           etag(row).map(etag -> Boolean.toString(OF_PARTS.matcher(etag).matches())).orElse("");
       case ENCRYPTION -> details.encryption.map(Columns::status).orElse("");

@@ -1,0 +1,102 @@
+package org.martlet.background.lifecycle;
+
+import java.util.List;
+import java.util.Optional;
+import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.ObjectReader;
+import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Place;
+import org.martlet.common.lifecycle.Days;
+import org.martlet.common.lifecycle.Move;
+import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+
+/// Moves single versions to another storage class, if they have not changed since they were listed,
+/// and a rule still selects them. What rules are about to remove for good does not move.
+final class DueMoves {
+  private final Backends backends;
+  private final ObjectReader reader;
+  private final ClassMover mover;
+
+  DueMoves(Backends backends, ClassMover mover) {
+    this.backends = backends;
+    this.reader = new ObjectReader(backends);
+    this.mover = mover;
+  }
+
+  /// Moves a current object to the coldest class that is due.
+  Outcome moveCurrent(RuledContainer container, Rules rules, AgedSource.Aged listed)
+      throws ReplicaFault {
+    List<Move> due =
+        rules.moves().stream()
+            .filter(move -> move.transition().isOfCurrent())
+            .filter(move -> move.transition().due(listed.day()) <= container.today())
+            .toList();
+    if (due.isEmpty()) {
+      return Outcome.STAYS;
+    }
+    Place place = backends.place(container.object(listed.name()), container.policy());
+    ObjectView view = reader.readAll(place).view();
+    if (view.known() < place.majority()) {
+      return Outcome.LEFT;
+    }
+    Optional<ObjectHead> head = view.live().filter(live -> Days.of(live.data()) == listed.day());
+    if (head.isEmpty()) {
+      return Outcome.STAYS;
+    }
+    boolean goes =
+        container.versioning() != Versioning.ON
+            && head.get().version().isNull()
+            && rules
+                .end(listed.name(), listed.size(), view.tags(), head.get().data())
+                .filter(end -> end.day() <= container.today())
+                .isPresent();
+    return goes ? Outcome.STAYS : move(container, due, listed, view);
+  }
+
+  /// Moves an old version that a device has listed for this transition.
+  Outcome moveNoncurrent(RuledContainer container, Rules rules, Move move, AgedSource.Aged listed)
+      throws ReplicaFault {
+    Place place = backends.place(container.object(listed.name()), container.policy());
+    VersionId version = VersionId.parse(listed.version());
+    ObjectView view = reader.readAll(place.of(version)).view();
+    ObjectView current = reader.readAll(place).view();
+    if (view.known() < place.majority() || current.known() < place.majority()) {
+      return Outcome.LEFT;
+    }
+    boolean isOld =
+        view.live()
+            .map(ObjectHead::data)
+            .filter(data -> Days.of(data) <= listed.day() && !current.has(data))
+            .isPresent();
+    // A lock may keep a version for years after it is due.
+    boolean goes = !version.isLockable() && expires(rules, listed, view, container.today());
+    return isOld && !goes ? move(container, List.of(move), listed, view) : Outcome.STAYS;
+  }
+
+  /// Whether a rule removes an old version, however many newer ones there are.
+  private static boolean expires(Rules rules, AgedSource.Aged listed, ObjectView view, long today) {
+    return rules.all().stream()
+        .filter(rule -> rule.enabled() && rule.filter().takes(listed.name(), listed.size()))
+        .filter(rule -> rule.filter().takes(view.tags()))
+        .flatMap(rule -> rule.versions().stream())
+        .anyMatch(old -> old.newer() == 0 && Days.due(listed.day(), old.days()) <= today);
+  }
+
+  private Outcome move(
+      RuledContainer container, List<Move> due, AgedSource.Aged listed, ObjectView view)
+      throws ReplicaFault {
+    ObjectHead head = view.live().orElseThrow();
+    String present = Attributes.storageClass(head.attributes());
+    for (Move move : due) {
+      if (move.takes(listed.name(), listed.size(), view.tags(), present)) {
+        return mover.move(container.object(listed.name()), head, move.storageClass());
+      }
+    }
+    return Outcome.STAYS;
+  }
+}

@@ -1,0 +1,11 @@
+package org.martlet.background.lifecycle;
+
+/// What came of a rule for one object.
+public enum Outcome {
+  /// It was removed, or moved.
+  DONE,
+  /// It is not due, or no longer exists.
+  STAYS,
+  /// Too few replicas answered, or they do not agree yet.
+  LEFT
+}
