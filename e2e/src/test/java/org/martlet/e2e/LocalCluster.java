@@ -76,6 +76,22 @@ public final class LocalCluster implements AutoCloseable {
     return SwiftClient.login(url, "test:tester", "testing");
   }
 
+  /// Starts a further proxy, which the caller closes.
+  public MartletProcess startProxy(int port) {
+    Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
+    variables.put("MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", Integer.toString(port));
+    MartletProcess proxy =
+        MartletProcess.start(
+            variables, "proxy-server", data.resolve("etc/proxy-server.toml").toString());
+    try {
+      proxy.await(Pattern.compile("ServerCommand ready"));
+    } catch (AssertionError e) {
+      proxy.close();
+      throw e;
+    }
+    return proxy;
+  }
+
   /// SIGKILL.
   public void kill() {
     process.kill();

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -14,7 +16,8 @@ import org.martlet.keymanager.KeyFile;
 
 /// Gives each parameter of type [Tenant] a new account of one `./martlet up`, which starts for the
 /// first class that asks and serves until the last one has ended. [Encrypted] classes share
-/// a second one.
+/// a second one, which also has erasure coding. `-Dshared.erasure=4+2` gives both that scheme.
+/// A parameter of type [LocalCluster] gets the cluster itself, to start a further proxy.
 ///
 /// It is for classes that only send requests. Those that stop the cluster, configure it or read its
 /// files start a [LocalCluster]. Its bucket names are not unique, but the S3 API finds open
@@ -65,19 +68,22 @@ public final class SharedCluster implements ParameterResolver {
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == Tenant.class;
+    return Set.of(Tenant.class, LocalCluster.class).contains(parameter.getParameter().getType());
   }
 
   @Override
-  public Tenant resolveParameter(ParameterContext parameter, ExtensionContext context) {
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     boolean encrypts =
         Boolean.getBoolean("shared.encrypted")
             || context.getRequiredTestClass().isAnnotationPresent(Encrypted.class);
-    return context
-        .getRoot()
-        .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
-        .getOrComputeIfAbsent(encrypts, Running::start, Running.class)
-        .nextTenant();
+    Running running =
+        context
+            .getRoot()
+            .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
+            .getOrComputeIfAbsent(encrypts, Running::start, Running.class);
+    return parameter.getParameter().getType() == Tenant.class
+        ? running.nextTenant()
+        : running.cluster;
   }
 
   private static String account(int number) {
@@ -100,7 +106,16 @@ public final class SharedCluster implements ParameterResolver {
           users.append(ENCRYPTION);
         }
         Files.writeString(etc.resolve("proxy-server.toml"), users);
-        return new Running(LocalCluster.up(data), encrypts, new AtomicInteger());
+        String scheme = System.getProperty("shared.erasure", encrypts ? "2+2" : "");
+        LocalCluster cluster =
+            scheme.isEmpty()
+                ? LocalCluster.up(data)
+                : LocalCluster.up(
+                    data,
+                    encrypts ? Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s") : Map.of(),
+                    "--erasure",
+                    scheme);
+        return new Running(cluster, encrypts, new AtomicInteger());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

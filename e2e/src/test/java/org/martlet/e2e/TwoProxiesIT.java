@@ -16,12 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -44,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoProxiesIT {
-  private static final Pattern READY = Pattern.compile("ServerCommand ready");
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final byte[] BODY = {1};
 
@@ -59,13 +57,8 @@ class TwoProxiesIT {
     work = directory;
     LocalCluster first = LocalCluster.up(work.resolve("data"));
     processes.register(first::close);
-    String port = Integer.toString(FreePorts.find(1).getFirst());
-    Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
-    variables.put("MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", port);
-    String file = work.resolve("data/etc/proxy-server.toml").toString();
-    MartletProcess second = MartletProcess.start(variables, "proxy-server", file);
-    processes.register(second::close);
-    second.await(READY);
+    int port = FreePorts.find(1).getFirst();
+    processes.register(first.startProxy(port)::close);
     one = first.url();
     other = "http://127.0.0.1:" + port;
   }
