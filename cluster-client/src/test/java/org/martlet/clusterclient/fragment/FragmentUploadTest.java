@@ -1,0 +1,122 @@
+package org.martlet.clusterclient.fragment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.martlet.clusterclient.fragment.FragmentCounts.Event;
+import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.erasure.Scheme;
+
+class FragmentUploadTest {
+  private static final Scheme SCHEME = new Scheme(4, 2);
+  private static final byte[] BYTES = FragmentsSimTest.content(12 * SCHEME.stripeSize() + 5);
+  private SimulatedDevices devices = new SimulatedDevices(SCHEME, 8, 8, 1);
+
+  @Test
+  void eachPrimaryGetsItsFragmentWithinTheMemoryThatWasAnnounced() throws Exception {
+    devices.run(
+        () -> {
+          CodedBody body = devices.write(BYTES).orElseThrow();
+          assertThat(body.crc32c()).isEqualTo(SimulatedDevices.crc(BYTES, 0, BYTES.length));
+          for (int i = 0; i < 6; i++) {
+            assertThat(devices.get(i).fragments).containsOnlyKeys(i);
+          }
+          assertThat(devices.get(3).fragments.get(3)).endsWith(0, 0);
+          assertThat(devices.mostMemory)
+              .isLessThan(devices.prepare(-1).memory(2 * Scheme.UNIT) + 100_000);
+          assertThat(devices.counts.of(Event.WRITE_COMPLETE)).isOne();
+          assertThat(devices.requests("POST missed")).isZero();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DOWN", "BUSY", "HUNG"})
+  void aHandoffStandsInAndTheRepairHearsOfIt(Fault fault) throws Exception {
+    devices.run(
+        () -> {
+          devices.get(2).fault = fault;
+          assertThat(devices.timeOf(() -> assertThat(devices.write(BYTES)).isPresent()))
+              .isLessThan(Duration.ofSeconds(1));
+          assertThat(devices.all.subList(6, 8)).anyMatch(one -> one.fragments.containsKey(2));
+          devices.time.sleep(Duration.ofSeconds(11));
+          assertThat(devices.hinted).containsExactly(2);
+          assertThat(devices.timeOf(() -> assertThat(devices.write(BYTES)).isPresent()))
+              .isLessThan(Duration.ofMillis(50));
+
+          devices.get(2).fault = Fault.NONE;
+          devices.write(BYTES);
+          assertThat(devices.get(2).fragments).containsOnlyKeys(2);
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS", "STALLS", "TRICKLES"})
+  void itGoesOnWithoutADeviceThatItDoesNotNeed(Fault fault) throws Exception {
+    devices.run(
+        () -> {
+          devices.get(1).fails(fault, 100_000);
+          assertThat(devices.timeOf(() -> assertThat(devices.write(BYTES)).isPresent()))
+              .isLessThan(Duration.ofSeconds(4));
+          devices.time.sleep(Duration.ofSeconds(1));
+          assertThat(devices.hinted).containsExactly(1);
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS", "STALLS"})
+  void itFailsAndStoresNothingIfOnlyKDevicesAreLeft(Fault fault) throws Exception {
+    devices.run(
+        () -> {
+          devices.get(1).fails(fault, 100_000);
+          devices.get(5).fails(fault, 300_000);
+          assertThat(devices.write(BYTES)).isEmpty();
+          devices.time.sleep(Duration.ofSeconds(1));
+          assertThat(devices.all).allMatch(one -> one.fragments.isEmpty());
+        });
+  }
+
+  @Test
+  void itWaitsForASlowDeviceThatItNeeds() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.get(1).fails(Fault.TRICKLES, 0);
+          assertThat(devices.write(BYTES)).isPresent();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DOWN", "HUNG"})
+  void itDoesNotBeginIfTheLossOfAMachineWouldLeaveFewerThanK(Fault fault) throws Exception {
+    devices = new SimulatedDevices(SCHEME, 12, 3, 1);
+    devices.run(
+        () -> {
+          for (int i = 0; i < 12; i += 3) {
+            devices.get(i).fault = fault;
+          }
+          try (FragmentUpload upload = devices.prepare(-1)) {
+            assertThat(SimulatedDevices.open(upload)).isFalse();
+          }
+          devices.time.sleep(Duration.ofSeconds(11));
+          assertThat(devices.timeOf(() -> devices.write(BYTES))).isLessThan(Duration.ofMillis(300));
+        });
+  }
+
+  @Test
+  void aFailedDiskIsReplacedOnItsOwnMachineIfOthersHaveEnough() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 9, 3, 1);
+    devices.run(
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            devices.get(i).fault = Fault.BUSY;
+            assertThat(devices.write(BYTES)).isPresent();
+            assertThat(devices.get(6 + i).fragments).containsOnlyKeys(i);
+            devices.get(i).fault = Fault.NONE;
+          }
+        });
+  }
+}
