@@ -210,11 +210,8 @@ final class FragmentSource {
     chunks.clear();
     if (body == null) {
       call.abort();
-    } else if (received < span.to()) {
-      body.close();
     } else {
-      // Its end frees the connection for another request.
-      Listening.to(body.next(), (end, problem) -> {});
+      body.close();
     }
   }
 }

@@ -242,7 +242,7 @@ public final class FragmentUpload implements AutoCloseable {
     long endedAt = clock.nanos();
     sinks.forEach(sink -> sink.queue().end(trailers.copy()));
     Verdict verdict;
-    while ((verdict = plan(sink -> true).isDurable()) == Verdict.WAIT) {
+    while ((verdict = durability()) == Verdict.WAIT) {
       sleep(stall);
     }
     if (verdict == Verdict.NO) {
@@ -253,6 +253,17 @@ public final class FragmentUpload implements AutoCloseable {
     long now = clock.nanos();
     graceEnd = now + devices.config().grace(Duration.ofNanos(now - endedAt)).toNanos();
     return Optional.of(coded);
+  }
+
+  /// An upload can outlast changes of the ring. Its devices then hand their fragments over, but
+  /// until that, k of them must be where reads look.
+  private Verdict durability() {
+    Verdict verdict = plan(sink -> true).isDurable();
+    if (verdict != Verdict.YES || devices.primaries().equals(primaries)) {
+      return verdict;
+    }
+    List<String> searched = devices.all().stream().map(BackendNode::key).toList();
+    return plan(sink -> searched.contains(sink.node().key())).isReadable();
   }
 
   /// Call this when the record is stored. Gives the remaining devices a short time, so that they

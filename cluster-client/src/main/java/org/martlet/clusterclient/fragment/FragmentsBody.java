@@ -56,6 +56,7 @@ public final class FragmentsBody implements Body {
   private @Nullable HttpFault fault;
   private boolean hasBegun;
   private boolean hasEnded;
+  private boolean isStarved;
 
   /// When the consumer last asked or got something, or more devices were last asked for it.
   private long since;
@@ -151,15 +152,25 @@ public final class FragmentsBody implements Body {
         long now = read.now();
         wakeBy(now + delay - (now - since) % delay);
       }
-      case TOO_FEW -> {
-        LOG.warn(
-            "too few fragments of {} answer: body {}, scheme {}",
-            read.owner(),
-            read.body().id(),
-            read.body().scheme());
-        fail(new HttpFault(HttpFault.Kind.CLOSED, "too few fragments of the body answer"));
-      }
+      case TOO_FEW -> starve(read.now() - demand.at);
     }
+  }
+
+  /// Once it has begun, a failure is a broken transfer. So devices that are only busy, or restart,
+  /// get some time.
+  private void starve(long waited) {
+    if (hasBegun && waited < read.devices().config().nodeTimeout().toNanos()) {
+      isStarved = true;
+      wakeBy(read.now() + PAUSE / 4);
+      return;
+    }
+
+    LOG.warn(
+        "too few fragments of {} answer: body {}, scheme {}",
+        read.owner(),
+        read.body().id(),
+        read.body().scheme());
+    fail(new HttpFault(HttpFault.Kind.CLOSED, "too few fragments of the body answer"));
   }
 
   /// After a pause, requests begin short and grow, so that a slow client wastes few reads.
@@ -228,6 +239,10 @@ public final class FragmentsBody implements Body {
     cancelAlarm();
     if (plan == null) {
       return;
+    }
+    if (isStarved) {
+      isStarved = false;
+      gatherer.searchAgain();
     }
     long waited = read.now() - since;
     if (demand != null) {

@@ -134,7 +134,7 @@ final class StripeGatherer {
 
   /// Ends a stripe, and closes the sources that have lost the race for it, or are no longer needed.
   private void pass(Span window, BitSet needed) {
-    places.advanced();
+    places.allowSearches();
     sources.forEach(
         (slot, source) -> {
           if (source.owes(window)) {
@@ -169,6 +169,10 @@ final class StripeGatherer {
             places.doubt(slot, source.node());
           }
         });
+  }
+
+  void searchAgain() {
+    places.allowSearches();
   }
 
   /// Ends all requests, and frees all memory. It can go on later, with any plan.

@@ -49,6 +49,18 @@ record UploadPlan(FragmentQuorum quorum, List<Device> devices) {
     return isPossible() ? Verdict.WAIT : Verdict.NO;
   }
 
+  /// Whether k fragments are stored.
+  Verdict isReadable() {
+    if (hasK(state -> state == State.STORED)) {
+      return Verdict.YES;
+    }
+    return hasK(state -> state != State.FAILED) ? Verdict.WAIT : Verdict.NO;
+  }
+
+  private boolean hasK(Predicate<State> counts) {
+    return holders(counts).map(Holder::slot).distinct().count() >= quorum.scheme().data();
+  }
+
   boolean isPossible() {
     return holds(state -> state != State.FAILED);
   }

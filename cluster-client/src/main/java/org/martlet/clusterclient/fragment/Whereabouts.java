@@ -84,8 +84,8 @@ final class Whereabouts {
     places.get(slot).removeIf(place -> place.node.key().equals(node.key()));
   }
 
-  /// Notes that the read has advanced, so that new trouble gets new searches.
-  void advanced() {
+  /// Forgets the searches that were in vain.
+  void allowSearches() {
     searchesLeft = SEARCHES;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
@@ -118,5 +119,19 @@ class FragmentUploadTest {
             devices.get(i).fault = Fault.NONE;
           }
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "12, false"})
+  void anUploadThatRingsHaveOvertakenSucceedsOnlyIfReadsFindIt(int shift, boolean succeeds)
+      throws Exception {
+    devices = new SimulatedDevices(SCHEME, 32, 32, 1);
+    devices.time.after(
+        Duration.ofMillis(1),
+        () -> {
+          devices.rings.replace(devices.ring(shift));
+          devices.rings.settled(devices.rings.previous());
+        });
+    devices.run(() -> assertThat(devices.write(BYTES).isPresent()).isEqualTo(succeeds));
   }
 }

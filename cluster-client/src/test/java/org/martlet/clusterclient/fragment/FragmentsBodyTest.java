@@ -173,6 +173,20 @@ class FragmentsBodyTest {
         });
   }
 
+  @Test
+  void aReadThatHasBegunOutlastsAShortOutageOfAllDevices() throws Exception {
+    devices.run(
+        () -> {
+          FragmentsBody whole = whole();
+          whole.begin();
+          devices.all.forEach(device -> device.fault = Fault.DOWN);
+          devices.time.after(
+              Duration.ofSeconds(3),
+              () -> devices.all.forEach(device -> device.fault = Fault.NONE));
+          assertThat(devices.read(whole, () -> {})).isEqualTo(BYTES);
+        });
+  }
+
   private FragmentsBody whole() {
     return devices.open(body, 0, BYTES.length);
   }

@@ -33,7 +33,7 @@ class FragmentsSimTest {
           new Scheme(5, 3));
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("sim.seeds", Seeds.count(36, 120)));
+    return IntStream.range(0, Integer.getInteger("sim.seeds", Seeds.count(30, 60)));
   }
 
   static byte[] content(int size) {

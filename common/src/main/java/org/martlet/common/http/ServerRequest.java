@@ -44,6 +44,9 @@ public interface ServerRequest {
   /// Sends `100 Continue` now, with these headers; at most once, and not after the body was pulled.
   void sendContinue(Headers headers);
 
+  /// Lets the request's body pause for a multiple of the usual time; call this before it is read.
+  default void allowPauses(int times) {}
+
   /// Sets the storage policy of the request for the metrics; call this before the answer.
   default void concerns(int policyIndex) {}
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.martlet.clusterclient.backend.BackendConfig;
@@ -90,6 +91,9 @@ final class ObjectDevices implements AutoCloseable {
 
   /// The devices that answer 507.
   final Set<Integer> away = ConcurrentHashMap.newKeySet();
+
+  /// Sees the method and target of each request, and says whether it gets a 503.
+  volatile Predicate<String> refuses = request -> false;
 
   /// The method and the last word of each request between replicas.
   final List<String> replication = new CopyOnWriteArrayList<>();
@@ -191,6 +195,9 @@ final class ObjectDevices implements AutoCloseable {
       return CompletableFuture.completedFuture(Response.empty(202));
     }
     int device = Integer.parseInt(path[1].substring(1));
+    if (refuses.test(exchange.request().method() + " " + exchange.request().target())) {
+      return CompletableFuture.completedFuture(Response.empty(503));
+    }
     if (away.contains(device)) {
       return CompletableFuture.completedFuture(Response.empty(507));
     }
@@ -231,6 +238,7 @@ final class ObjectDevices implements AutoCloseable {
   /// All devices answer, and `d0` to `d2` are the primaries.
   void reset() {
     away.clear();
+    refuses = request -> false;
     replication.clear();
     hints.clear();
     afterAnswer.clear();

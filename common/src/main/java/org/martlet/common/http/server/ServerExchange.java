@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
   private final BodyDecoder decoder;
   private final long headBytes;
   private final RequestTrace trace;
+  private volatile int pauses = 1;
   private boolean keepAlive;
   private boolean continued;
   private boolean answered;
@@ -236,7 +238,9 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
       }
       writeContinue(new Headers());
     }
-    connection.inputDeadline().in(connection.config().timeouts().body());
+    connection
+        .inputDeadline()
+        .in(Duration.ofNanos(connection.config().timeouts().body().toNanos() * pauses));
     connection.readIfWanted();
   }
 
@@ -256,6 +260,11 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
     keepAlive = false;
     unreadable = true;
     connection.inputDeadline().clear();
+  }
+
+  @Override
+  public void allowPauses(int times) {
+    pauses = times;
   }
 
   @Override

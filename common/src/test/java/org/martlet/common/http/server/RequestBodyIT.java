@@ -62,6 +62,25 @@ class RequestBodyIT {
   }
 
   @Test
+  void aHandlerMayAllowLongerPauses() throws Exception {
+    HttpHandler patient =
+        server -> {
+          server.allowPauses(20);
+          return MEASURE.handle(server);
+        };
+    try (Loopback loopback =
+            Loopback.serving(
+                patient,
+                config -> config.withTimeouts(Loopback.bodyTimeout(Duration.ofMillis(20))));
+        RawClient raw = loopback.raw()) {
+      long start = System.nanoTime();
+      raw.send("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 10\r\n\r\nhello");
+      assertThat(raw.readToEnd()).startsWith("HTTP/1.1 408 ");
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(390));
+    }
+  }
+
+  @Test
   void aBodyThatStallsFailsAsTimeout() throws Exception {
     try (Loopback loopback =
             Loopback.serving(

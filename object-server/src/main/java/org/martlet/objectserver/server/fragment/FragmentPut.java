@@ -18,6 +18,7 @@ import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.BodyReception;
 import org.martlet.objectserver.server.device.ReadBuffers;
@@ -51,6 +52,12 @@ final class FragmentPut implements BodyReception.Receiver {
   }
 
   CompletableFuture<Response> receive(FragmentHomes homes, BodyBudget budget, ReadBuffers buffers) {
+    // A proxy sends nothing until its client has filled a stripe.
+    homes
+        .policies()
+        .find(call.policy())
+        .flatMap(StoragePolicy::erasure)
+        .ifPresent(scheme -> call.server().allowPauses(scheme.data()));
     return new BodyReception(
             call.device(),
             call.server(),

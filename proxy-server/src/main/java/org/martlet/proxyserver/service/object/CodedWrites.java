@@ -69,6 +69,7 @@ final class CodedWrites {
             });
     require(coding.isFinalized(), "Fragments need disk format 3: run 'martlet finalize'.");
     require(!isLikelyRefused(records, target, object), "The condition does not hold.");
+    requireMajority(target);
     var body =
         new FragmentWriter.NewBody(
             target.path(),
@@ -93,18 +94,23 @@ final class CodedWrites {
       require(
           upload.open(new UploadFanout.UploadLimits(fits ? queue : 1, config.stallTimeout())),
           "Too few devices of the policy " + policy.name() + " take fragments.");
-      require(
-          coding
-              .writer()
-              .cluster()
-              .expectsMajority(target.request(false, Selection.ALL, timestamps.next())),
-          "Too few primaries of the record answer.");
+      requireMajority(target);
       NewObject record =
           object.with(send(upload, object, content), Optional.empty()).withLater(Headers::new);
       Stored stored = records.put(target, record, new NoBytes(content.etag()));
       upload.committed();
       return stored;
     }
+  }
+
+  /// Asked before and after the consents: these may show a machine to be down, or hide an error.
+  private void requireMajority(ObjectTarget target) throws InterruptedException {
+    require(
+        coding
+            .writer()
+            .cluster()
+            .expectsMajority(target.request(false, Selection.ALL, timestamps.next())),
+        "Too few primaries of the record answer.");
   }
 
   /// Devices commit their fragments only after the content has shown its ETag and checksums.
