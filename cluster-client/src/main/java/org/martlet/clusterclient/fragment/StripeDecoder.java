@@ -42,12 +42,14 @@ final class StripeDecoder {
       Consumer<Chunk> taker) {
     IntFunction<@Nullable FragmentSource> holder =
         index -> units.get(scheme.isCopies() ? units.firstKey() : Integer.valueOf(index));
-    int[] wanted =
-        pieces.stream()
-            .mapToInt(Piece::index)
-            .filter(index -> holder.apply(index) == null)
-            .toArray();
-    Chunk decoded = wanted.length == 0 ? Chunk.END : decode(wanted, window, units);
+    int[] wanted = new int[pieces.size()];
+    int count = 0;
+    for (Piece piece : pieces) {
+      if (holder.apply(piece.index()) == null) {
+        wanted[count++] = piece.index();
+      }
+    }
+    Chunk decoded = count == 0 ? Chunk.END : decode(Arrays.copyOf(wanted, count), window, units);
     if (decoded == null) {
       return false;
     }

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.martlet.clusterclient.fragment.SourceChoice.Prospect;
 import org.martlet.clusterclient.fragment.SourceChoice.Way;
@@ -50,10 +51,7 @@ final class StripeGatherer {
     Span window = plan.window();
     NavigableMap<Integer, FragmentSource> units = pull(window);
     BitSet needed = plan.needed();
-    if (units.size() < k
-        && !needed.stream()
-            .mapToObj(sources::get)
-            .allMatch(source -> source != null && !source.owes(window))) {
+    if (units.size() < k && !all(needed, source -> !source.owes(window))) {
       return ask(plan, needed);
     }
     if (!decoder.assemble(plan.pieces(), window, units, taker)) {
@@ -86,6 +84,9 @@ final class StripeGatherer {
   }
 
   private Progress ask(ReadPlan plan, BitSet needed) {
+    if (all(needed, source -> !source.isLate())) {
+      return Progress.WAITING;
+    }
     Span window = plan.window();
     SourceChoice choice = choose(needed);
     boolean isDirect = choice.way() == Way.DIRECT;
@@ -108,9 +109,17 @@ final class StripeGatherer {
     if (choice.way() != Way.SEARCH || places.search()) {
       return Progress.WAITING;
     }
-    return sources.size() >= k || needed.stream().allMatch(sources::containsKey)
-        ? Progress.WAITING
-        : Progress.TOO_FEW;
+    return sources.size() >= k || all(needed, source -> true) ? Progress.WAITING : Progress.TOO_FEW;
+  }
+
+  private boolean all(BitSet slots, Predicate<FragmentSource> holds) {
+    for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
+      FragmentSource source = sources.get(slot);
+      if (source == null || !holds.test(source)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private SourceChoice choose(BitSet needed) {
