@@ -29,9 +29,14 @@ class CodedBodyTest {
 
   @Test
   void readsAndWritesTheGoldenText() throws Exception {
-    String golden = Files.readString(Path.of("src/test/resources/golden/coded-body-1.txt")).strip();
-    assertThat(BODY.text()).isEqualTo(golden);
-    assertThat(CodedBody.in(Headers.of("X-Object-Sysmeta-Coded", golden))).contains(BODY);
+    List<String> golden = Files.readAllLines(Path.of("src/test/resources/golden/coded-body-1.txt"));
+    CodedBody encrypted =
+        new CodedBody(
+            BODY.id(), 0, 1, Scheme.copies(2), 7, 42, List.of(42, 42), Instant.EPOCH, true);
+    assertThat(golden).containsExactly(BODY.text(), encrypted.text());
+    assertThat(golden)
+        .map(text -> CodedBody.in(Headers.of("X-Object-Sysmeta-Coded", text)).orElseThrow())
+        .containsExactly(BODY, encrypted);
   }
 
   @Test
