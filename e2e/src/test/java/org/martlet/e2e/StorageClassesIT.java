@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.launcher.declare.ApplyFileCommand;
+import org.martlet.launcher.move.StoragePolicyCommand;
 import org.martlet.launcher.where.WhereCommand;
 import picocli.CommandLine;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -294,6 +295,31 @@ class StorageClassesIT {
     }
     open.run();
     mustHave("moving", "open", "STANDARD");
+  }
+
+  @Test
+  void anOperatorChangesAPolicyAndWatchesTheJob() {
+    createReplicated("operated", false);
+    put("operated", "whole", "STANDARD");
+    upload("operated", "open", "STANDARD");
+    String bucket = "--account AUTH_" + tenant.account() + " --bucket operated";
+
+    assertThat(operate(bucket + " --to nowhere")).contains("no storage policy 'nowhere'");
+    assertThat(operate(bucket + "2 --to erasure")).contains("There is no bucket");
+    assertThat(operate(bucket + " --to erasure --bytes-per-second 5")).contains("1 MiB");
+    assertThat(operate(bucket)).contains("replicated", "nothing is left");
+
+    assertThat(operate(bucket + " --to erasure --wait"))
+        .containsPattern("state +done")
+        .contains("at least 2 objects");
+    assertThat(isCoded("/operated/whole")).isTrue();
+    assertThat(operate("")).contains("/operated: done");
+  }
+
+  private String operate(String arguments) {
+    return run(
+        new StoragePolicyCommand(),
+        ("--auth " + tenant.url() + "/auth/v1.0 " + arguments).split(" "));
   }
 
   @Test

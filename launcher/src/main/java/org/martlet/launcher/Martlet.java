@@ -17,6 +17,8 @@ import org.martlet.launcher.device.RejoinDeviceCommand;
 import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.launcher.encryption.EncryptionCommand;
 import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.move.StoragePolicyCommand;
+import org.martlet.launcher.plan.PlanCommand;
 import org.martlet.launcher.ring.RingCommand;
 import org.martlet.launcher.ring.SecretCommand;
 import org.martlet.launcher.role.ContainerServerCommand;
@@ -128,7 +130,11 @@ public final class Martlet implements Runnable {
   /// `docs/reference/commands.md` has the same groups.
   private static List<CommandGroup> groups() {
     return List.of(
-        CommandGroup.of("Start", new UpCommand(), new ServeCommand(MachineServices.server())),
+        CommandGroup.of(
+            "Start",
+            new UpCommand(),
+            new ServeCommand(MachineServices.server()),
+            new PlanCommand()),
         CommandGroup.of("Grow and repair", new ClusterCommands(), new DiskCommands()),
         CommandGroup.of(
             "Users and buckets",
@@ -155,6 +161,7 @@ public final class Martlet implements Runnable {
             new FinalizeCommand(),
             new SecretCommand(),
             new EncryptionCommand(),
+            new StoragePolicyCommand(),
             new LogLevelCommand()),
         CommandGroup.of(
             "Set up a cluster by hand",

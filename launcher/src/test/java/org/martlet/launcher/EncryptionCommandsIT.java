@@ -208,6 +208,8 @@ class EncryptionCommandsIT {
     for (String method : List.of("GET", "PUT", "DELETE")) {
       assertThat(send(method, "/api/v1/encrypt-stored", "", "X-Auth-Token", owner).statusCode())
           .isEqualTo(403);
+      assertThat(send(method, "/api/v1/moves", "", "X-Auth-Token", owner).statusCode())
+          .isEqualTo(403);
     }
     assertThat(run(0, "encryption encrypt")).contains("no job");
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
@@ -17,6 +18,7 @@ import org.martlet.proxyserver.auth.policy.Explainer;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
 import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.backfill.BackfillRequests;
+import org.martlet.proxyserver.backfill.MoveRequests;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
@@ -31,6 +33,7 @@ final class JsonRoutes {
   /// By the path at which each part begins.
   static Map<String, Filter.Next> of(
       Services services,
+      StoragePolicies policies,
       AccessControl access,
       AccessLog log,
       Executor threads,
@@ -50,9 +53,15 @@ final class JsonRoutes {
             access.providers(),
             sessions.keystone().map(KeystoneAuth::provider).stream().toList(),
             threads);
-    return Map.of(
-        AccessRequests.PATH,
-        Filter.chain(
+    var moves =
+        new MoveRequests(
+            services.policyChanges(),
+            services.bucketStorage(policies),
+            services.cache(),
+            process.clock());
+    return Map.ofEntries(
+        route(
+            AccessRequests.PATH,
             front,
             new AccessRequests(
                 explainer,
@@ -61,39 +70,43 @@ final class JsonRoutes {
                 stored.keys(),
                 sessions.keystone(),
                 sender)),
-        AccountKeys.PATH,
-        Filter.chain(withSender, stored.lent()::lend),
-        AuditRequests.PATH,
-        Filter.chain(withSender, new AuditRequests(process.auditSearch())),
-        BackfillRequests.PATH,
-        Filter.chain(
+        route(AccountKeys.PATH, withSender, stored.lent()::lend),
+        route(AuditRequests.PATH, withSender, new AuditRequests(process.auditSearch())),
+        route(
+            BackfillRequests.PATH,
             withSender,
             new BackfillRequests(services.backfill(), services.keys(), services.cache())),
-        BucketRequests.PATH,
-        Filter.chain(
+        route(
+            BucketRequests.PATH,
             withSender,
             new BucketRequests(
                 services.containers(),
                 services.layers().tags(),
                 services.uploads(),
                 services.eventReceivers())),
-        EncryptionRequests.PATH,
-        Filter.chain(
+        route(
+            EncryptionRequests.PATH,
             withSender,
             new EncryptionRequests(
                 services.encryption(),
                 new LockedBuckets(services.accounts(), services.containers(), process.clock()))),
-        IdentityRequests.PATH,
-        Filter.chain(withSender, new IdentityRequests(check, sessions.revocations())),
-        KeyRequests.PATH,
-        Filter.chain(front, new KeyRequests(stored.keys(), sender)),
-        PolicyRequests.PATH,
-        Filter.chain(
-            withSender, new PolicyRequests(stored.policies(), users, sessions.federation())),
-        UserRequests.PATH,
-        Filter.chain(
+        route(
+            IdentityRequests.PATH, withSender, new IdentityRequests(check, sessions.revocations())),
+        route(KeyRequests.PATH, front, new KeyRequests(stored.keys(), sender)),
+        route(MoveRequests.PATH, withSender, moves),
+        route(
+            PolicyRequests.PATH,
+            withSender,
+            new PolicyRequests(stored.policies(), users, sessions.federation())),
+        route(
+            UserRequests.PATH,
             front,
             new UserRequests(
                 stored.users(), stored.keys(), stored.policies()::forgetUser, users, sender)));
+  }
+
+  private static Map.Entry<String, Filter.Next> route(
+      String path, List<Filter> filters, Filter.Next end) {
+    return Map.entry(path, Filter.chain(filters, end));
   }
 }

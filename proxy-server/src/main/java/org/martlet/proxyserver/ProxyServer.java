@@ -114,7 +114,7 @@ public final class ProxyServer implements AutoCloseable {
             SwiftApi.filters(
                 config, cluster, process, reloadable, access, storage, services, requests),
             SwiftApi.router(config, cluster, services, requests));
-    var json = JsonRoutes.of(services, access, accessLog, requests, process);
+    var json = JsonRoutes.of(services, cluster.policies(), access, accessLog, requests, process);
     Dispatcher.Apis apis = apis(config, process, accessLog, access, s3, swift, json);
     S3Marks marks = new S3Marks(config.s3().domains(), s3);
     Dispatcher shared = new Dispatcher(config, Dispatcher.Port.SHARED, apis, marks);

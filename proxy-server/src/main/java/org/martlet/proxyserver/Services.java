@@ -23,12 +23,14 @@ import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.proxyserver.backfill.Backfill;
 import org.martlet.proxyserver.backfill.BucketMoves;
 import org.martlet.proxyserver.service.AbandonedUploads;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.OpenObjectSearch;
 import org.martlet.proxyserver.service.Uploads;
+import org.martlet.proxyserver.service.classes.BucketStorage;
 import org.martlet.proxyserver.service.container.Accounts;
 import org.martlet.proxyserver.service.container.BucketNames;
 import org.martlet.proxyserver.service.container.CachedInfo;
@@ -159,6 +161,10 @@ record Services(
         keys,
         encryption,
         cluster.eventReceivers());
+  }
+
+  BucketStorage bucketStorage(StoragePolicies policies) {
+    return new BucketStorage(containers, policies, layers.classes(), policyChanges);
   }
 
   /// Has a proxy take part in the jobs that rewrite stored objects.

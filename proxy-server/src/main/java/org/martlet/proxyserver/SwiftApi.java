@@ -8,7 +8,6 @@ import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.rights.ContainerAcl;
 import org.martlet.proxyserver.service.ObjectLayers;
 import org.martlet.proxyserver.service.ObjectRenames;
-import org.martlet.proxyserver.service.classes.BucketStorage;
 import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.swift.AccountController;
@@ -116,11 +115,7 @@ final class SwiftApi {
                 ContainerAcl::clean,
                 config.versionedWrites().allowVersionedWrites(),
                 layers.versions()::canBeKept),
-            new BucketStorage(
-                services.containers(),
-                cluster.policies(),
-                layers.classes(),
-                services.policyChanges())),
+            services.bucketStorage(cluster.policies())),
         new RenameController(
             new VersionController(
                 new LargeObjectController(

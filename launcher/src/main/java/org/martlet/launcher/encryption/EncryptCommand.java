@@ -2,16 +2,16 @@ package org.martlet.launcher.encryption;
 
 import com.google.common.primitives.Booleans;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ByteSize;
-import org.martlet.launcher.terminal.Pause;
+import org.martlet.launcher.move.JobReport;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.launcher.user.ApiCommand;
 import org.martlet.launcher.user.NamedLogin;
 import org.martlet.launcher.user.UserApi;
+import org.martlet.proxyserver.backfill.BackfillRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,8 +29,6 @@ import picocli.CommandLine.Option;
       "Exit code: 0 done; 1 refused, or objects have failed; 2 the command line is wrong, or no answer."
     })
 final class EncryptCommand extends ApiCommand {
-  private static final Duration LOOK = Duration.ofMillis(500);
-  private static final int LOOKS_PER_LINE = 20;
   private static final String RATE = "32MiB";
   private static final long OBJECTS = 200;
 
@@ -73,7 +71,7 @@ final class EncryptCommand extends ApiCommand {
   protected void run(PrintWriter out) throws UserApi.Refused {
     Optional<String> order = order();
     try (UserApi proxy = login.open()) {
-      EncryptJob job =
+      JobReport job =
           order.isPresent()
               ? EncryptJob.ask(proxy, "PUT", order.get())
               : EncryptJob.ask(proxy, stops ? "DELETE" : "GET", "");
@@ -83,13 +81,8 @@ final class EncryptCommand extends ApiCommand {
                 "warning: new objects need a bucket's default, or objects = \"all\" in [encryption]");
         err().flush();
       }
-      for (int look = 1; waits && job.is("running"); look++) {
-        if (look % LOOKS_PER_LINE == 0) {
-          out.println(job.summary());
-          out.flush();
-        }
-        Pause.of(LOOK);
-        job = again(proxy, job);
+      if (waits) {
+        job = job.awaitEnd(proxy, BackfillRequests.PATH, out);
       }
       out.print(job.addTo(new Sheet()));
       out.flush();
@@ -97,19 +90,7 @@ final class EncryptCommand extends ApiCommand {
     }
   }
 
-  /// The job waits for storage servers, and so does this command.
-  private static EncryptJob again(UserApi proxy, EncryptJob last) throws UserApi.Refused {
-    try {
-      return EncryptJob.ask(proxy, "GET", "");
-    } catch (UserApi.Refused e) {
-      if (e.status() != 503) {
-        throw e;
-      }
-      return last;
-    }
-  }
-
-  private void conclude(EncryptJob job, PrintWriter out) throws UserApi.Refused {
+  private void conclude(JobReport job, PrintWriter out) throws UserApi.Refused {
     if (job.is("done") && job.failed() > 0) {
       throw new UserApi.Refused(
           409,

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.launcher.move.JobReport;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.user.UserApi;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ final class KeyStatusCommand extends ScopeKeyCommand {
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
     JsonNode overview = api.overview();
     List<ListedKey> keys = api.keys("GET", "/keys");
-    EncryptJob job = EncryptJob.ifKnown(api.proxy());
+    JobReport job = EncryptJob.ifKnown(api.proxy());
     if (asJson) {
       ObjectNode all = UserApi.object();
       overview.forEachEntry(all::set);

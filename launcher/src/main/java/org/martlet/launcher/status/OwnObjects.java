@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param asked the devices of listings that answer
 record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
-  private static final List<String> ACCOUNTS = List.of(".users", ".inventories", ".encryption");
+  private static final List<String> ACCOUNTS =
+      List.of(".users", ".inventories", ".encryption", ".moves");
   private static final int MAX_CONTAINERS = 10;
   private static final int MAX_BYTES = 64 << 10;
 

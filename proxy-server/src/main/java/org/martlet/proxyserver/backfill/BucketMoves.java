@@ -15,8 +15,10 @@ import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.SmallObjects;
+import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.object.Mover;
@@ -102,9 +104,8 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   }
 
   /// Starts or continues a job, with another budget.
-  Optional<Job> proceed(ObjectPath bucket, UnaryOperator<Job.Order> budget)
-      throws InterruptedException {
-    return change(bucket, job -> job.continued(budget.apply(job.order())));
+  Optional<Job> proceed(ObjectPath bucket, Job.Order budget) throws InterruptedException {
+    return change(bucket, job -> job.continued(budget));
   }
 
   @Override
@@ -136,14 +137,21 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   }
 
   private static Job fresh(ObjectPath bucket, long since) {
-    return Job.of(
-        new Job.Order(
-            bucket.account(),
-            String.valueOf(bucket.container()),
-            BYTES_PER_SECOND,
-            OBJECTS_PER_SECOND,
-            since),
-        Progress.START);
+    return Job.of(usualOrder(bucket).from(since), Progress.START);
+  }
+
+  static Job.Order usualOrder(ObjectPath bucket) {
+    return new Job.Order(
+        bucket.account(), String.valueOf(bucket.container()), BYTES_PER_SECOND, OBJECTS_PER_SECOND);
+  }
+
+  /// Empty for a bucket that is gone.
+  String policyName(ContainerInfo bucket) {
+    return policies
+        .find(bucket.bodyPolicy())
+        .filter(policy -> bucket.exists())
+        .map(StoragePolicy::name)
+        .orElse("");
   }
 
   @Override

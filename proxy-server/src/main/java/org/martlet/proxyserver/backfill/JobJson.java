@@ -44,7 +44,7 @@ final class JobJson {
     return name.orElse("");
   }
 
-  private static long number(JsonNode body, String field) {
+  static long number(JsonNode body, String field) {
     JsonNode value = body.path(field);
     if (!value.isIntegralNumber() || !value.canConvertToLong()) {
       throw ApiException.badRequest(field + " must be a whole number.");
@@ -86,7 +86,11 @@ final class JobJson {
 
   static ApiException refusal(Failure failure) {
     return new ApiException(
-        failure.kind() == Failure.Kind.CONFLICT ? 409 : 503,
+        switch (failure.kind()) {
+          case INVALID -> 400;
+          case CONFLICT, OLD_FORMAT -> 409;
+          default -> 503;
+        },
         Objects.requireNonNullElse(failure.text(), "Too few storage servers answer. Try again."));
   }
 }

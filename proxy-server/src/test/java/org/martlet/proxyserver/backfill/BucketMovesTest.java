@@ -237,7 +237,7 @@ class BucketMovesTest {
   @Test
   void aTenantsChangeKeepsTheOperatorsBudgetAndStop() throws Exception {
     Job.Order slow = new Job.Order("a", "b", 1 << 20, 7);
-    node.proceed(BUCKET, old -> slow);
+    node.proceed(BUCKET, slow);
     node.of(BUCKET).stop();
 
     node.begin(BUCKET);
