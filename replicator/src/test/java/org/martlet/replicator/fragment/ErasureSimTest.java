@@ -1,0 +1,54 @@
+package org.martlet.replicator.fragment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.runtime.Seeds;
+
+/// The real repair and sweeper on simulated machines: writers that die or commit late, overwrites,
+/// rewrites, long reads, lost disks, rot, full disks, cuts, changes of both rings, skewed clocks.
+///
+/// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
+@Tag("seeded")
+class ErasureSimTest {
+  private static final List<Scheme> SCHEMES =
+      List.of(new Scheme(2, 1), new Scheme(2, 2), new Scheme(4, 2), Scheme.copies(3));
+
+  @Test
+  void noBodyIsLostAndNoneIsLeftBehind() {
+    Long one = Long.getLong("sim.seed");
+    long first = one == null ? 1 : one;
+    long count = one == null ? Long.getLong("sim.seeds", Seeds.count(8, 24)) : 1;
+    long swept = 0;
+    long rebuilt = 0;
+    long handedOver = 0;
+    for (long seed = first; seed < first + count; seed++) {
+      Scheme scheme = SCHEMES.get(Math.floorMod(seed, SCHEMES.size()));
+      SimCluster cluster = new SimCluster(scheme, scheme.fragments() + 2, seed);
+      SimStory story = new SimStory(cluster);
+      try {
+        story.tell(400, 330);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError(
+            "replay with -Dsim.seed="
+                + seed
+                + ": "
+                + scheme
+                + " at "
+                + cluster.clock.instant()
+                + ": "
+                + e.getMessage(),
+            e);
+      }
+      swept += story.swept;
+      rebuilt += cluster.sum(status -> status.done().rebuilt());
+      handedOver += cluster.sum(status -> status.done().handedOver());
+    }
+    if (one == null) {
+      assertThat(List.of(swept, rebuilt, handedOver)).doesNotContain(0L);
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package org.martlet.replicator.fragment;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.BodyReferences;
+import org.martlet.common.fragment.DeviceFragments;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.replicator.run.FragmentStatus;
+import org.martlet.replicator.run.FragmentWork;
+import org.martlet.replicator.run.NodeWorkers;
+import org.martlet.replicator.run.PeerHealth;
+import org.martlet.replicator.run.Prober;
+import org.martlet.replicator.run.ReplicationStatus;
+import org.martlet.replicator.run.Space;
+import org.martlet.replicator.sweep.HandoverReports;
+import org.martlet.replicator.sweep.Sweeper;
+import org.martlet.replicator.sweep.SweptCluster;
+
+/// A machine with one device, its own clock and rings, and the real repair and sweeper.
+final class SimNode {
+  /// Repeated work, which others may interrupt at each of its requests.
+  final class Loop {
+    private final Supplier<Duration> step;
+    private long due;
+
+    Loop(Supplier<Duration> step) {
+      this.step = step;
+    }
+
+    void runIfDue() {
+      if (up && due <= cluster.clock.getAsLong()) {
+        run();
+      }
+    }
+
+    void run() {
+      due = Long.MAX_VALUE;
+      Duration pause = step.get();
+      due = cluster.clock.getAsLong() + pause.toNanos();
+    }
+  }
+
+  final SimCluster cluster;
+  final RingDevice device;
+  final FakeFragments fragments = new FakeFragments(this);
+  final SimRecords records = new SimRecords(this);
+  final Map<String, Loop> loops = new LinkedHashMap<>();
+  final Set<SimNode> cutFrom = new HashSet<>();
+  RingHolder recordRings;
+  RingHolder bodyRings;
+  FragmentRepair repair;
+  Duration skew = Duration.ZERO;
+  boolean up;
+  long paid;
+  int marks;
+
+  private final Map<Space, PeerHealth> healths = new HashMap<>();
+
+  SimNode(SimCluster cluster, int id) {
+    this.cluster = cluster;
+    this.device = RingDevice.of(new DeviceId(id), 1, id, "192.0.2." + id, 6200, "d" + id, 1);
+  }
+
+  Instant now() {
+    return cluster.clock.instant().plus(skew);
+  }
+
+  /// Starts the process, which remembers only what is on its disk.
+  void start() {
+    up = true;
+    loops.clear();
+    healths.clear();
+    fragments.restart();
+    Function<RingDevice, DeviceFragments> toFragments =
+        link(DeviceFragments.class, peer -> peer.fragments);
+    Function<RingDevice, BodyReferences> toRecords =
+        link(BodyReferences.class, peer -> peer.records);
+    repair =
+        new FragmentRepair(
+            new RepairedDevice(
+                device.device(), device::equals, toFragments.apply(device), () -> marks++),
+            List.of(
+                new BodyRing(
+                    SimCluster.POLICY,
+                    Optional.of(cluster.scheme).filter(scheme -> !scheme.isCopies()),
+                    bodyRings)),
+            new RepairEnvironment(
+                toFragments,
+                toRecords,
+                policy -> Optional.of(recordRings),
+                SimCluster.CODECS,
+                bytes -> paid += bytes,
+                Runnable::run),
+            new FragmentWork.Node(
+                SimCluster.INTERVAL, this::now, NodeWorkers.inline(), this::health, () -> false));
+    repair.loops().forEach((name, step) -> loops.put(name, new Loop(step)));
+    Sweeper sweeper =
+        new Sweeper(
+            new SweptCluster(
+                policy -> Optional.of(recordRings),
+                policy -> Optional.of(bodyRings),
+                toRecords,
+                toFragments,
+                (server, policy) -> report(server),
+                SimCluster.TIMES,
+                SimCluster.RECLAIM_AGE),
+            this::now,
+            cluster.clock,
+            cluster.random,
+            Runnable::run);
+    sweeper.add(toRecords.apply(device), toFragments.apply(device), List.of(SimCluster.POLICY));
+    loops.put("sweep", new Loop(sweeper::step));
+  }
+
+  /// Starts with an empty disk.
+  void replaceDisk() {
+    fragments.stored.clear();
+    fragments.rotten.clear();
+    records.wipe();
+    start();
+  }
+
+  private PeerHealth health(Space space, Supplier<Ring> ring, Prober.Probe probe) {
+    return healths.computeIfAbsent(
+        space,
+        any -> {
+          PeerHealth health = new PeerHealth(this::now, SimCluster.INTERVAL);
+          loops.put(
+              "probe-" + space, new Loop(new Prober(ring, probe, health, Runnable::run)::step));
+          return health;
+        });
+  }
+
+  private HandoverReports.Report report(Endpoint server) throws ReplicaFault {
+    SimNode peer =
+        cluster.nodes.stream()
+            .filter(node -> node.device.ip().equals(server.host()))
+            .findFirst()
+            .orElseThrow();
+    travel(peer);
+    Set<String> settled = peer.records.isSettled() ? Set.of(peer.device.device()) : Set.of();
+    return new HandoverReports.Report(
+        peer.recordRings.current().version(), settled, Set.of(), Set.of());
+  }
+
+  boolean reaches(SimNode peer) {
+    return up && peer.up && (peer == this || !cutFrom.contains(peer));
+  }
+
+  private <T> Function<RingDevice, T> link(Class<T> type, Function<SimNode, T> service) {
+    List<T> links =
+        cluster.nodes.stream().map(peer -> link(type, peer, service.apply(peer))).toList();
+    return to -> links.get(to.id().value());
+  }
+
+  private <T> T link(Class<T> type, SimNode peer, T service) {
+    InvocationHandler network =
+        (proxy, method, arguments) -> {
+          cluster.requests += peer == this ? 0 : 1;
+          cluster.beforeRequest.accept(this, method.getName());
+          travel(peer);
+          try {
+            Object response = method.invoke(service, arguments);
+            if (!method.getName().equals("read")) {
+              travel(peer);
+            }
+            return response;
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, network));
+  }
+
+  private void travel(SimNode peer) throws ReplicaFault {
+    if (!reaches(peer) || cluster.random.nextDouble() < cluster.loss) {
+      throw new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, peer + " does not answer");
+    }
+  }
+
+  /// The index that belongs here by this node's ring.
+  OptionalInt home(BodyName body) {
+    int row = cluster.primaries(bodyRings.current(), body.hash()).indexOf(this);
+    return row < 0 ? OptionalInt.empty() : OptionalInt.of(cluster.scheme.isCopies() ? 0 : row);
+  }
+
+  /// Takes the newest rings.
+  void learnRings() {
+    bodyRings.replace(cluster.bodyRing);
+    recordRings.replace(cluster.recordRing);
+  }
+
+  FragmentStatus status() {
+    return repair.status().getFirst();
+  }
+
+  ReplicationStatus.RingState ringState() {
+    return repair.passes(Budget.Waiting.NOT).getFirst().ring();
+  }
+
+  @Override
+  public String toString() {
+    return device.device();
+  }
+}

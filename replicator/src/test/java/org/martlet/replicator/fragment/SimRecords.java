@@ -1,0 +1,132 @@
+package org.martlet.replicator.fragment;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.BodyReferences;
+import org.martlet.common.model.ObjectHash;
+
+/// A model of the records on one device, and of their replication.
+final class SimRecords implements BodyReferences {
+  /// One version of a name. Later times win, and then later rewrites.
+  ///
+  /// @param body empty for a deletion
+  record Entry(ObjectHash hash, long time, long rewrite, Optional<SimBody> body) {
+    boolean isAfter(Entry other) {
+      return other == null || time > other.time || (time == other.time && rewrite > other.rewrite);
+    }
+  }
+
+  final SortedMap<ObjectHash, Entry> entries = new TreeMap<>();
+
+  /// Bodies of older versions, which stay.
+  final Set<BodyName> versions = new HashSet<>();
+
+  boolean filling;
+
+  private final NavigableMap<Long, Note> notes = new TreeMap<>();
+  private final SimNode node;
+  private Instant since = Instant.EPOCH;
+  private long sequence;
+
+  SimRecords(SimNode node) {
+    this.node = node;
+  }
+
+  void wipe() {
+    entries.clear();
+    versions.clear();
+    notes.clear();
+    filling = true;
+    since = node.now();
+  }
+
+  List<SimNode> primaries(ObjectHash hash) {
+    return node.cluster.primaries(node.recordRings.current(), hash);
+  }
+
+  boolean isPrimary(ObjectHash hash) {
+    return primaries(hash).contains(node);
+  }
+
+  boolean isSettled() {
+    return entries.keySet().stream().allMatch(this::isPrimary);
+  }
+
+  /// A proxy's write.
+  boolean commit(Entry entry) {
+    if (!isPrimary(entry.hash())
+        || entry.body().filter(body -> isPast(body.coded().commitBy())).isPresent()) {
+      return false;
+    }
+    merge(entry);
+    return true;
+  }
+
+  private boolean isPast(Instant moment) {
+    return node.now().isAfter(moment);
+  }
+
+  private void merge(Entry entry) {
+    if (entry.isAfter(entries.get(entry.hash()))) {
+      Optional.ofNullable(entries.put(entry.hash(), entry))
+          .flatMap(Entry::body)
+          .ifPresent(old -> notes.put(++sequence, new Note(sequence, entry.hash(), old.coded())));
+    }
+  }
+
+  /// Sends all records to their primaries, and forgets those that belong elsewhere.
+  void replicate() {
+    for (Entry entry : List.copyOf(entries.values())) {
+      List<SimNode> all = primaries(entry.hash());
+      List<SimNode> taking =
+          all.stream()
+              .filter(peer -> node.reaches(peer) && peer.records.isPrimary(entry.hash()))
+              .toList();
+      taking.forEach(peer -> peer.records.merge(entry));
+      if (taking.equals(all) && !all.contains(node)) {
+        entries.remove(entry.hash());
+      }
+    }
+    if (filling && node.cluster.nodes.stream().allMatch(node::reaches)) {
+      node.cluster.nodes.stream()
+          .flatMap(peer -> peer.records.entries.values().stream())
+          .filter(entry -> isPrimary(entry.hash()))
+          .toList()
+          .forEach(this::merge);
+      filling = false;
+    }
+  }
+
+  @Override
+  public Answer ask(List<Question> questions) {
+    return new Answer(questions.stream().map(this::verdict).toList(), since);
+  }
+
+  private Verdict verdict(Question question) {
+    BodyName body = question.body();
+    Optional<BodyName> named =
+        Optional.ofNullable(entries.get(body.hash())).flatMap(Entry::body).map(SimBody::name);
+    if (named.equals(Optional.of(body)) || versions.contains(body)) {
+      return Verdict.NAMED;
+    }
+    boolean votes = isPrimary(body.hash()) && !filling && node.recordRings.previous().isEmpty();
+    return votes && isPast(question.commitBy()) ? Verdict.DENIED : Verdict.UNSURE;
+  }
+
+  @Override
+  public List<Note> notes(long after, int limit) {
+    return notes.tailMap(after, false).values().stream().limit(limit).toList();
+  }
+
+  @Override
+  public void take(List<Note> taken) {
+    taken.forEach(note -> notes.remove(note.sequence()));
+  }
+}
