@@ -118,6 +118,7 @@ abstract class NodeCase {
   private Running running;
   final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   Path root;
+  Cluster cluster;
   Backends devices;
   private String url;
   private String token = "";
@@ -131,16 +132,23 @@ abstract class NodeCase {
   void start(@TempDir Path directory) throws Exception {
     root = directory;
     writeFiles();
-    Cluster cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
-    for (String name : List.of("d0", "d1")) {
-      Path device = Files.createDirectories(root.resolve("devices").resolve(name));
-      DeviceIdentity.create(new RealDisk(), device, cluster.id(), UUID.randomUUID(), 3);
-    }
+    adapt();
+    createDevice("d0");
+    createDevice("d1");
     startServers();
   }
 
+  /// Changes the files before the first start.
+  void adapt() throws Exception {}
+
+  void createDevice(String name) throws Exception {
+    var id = ServerFiles.cluster(root.resolve("cluster.toml")).id();
+    Path device = Files.createDirectories(root.resolve("devices").resolve(name));
+    DeviceIdentity.create(new RealDisk(), device, id, UUID.randomUUID(), 3);
+  }
+
   void startServers() throws Exception {
-    Cluster cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
+    cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
     running = new Running();
     KeyValueConfig memory = new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
     SharedRuntime runtime =

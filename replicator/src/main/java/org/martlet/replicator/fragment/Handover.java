@@ -39,6 +39,10 @@ final class Handover {
 
   /// @return whether the fragment is gone from the local device
   boolean give(FragmentName name) throws LocalFault {
+    return site.alone(name, () -> move(name)).orElse(false);
+  }
+
+  private boolean move(FragmentName name) throws LocalFault {
     Homes homes = peers.homes(name.body());
     if (!isPossible(homes, name.index())) {
       return false;

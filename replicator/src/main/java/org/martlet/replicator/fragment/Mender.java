@@ -31,7 +31,7 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
     NEEDLESS,
     /// No record names the body yet.
     PENDING,
-    /// A device that may have the fragment is expected back.
+    /// The fragment is on its way, or a device that may have it is expected back.
     POSTPONED,
     /// Too few sources could be read.
     FAILED
@@ -47,10 +47,12 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
         || !described.body().hasIndex(own.index())) {
       return Outcome.NEEDLESS;
     }
+    FragmentName name = body.fragment(own.index());
     return switch (new Records(site).liveness(body.hash(), described.body())) {
       case GARBAGE -> Outcome.NEEDLESS;
       case PENDING -> Outcome.PENDING;
-      case NAMED, UNKNOWN -> fetch(body.fragment(own.index()), described, spread);
+      case NAMED, UNKNOWN ->
+          site.alone(name, () -> fetch(name, described, spread)).orElse(Outcome.POSTPONED);
     };
   }
 

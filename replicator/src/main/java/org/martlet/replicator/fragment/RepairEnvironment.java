@@ -14,7 +14,7 @@ import org.martlet.replicator.run.Prepayment;
 /// What the repairs of all devices of a node use.
 ///
 /// @param recordRings the object ring of a policy, if this node knows the policy
-/// @param budget takes the bytes that transfers read
+/// @param budget takes the bytes that transfers write
 /// @param streams runs the steps of transfers, which block
 public record RepairEnvironment(
     Function<RingDevice, DeviceFragments> fragments,

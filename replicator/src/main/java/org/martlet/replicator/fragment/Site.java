@@ -3,8 +3,13 @@ package org.martlet.replicator.fragment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.common.fragment.DeviceFragments;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.FragmentWork;
@@ -21,7 +26,13 @@ record Site(
     RepairEnvironment environment,
     FragmentWork.Node node,
     Progress progress,
-    Tally tally) {
+    Tally tally,
+    Set<FragmentName> underWay) {
+  /// Work on one fragment.
+  interface Job<T> {
+    T run() throws LocalFault;
+  }
+
   static Site of(
       RepairedDevice device,
       BodyRing bodies,
@@ -33,7 +44,22 @@ record Site(
         environment,
         node,
         new Progress(bodies.space(), device.name(), node.clock()),
-        new Tally(node.clock()));
+        new Tally(node.clock()),
+        ConcurrentHashMap.newKeySet());
+  }
+
+  /// A pass and several hints may ask for the same transfer at once.
+  ///
+  /// @return empty if another job has the fragment
+  <T> Optional<T> alone(FragmentName name, Job<T> job) throws LocalFault {
+    if (!underWay.add(name)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(job.run());
+    } finally {
+      underWay.remove(name);
+    }
   }
 
   int policy() {

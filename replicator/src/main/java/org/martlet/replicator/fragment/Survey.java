@@ -14,11 +14,14 @@ import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentsHere.Described;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The first half of a pass: finds what the local device lacks, and counts the bodies of the
 /// partitions whose first answering primary it is. It changes nothing.
@@ -26,6 +29,11 @@ import org.martlet.replicator.run.ReplicationStatus.Phase;
 /// - Bound: one [Gap] for each partition and number of fragments; no names of bodies are kept.
 /// - Threads: one.
 final class Survey {
+  private static final Logger LOG = LoggerFactory.getLogger(Survey.class);
+
+  /// How many unreadable objects one survey names in the log.
+  private static final int LOGGED = 10;
+
   /// After so many damaged bodies have proved to be live, the rest is counted without asking.
   private static final int PROOFS = 200;
 
@@ -54,6 +62,7 @@ final class Survey {
   private final SortedMap<Integer, Long> bodies = new TreeMap<>();
   private long lacking;
   private int proofs;
+  private long unreadable;
 
   Survey(Site site, Peers peers) {
     this.site = site;
@@ -168,6 +177,14 @@ final class Survey {
       if (liveness == Liveness.NAMED || (liveness.deservesRepair() && listed.isReadable())) {
         Spread spread = peers.find(body, devices);
         proofs += isSuspect(spread) ? 1 : 0;
+        if (!spread.isReadable() && unreadable++ < LOGGED) {
+          LOG.warn(
+              "{} cannot be read: body {} needs {} fragments, and the devices that answer have {}",
+              PercentCoding.encodePath(described.get().owner().toString()),
+              body.id(),
+              homes.scheme().data(),
+              spread.left());
+        }
         add(spread, 1);
       }
     }

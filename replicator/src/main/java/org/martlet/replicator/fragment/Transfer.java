@@ -21,6 +21,9 @@ import org.martlet.replicator.run.Prepayment;
 /// Writes one fragment to a device, as fast as the budget allows: a copy of its only source, or
 /// computed from k others. The device keeps it only if it has the CRC in the description.
 ///
+/// The budget counts the bytes written. A rebuild reads k times as many, but from k devices: none
+/// of them works harder than the source of a copy.
+///
 /// - Bound: one unit and one chunk for each source, whatever the body's size.
 /// - Threads: one calls it, and blocks; the request pulls units on the environment's executor.
 final class Transfer implements AutoCloseable {
@@ -90,7 +93,7 @@ final class Transfer implements AutoCloseable {
                   .decoder(present, new int[] {index});
       buffers = new ByteBuffer[decoder == null ? 0 : present.length];
       Arrays.setAll(buffers, any -> ByteBuffer.allocate(unit()));
-      prepayment = new Prepayment(site.environment().budget(), left * present.length);
+      prepayment = new Prepayment(site.environment().budget(), left);
     }
 
     private int unit() {
@@ -106,7 +109,7 @@ final class Transfer implements AutoCloseable {
     private Chunk compute() {
       byte[] unit = new byte[unit()];
       try {
-        prepayment.use((long) unit.length * sources.size());
+        prepayment.use(unit.length);
         if (decoder == null) {
           sources.getFirst().read(ByteBuffer.wrap(unit));
         } else {

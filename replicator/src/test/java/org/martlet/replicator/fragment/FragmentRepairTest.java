@@ -75,7 +75,7 @@ class FragmentRepairTest {
   }
 
   @Test
-  void twoEmptyDisksAreRebuiltAndPayForWhatTheyRead() throws Exception {
+  void twoEmptyDisksAreRebuiltAndPayForWhatTheyWrite() throws Exception {
     start(new Scheme(4, 2));
     commit(upload("long", LONG));
     store(20);
@@ -85,7 +85,7 @@ class FragmentRepairTest {
     cluster.run(1);
     cluster.assertHasExactly(bodies);
     assertThat(rebuilt()).isEqualTo(42);
-    assertThat(node(1).paid).isEqualTo(4 * (LONG + 20 * 5));
+    assertThat(node(1).paid).isEqualTo(LONG + 20 * 5);
   }
 
   @Test
@@ -210,6 +210,22 @@ class FragmentRepairTest {
     cluster.run(2);
     cluster.assertHasExactly(bodies);
     assertThat(rebuilt()).isEqualTo(2);
+  }
+
+  @Test
+  void aHintAndAPassDoNotRebuildTheSameFragmentAtOnce() throws Exception {
+    start(new Scheme(2, 2));
+    store(1, 0);
+    node(0).fragments.hintMissed(SimCluster.POLICY, List.of(bodies.getFirst().inRow(0)));
+    cluster.clock.advance(Duration.ofSeconds(1));
+    cluster.beforeRequest =
+        (sender, method) -> {
+          if (method.equals("write")) {
+            node(0).loops.get("hints").runIfDue();
+          }
+        };
+    pass(0);
+    assertThat(rebuilt()).isOne();
   }
 
   @Test
