@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.IntUnaryOperator;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
@@ -62,57 +62,85 @@ public final class FragmentIndex {
     return found;
   }
 
-  /// The digests of a range of partitions, by partition and index. They come from the next finer
-  /// level of sums, or from the names if there is none.
+  /// The digests of some partitions, by partition and index. They come from the next finer level of
+  /// sums, or from the names if there is none. One cursor jumps over all that is not wanted.
   ///
+  /// @param wanted gives the first wanted partition from one on; -1 if there is none
   /// @param enough with so many digests, no further partition is begun
   public List<FragmentDigest> digests(
-      int policy, int partPower, PartitionId first, PartitionId last, int enough)
-      throws KeyValueFault {
-    Optional<Integer> level =
-        FragmentKeys.LEVELS.stream().filter(bits -> bits >= partPower).findFirst();
+      int policy, int partPower, IntUnaryOperator wanted, int enough) throws KeyValueFault {
+    Source source =
+        FragmentKeys.LEVELS.stream()
+            .filter(bits -> bits >= partPower)
+            .findFirst()
+            .<Source>map(bits -> new Sums(policy, bits, bits - partPower))
+            .orElseGet(() -> new Names(policy, partPower));
     Page page = new Page(enough);
-    if (level.isPresent()) {
-      int bits = level.get();
-      int finer = bits - partPower;
-      KeyRange range =
-          KeyRange.of(
-              new FragmentKeys.Leaf(policy, bits, first.value() << finer, 0).key(),
-              new FragmentKeys.Leaf(policy, bits, (last.value() + 1) << finer, 0).key());
-      walk(
-          range,
-          at -> {
-            FragmentKeys.Leaf leaf = FragmentKeys.Leaf.read(at.key());
-            return page.add(leaf.number() >>> finer, leaf.index(), FragmentSum.decode(at.value()));
-          });
-    } else {
-      int rest = Long.SIZE - partPower;
-      ObjectHash from = new ObjectHash((long) first.value() << rest, 0);
-      ObjectHash to = new ObjectHash(((last.value() + 1L) << rest) - 1, -1);
-      KeyRange range =
-          KeyRange.of(
-              FragmentKeys.listed(policy, from),
-              KeyRange.successor(FragmentKeys.listed(policy, to)));
-      walk(
-          range,
-          at -> {
-            FragmentName name = FragmentKeys.name(at.key());
-            return page.add(
-                name.body().hash().partition(partPower).value(),
-                name.index(),
-                FragmentSum.of(name.body(), 1));
-          });
+    try (KeyValueCursor cursor = store.cursor(Keys.META, source.range())) {
+      boolean on = cursor.first();
+      while (on) {
+        Part part = source.read(cursor);
+        int next = wanted.applyAsInt(part.partition());
+        if (next == part.partition()) {
+          on = page.add(next, part.index(), part.sum()) && cursor.next();
+        } else {
+          on = next >= 0 && cursor.seek(source.first(next));
+        }
+      }
     }
     page.endPartition();
     return page.digests;
   }
 
-  private void walk(KeyRange range, Predicate<KeyValueCursor> goesOn) throws KeyValueFault {
-    try (KeyValueCursor cursor = store.cursor(Keys.META, range)) {
-      boolean on = cursor.first();
-      while (on && goesOn.test(cursor)) {
-        on = cursor.next();
-      }
+  private record Part(int partition, int index, FragmentSum sum) {}
+
+  /// Keys in the order of their partitions.
+  private interface Source {
+    KeyRange range();
+
+    byte[] first(int partition);
+
+    Part read(KeyValueCursor at);
+  }
+
+  /// @param finer by how many bits a leaf is smaller than a partition
+  private record Sums(int policy, int bits, int finer) implements Source {
+    @Override
+    public KeyRange range() {
+      return KeyRange.of(first(0), first(1 << (bits - finer)));
+    }
+
+    @Override
+    public byte[] first(int partition) {
+      return new FragmentKeys.Leaf(policy, bits, partition << finer, 0).key();
+    }
+
+    @Override
+    public Part read(KeyValueCursor at) {
+      FragmentKeys.Leaf leaf = FragmentKeys.Leaf.read(at.key());
+      return new Part(leaf.number() >>> finer, leaf.index(), FragmentSum.decode(at.value()));
+    }
+  }
+
+  private record Names(int policy, int partPower) implements Source {
+    @Override
+    public KeyRange range() {
+      return KeyRange.of(first(0), KeyRange.successor(FragmentKeys.listed(policy, ObjectHash.MAX)));
+    }
+
+    @Override
+    public byte[] first(int partition) {
+      return FragmentKeys.listed(
+          policy, new ObjectHash((long) partition << (Long.SIZE - partPower), 0));
+    }
+
+    @Override
+    public Part read(KeyValueCursor at) {
+      FragmentName name = FragmentKeys.name(at.key());
+      return new Part(
+          name.body().hash().partition(partPower).value(),
+          name.index(),
+          FragmentSum.of(name.body(), 1));
     }
   }
 

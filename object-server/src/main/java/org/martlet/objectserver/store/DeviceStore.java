@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.fragment.BodyName;
@@ -216,11 +217,12 @@ public interface DeviceStore extends AutoCloseable {
   /// The fragments of one body; usually one.
   List<ListedFragment> fragments(int policy, BodyName body) throws StoreFault;
 
-  /// The digests of the fragments in a range of partitions, by partition and index.
+  /// The digests of the fragments in some partitions, by partition and index.
   ///
+  /// @param wanted gives the first wanted partition from one on; -1 if there is none
   /// @param enough with so many digests, no further partition is begun
   List<FragmentDigest> fragmentDigests(
-      int policy, int partPower, PartitionId first, PartitionId last, int enough) throws StoreFault;
+      int policy, int partPower, IntUnaryOperator wanted, int enough) throws StoreFault;
 
   /// Counts of one policy; zeros if the device has no data of it.
   PolicyStatistics statistics(int policy);

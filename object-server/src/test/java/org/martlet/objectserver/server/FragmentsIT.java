@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
@@ -44,25 +47,33 @@ import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.server.HttpServer;
+import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.replication.HashRange;
+import org.martlet.common.replication.RecordRange;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
@@ -105,12 +116,16 @@ class FragmentsIT {
   }
 
   private void connect() {
+    connect(node.endpoint());
+  }
+
+  private void connect(Endpoint server) {
     Budget unlimited = new Budget(0, 0, () -> 1, node.clock, Thread::sleep);
     device =
         new HttpDeviceFragments(
             new DeviceCalls(
                 new CallEnvironment(node.client, node.signature, RequestTimeouts.LONG, unlimited),
-                node.endpoint(),
+                server,
                 "sda"));
   }
 
@@ -362,8 +377,18 @@ class FragmentsIT {
                   .reduce(Digest::xor))
           .contains(whole);
       assertThat(device.digests(CODED, partPower, counts.keySet())).isEqualTo(digests);
+      Set<PartitionId> even =
+          counts.keySet().stream()
+              .map(one -> new PartitionId(one.value() & ~1))
+              .collect(Collectors.toSet());
+      assertThat(device.digests(CODED, partPower, even))
+          .isEqualTo(digests.stream().filter(one -> even.contains(one.partition())).toList());
     }
     assertThat(device.digests(0, 10)).isEmpty();
+    RecordRange records = new RecordRange(RecordName.of(ObjectHash.MIN), null);
+    DeviceStore.IndexPage paused = node.store().scan(CODED, records, 1, any -> true, () -> true);
+    assertThat(paused.objects()).isEmpty();
+    assertThat(paused.next()).as("a scan of records can pause among fragments").isPresent();
     assertThat(device.dropHandedOver(CODED, List.copyOf(names))).containsOnly(DropResult.GONE);
     assertThat(device.digests(CODED, 10)).isEmpty();
   }
@@ -425,6 +450,34 @@ class FragmentsIT {
       assertThat(answer.status()).as(target.toString()).isIn(200, 201, 202, 204, 400, 404, 503);
       assertThat(answer.headers().contains(HttpDeviceFragments.KNOWN))
           .isEqualTo(answer.status() >= 400);
+    }
+  }
+
+  @Test
+  void aFullDiskRefusesAFragmentAndTakesItLater() throws Exception {
+    for (int length : new int[] {100, LARGE}) {
+      Sample sample = sample(length);
+      node.faults.inject(DiskOperation.WRITE, FaultyDisk.Fault.NO_SPACE);
+      assertThat(stream(sample, length, FragmentRequests.trailers(sample.body()))).isEqualTo(507);
+      assertThat(device.look(CODED, sample.name()).indexes()).isEmpty();
+      node.clock.advance(Duration.ofMinutes(1));
+      store(sample, HOME);
+    }
+  }
+
+  @Test
+  void anEarlierReleaseHasNoFragmentsAndTakesNone() throws Exception {
+    try (HttpServer old =
+        HttpServer.start(
+            HttpServerConfig.on("127.0.0.1", 0),
+            node.loops,
+            any -> CompletableFuture.completedFuture(Response.text(400, "Invalid path")))) {
+      connect(new Endpoint("127.0.0.1", old.port()));
+      Sample sample = sample(1);
+      assertThat(device.digests(CODED, 10)).isEmpty();
+      assertThat(device.look(CODED, sample.name()).indexes()).isEmpty();
+      assertThatThrownBy(() -> store(sample, HOME)).isInstanceOf(ReplicaFault.class);
+      assertThatThrownBy(() -> dropGarbage(sample)).isInstanceOf(ReplicaFault.class);
     }
   }
 }

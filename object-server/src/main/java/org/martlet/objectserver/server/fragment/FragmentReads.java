@@ -3,7 +3,9 @@ package org.martlet.objectserver.server.fragment;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
 import org.martlet.common.fragment.FragmentLists;
@@ -109,23 +111,29 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
 
   Response digests(FragmentCall call) throws StoreFault {
     int partPower = call.query().partPower();
-    PartitionId last = ObjectHash.MAX.partition(partPower);
-    PartitionId first = new PartitionId((int) call.query().number("first", 0, last.value()));
-    return PeerAnswers.of(
-        FragmentLists.DIGESTS.encode(
-            call.store().fragmentDigests(call.policy(), partPower, first, last, MAX_ITEMS)));
+    int first = (int) call.query().number("first", 0, (1L << partPower) - 1);
+    return answer(
+        call.store()
+            .fragmentDigests(call.policy(), partPower, from -> Math.max(from, first), MAX_ITEMS));
   }
 
   Response digests(FragmentCall call, List<PartitionId> partitions) throws StoreFault {
     int partPower = call.query().partPower();
-    List<FragmentDigest> digests = new ArrayList<>();
-    for (PartitionId partition : partitions) {
-      if (partition.value() >>> partPower != 0) {
-        throw new Refused(400, "There is no partition " + partition);
-      }
-      digests.addAll(
-          call.store().fragmentDigests(call.policy(), partPower, partition, partition, MAX_ITEMS));
+    TreeSet<Integer> wanted = new TreeSet<>();
+    partitions.forEach(partition -> wanted.add(partition.value()));
+    if (!wanted.isEmpty() && wanted.last() >>> partPower != 0) {
+      throw new Refused(400, "There is no partition " + wanted.last());
     }
+    return answer(
+        call.store()
+            .fragmentDigests(
+                call.policy(),
+                partPower,
+                from -> Objects.requireNonNullElse(wanted.ceiling(from), -1),
+                FragmentLists.MAX_DIGESTS));
+  }
+
+  private static Response answer(List<FragmentDigest> digests) {
     return PeerAnswers.of(FragmentLists.DIGESTS.encode(digests));
   }
 }

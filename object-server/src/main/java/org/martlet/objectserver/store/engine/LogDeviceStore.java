@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
@@ -595,9 +596,8 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public List<FragmentDigest> fragmentDigests(
-      int policy, int partPower, PartitionId first, PartitionId last, int enough)
-      throws StoreFault {
-    return query(index -> index.fragmentIndex().digests(policy, partPower, first, last, enough));
+      int policy, int partPower, IntUnaryOperator wanted, int enough) throws StoreFault {
+    return query(index -> index.fragmentIndex().digests(policy, partPower, wanted, enough));
   }
 
   private interface Query<T> {
