@@ -37,6 +37,8 @@ import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.ObjectAttributes;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Storage classes, transitions and changes of the policy, by two proxies that encrypt: S3's
 /// requests go to one, and Swift's to the other.
@@ -402,5 +404,19 @@ class StorageClassesIT {
     assertThat(run(new ApplyFileCommand(), arguments)).contains("2 changes made");
     assertThat(header("/declared", "X-Storage-Policy")).isEqualTo("replicated");
     assertThat(run(new ApplyFileCommand(), arguments)).contains("Nothing");
+  }
+
+  @Test
+  void statusCountsFragmentsAndKnowsWhatFailuresCost() throws IOException {
+    swift.createContainer("counted");
+    assertThat(swift.put("/counted/o", body).statusCode()).isEqualTo(201);
+    String file = cluster.data().resolve("etc/cluster.toml").toString();
+    try (MartletProcess status = MartletProcess.start("status", "--json", "--cluster", file)) {
+      assertThat(status.exitCode()).isIn(0, 1);
+      JsonNode json = JsonMapper.shared().readTree(status.output());
+      assertThat(json.at("/erasure/0/fragment_bytes").asLong()).isGreaterThan(body.length);
+      assertThat(json.at("/erasure/0/failures/0/bodies").asString()).isNotEmpty();
+      assertThat(json.at("/capacity/policies/0/coded_bytes").asLong()).isPositive();
+    }
   }
 }

@@ -12,7 +12,8 @@ record ErasureSheet(Erasure policy) {
   void addTo(Sheet sheet) {
     Map<String, String> rows = new LinkedHashMap<>();
     rows.put(
-        "fragments", Words.count(policy.fragments()) + ", " + Words.size(policy.fragmentBytes()));
+        "fragments",
+        Words.count(policy.fragments()) + " (" + Words.size(policy.fragmentBytes()) + ")");
     rows.put("bodies", bodies());
     rows.put("repair", policy.repair().left() == 0 ? "" : policy.repair().text());
     List<List<String>> costs = new ArrayList<>();
