@@ -75,7 +75,7 @@ final class JobJson {
     shown.put("done", progress.tally().seen());
     shown.put("left", job.state() == Job.State.DONE ? Progress.Amount.ZERO : progress.left());
     shown.put(rewritten, progress.allRewritten());
-    if (job.state() == Job.State.RUNNING) {
+    if (job.isRunning() && progress.waiting().isEmpty()) {
       progress.secondsLeft().ifPresent(seconds -> shown.put("seconds_left", seconds));
     }
     shown.put("waiting", progress.waiting());
