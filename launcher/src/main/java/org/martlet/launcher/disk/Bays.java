@@ -5,7 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
+import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// How a machine knows its disks: by its home, or by the directories below its servers' root.
@@ -32,6 +36,28 @@ sealed interface Bays permits HomeBays, RootBays {
   ///
   /// @return what is left for the operator to do
   String forget(Bay bay) throws IOException;
+
+  /// The format for a new disk: that of `cluster.toml`, or a later one that all others here have. A
+  /// disk with an older one would make the cluster look as if it were not finalized.
+  default int newFormat(Path clusterFile) throws IOException {
+    int configured = ServerFiles.deviceFormat(clusterFile);
+    if (configured == DeviceIdentity.FORMAT_VERSION) {
+      return configured;
+    }
+    String cluster = ServerFiles.clusterId(clusterFile);
+    return Math.max(
+        configured,
+        all().stream().flatMapToInt(bay -> formatOf(bay, cluster)).min().orElse(configured));
+  }
+
+  private static IntStream formatOf(Bay bay, String cluster) {
+    try {
+      return IntStream.of(
+          DeviceIdentity.read(new RealDisk(), bay.directory(), cluster).formatVersion());
+    } catch (IOException emptyOrDead) {
+      return IntStream.empty();
+    }
+  }
 
   /// @throws UserMistake if the machine has no disk with this name or directory
   default Bay called(String disk) throws IOException {

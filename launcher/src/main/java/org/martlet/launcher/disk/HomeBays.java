@@ -10,7 +10,6 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.runtime.Failures;
-import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
@@ -69,7 +68,7 @@ record HomeBays(Home home) implements Bays {
     Disks.checkNew(List.of(path));
     Optional<String> known =
         Disks.isDevice(path) ? recognized(before, path, wanted, there.isPresent()) : wanted;
-    UUID device = Disks.make(home, before, path, ServerFiles.deviceFormat(home.clusterFile()));
+    UUID device = Disks.make(home, before, path, newFormat(home.clusterFile()));
     Machine after =
         home.change(
             machine -> {

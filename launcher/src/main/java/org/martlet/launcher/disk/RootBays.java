@@ -126,7 +126,7 @@ record RootBays(Path clusterFile, List<Service> services) implements Bays {
     if (!Disks.isDevice(path)) {
       Disks.checkNew(List.of(path));
       DeviceIdentity.create(
-          new RealDisk(), path, cluster, UUID.randomUUID(), ServerFiles.deviceFormat(clusterFile));
+          new RealDisk(), path, cluster, UUID.randomUUID(), newFormat(clusterFile));
     }
     DeviceIdentity.read(new RealDisk(), path, cluster);
     Optional<PosixFileAttributes> owner = Home.isRoot() ? serversUser(path) : Optional.empty();
