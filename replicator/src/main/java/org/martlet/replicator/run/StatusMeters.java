@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,11 @@ final class StatusMeters {
       Map<Place, HoldingStatus> holdings,
       Map<String, RepairStatus> repairs,
       Map<Place, FragmentStatus> fragments) {}
+
+  /// Work can begin again on a device that keeps its meters.
+  private final Set<Place> registered = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> withRepairs = ConcurrentHashMap.newKeySet();
 
   private final Replicator replicator;
   private final MeterRegistry metrics;
@@ -65,14 +72,19 @@ final class StatusMeters {
   /// The meters read the status, so they also fit a later device of the same name.
   void register(Space space, String device) {
     Place place = new Place(space, device);
-    registerPass(place);
-    registerBacklog(place);
+    if (registered.add(place)) {
+      registerPass(place);
+      registerBacklog(place);
+    }
   }
 
   /// The same for a space of bodies.
   void registerFragments(Space space, String device) {
-    register(space, device);
     Place place = new Place(space, device);
+    if (registered.contains(place)) {
+      return;
+    }
+    register(space, device);
     new FragmentMeters(
             metrics, tags(place), () -> Optional.ofNullable(snapshot.get().fragments().get(place)))
         .register();
@@ -80,6 +92,8 @@ final class StatusMeters {
 
   /// Removes the meters of a device that is gone.
   void remove(String device) {
+    registered.removeIf(place -> place.device().equals(device));
+    withRepairs.remove(device);
     DeviceTags.remove(metrics, "martlet.replication.", device);
   }
 
@@ -153,6 +167,9 @@ final class StatusMeters {
   }
 
   void registerRepairs(String device) {
+    if (!withRepairs.add(device)) {
+      return;
+    }
     Gauge.builder("martlet.replication.repairs.queued", () -> repairs(device, RepairStatus::queued))
         .description("single repairs that wait for their first or next attempt")
         .tag("device", device)
