@@ -16,7 +16,7 @@ import { capital, command, Facts } from './parts.js';
  * @typedef {{act: 'drain' | 'drop' | 'keep', machine: string, disk: string}} Wish
  * @typedef {{revision: number, changes: string[], obstacles: string[], steps: number, bytes: number, seconds: number,
  *   lost_share: number, meanwhile: string, replicas: number, room_bytes: number, machines: Member[],
- *   failure_of: Record<string, {text: string}>}} Plan
+ *   erasure: {scheme: string, room_bytes: number}[], failure_of: Record<string, {text: string}>}} Plan
  * @typedef {{cluster: Cluster, wish?: Wish, onBegun?: () => void}} Props
  */
 
@@ -55,7 +55,8 @@ const costOf = plan => ({
 /** @param {{plan: Plan}} props */
 const Forecast = ({ plan }) => html`<${Facts} rows=${{
     ...costOf(plan),
-    Afterwards: `${count(plan.replicas, 'replica')}, and room for ${sizeText(plan.room_bytes)} of objects`,
+    Afterwards: `${count(plan.replicas, 'replica')}, and room for ${sizeText(plan.room_bytes)} of objects`
+      + plan.erasure.map(one => `, or ${sizeText(one.room_bytes)} with erasure coding ${one.scheme}`).join(''),
     ...Object.fromEntries(Object.entries(plan.failure_of)
       .map(([what, one]) => [`If one ${what} stops later`, one.text])),
   }} />

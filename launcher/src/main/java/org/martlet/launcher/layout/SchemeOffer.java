@@ -11,9 +11,9 @@ import org.martlet.launcher.terminal.Words;
 /// @param room the bytes of large objects at which the first disk is full
 /// @param machines how many of them may be lost at once
 public record SchemeOffer(Scheme scheme, long room, int machines) {
-  /// Each survives the loss of two disks, as three replicas do.
+  /// Each survives the loss of two disks, as three replicas do. With equal room, the first wins.
   private static final List<Scheme> OFFERED =
-      List.of(new Scheme(2, 2), new Scheme(3, 2), new Scheme(4, 2), new Scheme(8, 3));
+      List.of(new Scheme(8, 3), new Scheme(4, 2), new Scheme(3, 2), new Scheme(2, 2));
 
   private static final String TRIAL = "fragments-9999";
 

@@ -64,7 +64,7 @@ class ErasureStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,", "4,2+2", "12,8+3", "6 6,2+2", "1 1 1,", "4 4 4,4+2", "3 3 3 3,8+3"})
+  @CsvSource({"3,", "4,2+2", "12,8+3", "6 6,2+2", "1 1 1,", "4 2 2,4+2", "3 3 3 3,8+3"})
   void theOfferFitsTheMachinesAndDisks(String disks, String scheme) {
     assertThat(SchemeOffer.best(joined(disks)).map(offer -> offer.scheme().toString()))
         .isEqualTo(Optional.ofNullable(scheme));
