@@ -1,6 +1,6 @@
 // @ts-check
 // A lifecycle rule as the form holds it, as XML, and in words.
-import { child, element, textOf } from '../s3/xml.js';
+import { all, child, element, textOf } from '../s3/xml.js';
 import { count } from '../words.js';
 import { toBytes, toSize } from './controls.js';
 import { same } from './stored.js';
@@ -8,10 +8,31 @@ import { pairsText, tagElement, tagsIn } from './tags.js';
 
 /** @import { XmlNode } from '../s3/xml.js' */
 /** @typedef {ReturnType<typeof fromXml>} Rule */
+/** @typedef {ReturnType<typeof transitionOf>} Transition */
 
 export const MARKERS = 'ExpiredObjectDeleteMarker';
 const VERSIONS = 'NoncurrentVersionExpiration';
+const MOVES = 'NoncurrentVersionTransition';
 const UPLOADS = 'AbortIncompleteMultipartUpload';
+
+/** @param {XmlNode} source */
+const transitionOf = source => ({
+  /** The name of the element that says when. */
+  by: ['Date', 'NoncurrentDays'].find(name => child(source, name)) ?? 'Days',
+  days: textOf(source, 'Days') || textOf(source, 'NoncurrentDays'),
+  date: textOf(source, 'Date').split('T')[0],
+  kept: textOf(source, 'NewerNoncurrentVersions'),
+  to: textOf(source, 'StorageClass'),
+});
+
+export const BLANK_TRANSITION = transitionOf(element('Transition'));
+
+/** @param {Transition} transition */
+const transitionXml = ({ by, days, date, kept, to }) => element(by === 'NoncurrentDays' ? MOVES : 'Transition', [
+  element(by, by === 'Date' ? date : days),
+  by === 'NoncurrentDays' && kept && element('NewerNoncurrentVersions', kept),
+  element('StorageClass', to),
+]);
 
 /** @param {XmlNode} source */
 export function fromXml(source) {
@@ -34,6 +55,7 @@ export function fromXml(source) {
     versionDays: textOf(child(source, VERSIONS), 'NoncurrentDays'),
     versionsKept: textOf(child(source, VERSIONS), 'NewerNoncurrentVersions'),
     uploadDays: textOf(child(source, UPLOADS), 'DaysAfterInitiation'),
+    transitions: [...all(source, 'Transition'), ...all(source, MOVES)].map(transitionOf),
   };
 }
 
@@ -54,12 +76,14 @@ function filterXml({ prefix, tags, larger, smaller }) {
  * S3 has several spellings of a filter, and of no expiration. They stay as they were: Terraform compares them.
  * @param {Rule} rule
  */
-export function toXml({ source, id, isOn, filter, expires, days, date, versionDays, versionsKept, uploadDays }) {
+export function toXml(rule) {
+  const { source, id, isOn, filter, expires, days, date, versionDays, versionsKept, uploadDays, transitions } = rule;
   const before = fromXml(source);
   return element('Rule', [
     element('ID', id),
     element('Status', isOn ? 'Enabled' : 'Disabled'),
     same(filter, before.filter) ? child(source, 'Filter') ?? child(source, 'Prefix') : filterXml(filter),
+    ...transitions.map(transitionXml),
     expires
       ? element('Expiration', [element(expires, { Days: days, Date: date }[expires] ?? true)])
       : !before.expires && child(source, 'Expiration'),
@@ -71,10 +95,18 @@ export function toXml({ source, id, isOn, filter, expires, days, date, versionDa
 }
 
 /** @param {string} days */
-const daysText = days => (Number(days) ? count(Number(days), 'day') : '… days');
+const daysText = days => (/^\d+$/.test(days) ? count(Number(days), 'day') : '… days');
+
+/** @param {Transition} transition */
+function transitionText({ by, days, date, kept, to }) {
+  if (by === 'Date') return `moves them to ${to} from ${date || '…'} on`;
+  if (by === 'Days') return `moves them to ${to} ${daysText(days)} after they were written`;
+  return `moves earlier versions to ${to} ${daysText(days)} after they were replaced`
+    + (kept && `, but not the newest ${kept} of each file`);
+}
 
 /** @param {Rule} rule */
-export function inWords({ isOn, filter, expires, days, date, versionDays, versionsKept, uploadDays }) {
+export function inWords({ isOn, filter, expires, days, date, versionDays, versionsKept, uploadDays, transitions }) {
   const { prefix, tags, larger, smaller } = filter;
   const conditions = [
     prefix && `whose names begin with “${prefix}”`,
@@ -83,6 +115,7 @@ export function inWords({ isOn, filter, expires, days, date, versionDays, versio
     smaller.amount && `smaller than ${smaller.amount} ${smaller.unit}`,
   ].filter(Boolean).join(', ');
   const actions = [
+    ...transitions.map(transitionText),
     expires === 'Days' && `deletes them ${daysText(days)} after they were written`,
     expires === 'Date' && `deletes them from ${date || '…'} on, new ones too`,
     expires === MARKERS && 'removes delete markers that hide nothing',

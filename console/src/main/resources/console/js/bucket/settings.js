@@ -21,6 +21,7 @@ import { lifecycle } from './lifecycle.js';
 import { policy } from './policy.js';
 import { quota } from './quota.js';
 import { Section } from './section.js';
+import { storage } from './storage.js';
 import { head, post } from './stored.js';
 import { metadata, tags } from './tags.js';
 import { objectLock, versioning } from './versioning.js';
@@ -30,7 +31,7 @@ import { website } from './website.js';
 
 const GROUPS = [
   { title: 'Access', settings: [acl, policy, publicAccessBlock, ownership] },
-  { title: 'Keeping and removing', settings: [encryption, versioning, objectLock, lifecycle, quota] },
+  { title: 'Keeping and removing', settings: [storage, encryption, versioning, objectLock, lifecycle, quota] },
   { title: 'Browsers and other programs', settings: [website, cors, events, inventory] },
   { title: 'Labels', settings: [tags, metadata] },
 ];

@@ -52,10 +52,10 @@ export async function getDocument(bucket, query, ...absent) {
 
 /**
  * Deletes the setting if its document is empty.
- * @type {(bucket: Bucket, query: string, document: XmlNode) => Promise<unknown>}
+ * @type {(bucket: Bucket, query: string, document: XmlNode, headers?: Record<string, string>) => Promise<unknown>}
  */
-export const putDocument = (bucket, query, document) => (document.children.length
-  ? s3('PUT', { ...bucket, query }, { body: write(document) })
+export const putDocument = (bucket, query, document, headers) => (document.children.length
+  ? s3('PUT', { ...bucket, query }, { body: write(document), headers })
   : s3('DELETE', { ...bucket, query }));
 
 /** @type {(node: XmlNode | undefined, name: string) => string[]} */

@@ -52,6 +52,8 @@ function Facts({ file, seen: { path, headers, own, version, locks, isReadable },
     <dt>Type</dt><dd>${headers.get('content-type')}</dd>
     ${isReadable && html`<dt>${isLarge ? 'ETag' : 'MD5'}</dt>
       <dd class="mono">${headers.get('etag')?.replaceAll('"', '')}</dd>`}
+    ${headers.has('x-object-storage-class') && html`<dt>Storage class</dt>
+      <dd>${headers.get('x-object-storage-class')}</dd>`}
     <${Encryption} headers=${headers} />
     <${Expiry} path=${path} headers=${own} changed=${changed} />
     <${Acl} file=${file} headers=${headers} changed=${changed} />

@@ -9,11 +9,20 @@ const EXPLAINED = [400, 403, 404, 409, 412, 413, 501, 503];
  * @param {string} method
  * @param {string} path below /api/v1/
  * @param {unknown} [content] a string is sent as it is
+ * @param {Record<string, string>} [headers]
  * @returns {Promise<any>} null for an empty response
  */
-export async function json(method, path, content) {
+export function json(method, path, content, headers = {}) {
   const body = typeof content === 'string' ? content : JSON.stringify(content);
-  const response = await ask(method, '/api/v1/' + path, { body, expect: EXPLAINED });
+  return explained(method, '/api/v1/' + path, { body, headers });
+}
+
+/**
+ * The same for any path.
+ * @type {(method: string, url: string, options: {body?: string, headers: Record<string, string>}) => Promise<any>}
+ */
+export async function explained(method, url, options) {
+  const response = await ask(method, url, { ...options, expect: EXPLAINED });
   const text = (await response.text()).trim();
   if (response.ok) return text ? JSON.parse(text) : null;
   const isSentence = text && response.headers.get('content-type')?.startsWith('text/plain');

@@ -123,7 +123,10 @@ abstract class AdminCase {
             """
                 .formatted(receiver.getAddress().getPort()));
         return new Running(
-            directory, browser, LocalCluster.up(directory.resolve("data")), receiver);
+            directory,
+            browser,
+            LocalCluster.up(directory.resolve("data"), "--erasure", "2+2"),
+            receiver);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

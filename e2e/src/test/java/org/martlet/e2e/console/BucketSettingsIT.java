@@ -107,6 +107,31 @@ class BucketSettingsIT extends BucketCase {
   }
 
   @Test
+  void filesMoveByAChangeOfThePolicyAndByARule() throws Exception {
+    create("settings-storage", "X-Storage-Policy", "replicated");
+    client.put("/settings-storage/a", new byte[300_000]);
+    client.put("/settings-storage/b", new byte[1], "X-Object-Storage-Class", "STANDARD_IA");
+    visit();
+    Keyboard storage = unfold("Storage policy");
+    storage.choose("Policy", "erasure");
+    saveDespite(storage, "earlier versions to erasure");
+    assertThat(header("X-Storage-Policy")).isEqualTo("erasure");
+
+    Keyboard rules = unfold("Lifecycle rules");
+    rules.press("Add rule");
+    rules.press("Add transition");
+    rules.fill("After days", "30");
+    rules.press("Show what would be removed");
+    awaitIn(rules, "To STANDARD_IA later: 1 file");
+    save(rules);
+    awaitIn(rules, "moves them to STANDARD_IA 30 days after");
+    assertThat(stored("lifecycle"))
+        .contains("<Transition><Days>30</Days><StorageClass>STANDARD_IA<");
+    awaitIn(storage, "The last change is complete.");
+    look("bucket-storage");
+  }
+
+  @Test
   void aLifecycleRuleSaysWhatItWouldRemove() throws Exception {
     create("settings-rules");
     s3("PUT", "/logs/a", "old");

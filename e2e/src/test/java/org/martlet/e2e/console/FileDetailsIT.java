@@ -137,6 +137,14 @@ class FileDetailsIT extends AdminCase {
   }
 
   @Test
+  void aFileShowsItsStorageClass() throws IOException {
+    client.createContainer("file-class");
+    client.put("/file-class/a", new byte[1], "X-Object-Storage-Class", "STANDARD_IA");
+    asTester("#/files/file-class/?o=a");
+    browser.awaitText("STANDARD_IA");
+  }
+
+  @Test
   void anEarlierVersionIsUnlockedAndDeleted() throws IOException {
     s3.createBucket(to -> to.bucket("file-locks").objectLockEnabledForBucket(true));
     client.put("/file-locks/deed", new byte[30]);
