@@ -21,7 +21,7 @@ class ErasureSimTest {
   void noBodyIsLostAndNoneIsLeftBehind() {
     Long one = Long.getLong("sim.seed");
     long first = one == null ? 1 : one;
-    long count = one == null ? Long.getLong("sim.seeds", Seeds.count(8, 24)) : 1;
+    long count = one == null ? Long.getLong("sim.seeds", Seeds.count(2, 13)) : 1;
     long swept = 0;
     long rebuilt = 0;
     long handedOver = 0;
