@@ -96,6 +96,11 @@ public final class FragmentDevices {
         .map(device -> new BackendNode(device, partition, !primaries.contains(device)));
   }
 
+  /// Whether the device is in this process, so that a read holds the device's own buffers.
+  public boolean isLocal(BackendNode node) {
+    return client.isLocal(node);
+  }
+
   public Health health(BackendNode node) {
     if (client.isPunctual(node)) {
       return Health.FINE;

@@ -5,9 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.SerialEvents;
 import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.common.erasure.Scheme;
@@ -40,6 +42,7 @@ public final class FragmentsBody implements Body {
   private final ByteRange range;
   private final StripeGatherer gatherer;
   private final Hold hold;
+  private final Semaphore streams;
   private final @Nullable CRC32C crc;
   private final SerialEvents events = new SerialEvents();
   private final Queue<Chunk> ready = new ArrayDeque<>();
@@ -54,6 +57,7 @@ public final class FragmentsBody implements Body {
   private @Nullable ReadPlan plan;
   private @Nullable Demand demand;
   private @Nullable HttpFault fault;
+  private int permits;
   private boolean hasBegun;
   private boolean hasEnded;
   private boolean isStarved;
@@ -66,7 +70,9 @@ public final class FragmentsBody implements Body {
   /// @param takes false if the consumer only waits until there is a chunk
   private record Demand(CompletableFuture<Chunk> result, boolean takes, long at) {}
 
-  FragmentsBody(BodyRead read, ByteRange range) {
+  /// @param streams a permit for each fragment that a device of this process reads ahead
+  FragmentsBody(BodyRead read, ByteRange range, Semaphore streams) {
+    this.streams = streams;
     this.read = read;
     this.range = range;
     this.position = range.start();
@@ -175,7 +181,14 @@ public final class FragmentsBody implements Body {
 
   /// After a pause, requests begin short and grow, so that a slow client wastes few reads.
   private ReadPlan nextPlan() {
-    gatherer.release();
+    endRequests();
+    long local = read.devices().primaries().stream().filter(read.devices()::isLocal).count();
+    int wanted = (int) Math.min(local, read.body().scheme().data());
+    if (streams.tryAcquire(wanted)) {
+      permits = wanted;
+    } else {
+      reach = 1;
+    }
     Stripes stripes = read.body().stripes();
     long end = Math.min(range.end(), stripes.bodyOffset(stripes.stripeAt(position) + reach));
     reach = Math.min(LONGEST_REACH, 2 * reach);
@@ -246,7 +259,7 @@ public final class FragmentsBody implements Body {
     }
     long waited = read.now() - since;
     if (demand != null) {
-      if (isTooLong(waited)) {
+      if (isTooLong(waited, gatherer.awaited(plan))) {
         gatherer.losePatience(plan);
         since += waited;
       }
@@ -259,11 +272,13 @@ public final class FragmentsBody implements Body {
   }
 
   /// The budget keeps a cluster that is slow as a whole from getting more work. A long wait needs
-  /// none.
-  private boolean isTooLong(long waited) {
+  /// none, but must be much longer if more devices are late than parity can replace.
+  private boolean isTooLong(long waited, long devices) {
+    BackendConfig config = read.devices().config();
+    Duration longWait =
+        devices > read.body().scheme().parity() ? config.patience() : config.postQuorumTimeout();
     return waited >= read.hedging().delay().toNanos()
-        && (read.hedging().takeBudget()
-            || waited >= read.devices().config().postQuorumTimeout().toNanos());
+        && (read.hedging().takeBudget() || waited >= longWait.toNanos());
   }
 
   private void release() {
@@ -271,7 +286,13 @@ public final class FragmentsBody implements Body {
     cancelAlarm();
     ready.forEach(Chunk::release);
     ready.clear();
+    endRequests();
+  }
+
+  private void endRequests() {
     gatherer.release();
+    streams.release(permits);
+    permits = 0;
   }
 
   private void fail(HttpFault why) {

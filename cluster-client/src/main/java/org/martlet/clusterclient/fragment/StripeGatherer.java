@@ -169,6 +169,11 @@ final class StripeGatherer {
     }
   }
 
+  /// How many devices the present stripe waits for.
+  long awaited(ReadPlan plan) {
+    return sources.values().stream().filter(source -> source.owes(plan.window())).count();
+  }
+
   /// Counts the devices as late that the present stripe waits for, so that others are asked, too.
   void losePatience(ReadPlan plan) {
     sources.forEach(

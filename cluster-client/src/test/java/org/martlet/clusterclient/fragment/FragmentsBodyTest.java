@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,8 @@ import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Chunk;
 
 class FragmentsBodyTest {
   private static final Scheme SCHEME = new Scheme(4, 2);
@@ -184,6 +187,43 @@ class FragmentsBodyTest {
               Duration.ofSeconds(3),
               () -> devices.all.forEach(device -> device.fault = Fault.NONE));
           assertThat(devices.read(whole, () -> {})).isEqualTo(BYTES);
+        });
+  }
+
+  @Test
+  void inACrowdDevicesOfThisProcessSendOneStripeAtATime() throws Exception {
+    devices.run(
+        () -> {
+          List<FragmentsBody> crowd =
+              Stream.generate(this::whole).limit(FragmentReader.LOCAL_STREAMS / 4).toList();
+          for (FragmentsBody one : crowd) {
+            one.begin();
+          }
+          devices.get(0).requests.clear();
+          readsAll();
+          assertThat(devices.get(0).requests).hasSize(7);
+
+          crowd.forEach(Body::close);
+          readsAll();
+          assertThat(devices.get(0).requests).hasSize(8);
+        });
+  }
+
+  @Test
+  void aClusterThatIsSlowAsAWholeIsNotSearchedOnceTheBudgetIsSpent() throws Exception {
+    devices.run(
+        () -> {
+          devices.all.forEach(device -> device.fails(Fault.TRICKLES, 0));
+          readsAll();
+          readsAll();
+          devices.time.sleep(Suspects.PAUSE);
+          long before = devices.requests("GET body");
+
+          FragmentsBody waiting = whole();
+          waiting.next().thenAccept(Chunk::release);
+          devices.time.sleep(Duration.ofMillis(900));
+          waiting.close();
+          assertThat(devices.requests("GET body")).isEqualTo(before);
         });
   }
 

@@ -297,6 +297,11 @@ final class SimulatedDevices implements HttpClient {
   @Override
   public void close() {}
 
+  @Override
+  public boolean isLocal(Endpoint to) {
+    return true;
+  }
+
   private final class Exchange implements Upload {
     private final Request request;
     private final Device device;
