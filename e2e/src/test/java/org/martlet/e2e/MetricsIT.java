@@ -55,7 +55,7 @@ class MetricsIT {
   void start(@TempDir Path directory) throws IOException {
     work = directory;
     cluster =
-        NodeCluster.start(
+        NodeCluster.startCoded(
             work.resolve("cluster"),
             3,
             Map.of("MARTLET_CLUSTER__AUDIT__DIRECTORY", work.resolve("audit").toString()));

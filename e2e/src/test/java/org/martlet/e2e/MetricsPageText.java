@@ -37,9 +37,7 @@ final class MetricsPageText {
           Map.entry("martlet_object_", "Object devices"),
           Map.entry("martlet_listing_", "Devices with listings"),
           Map.entry("martlet_replication_", "Replication"),
-          Map.entry(
-              "martlet_service_",
-              "Expirer, account reaper, reconciler, segment remover, lifecycle, inventory"),
+          Map.entry("martlet_service_", "Background services"),
           Map.entry("martlet_ring_", "Rings"),
           Map.entry("", "Processes"));
 

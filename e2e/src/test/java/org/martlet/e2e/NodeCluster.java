@@ -41,6 +41,7 @@ final class NodeCluster implements AutoCloseable {
   private Path release = MartletProcess.home();
 
   private int format = 3;
+  private boolean coded;
 
   private NodeCluster(Path root, int nodes, boolean named, Map<String, String> environment)
       throws IOException {
@@ -66,6 +67,14 @@ final class NodeCluster implements AutoCloseable {
   static NodeCluster start(Path root, int nodes, Map<String, String> environment)
       throws IOException {
     return start(new NodeCluster(root, nodes, false, environment), nodes);
+  }
+
+  /// The same with erasure coding 2+1 in its policy.
+  static NodeCluster startCoded(Path root, int nodes, Map<String, String> environment)
+      throws IOException {
+    NodeCluster cluster = new NodeCluster(root, nodes, false, environment);
+    cluster.coded = true;
+    return start(cluster, nodes);
   }
 
   /// The same from the checkout of an earlier release, with its disk format.
@@ -127,7 +136,11 @@ final class NodeCluster implements AutoCloseable {
   private void writeRings() throws IOException {
     Path rings = Files.createDirectories(root.resolve("rings"));
     Map<String, Integer> ports =
-        Map.of("object", objectPort, "container", containerPort, "account", accountPort);
+        new HashMap<>(
+            Map.of("object", objectPort, "container", containerPort, "account", accountPort));
+    if (coded) {
+      ports.put("fragments", objectPort);
+    }
     for (Map.Entry<String, Integer> ring : ports.entrySet()) {
       String builder = rings.resolve(ring.getKey() + ".builder").toString();
       ringBuilder(builder, "create", "8", "3", "1");
@@ -168,6 +181,10 @@ final class NodeCluster implements AutoCloseable {
     cluster = set(cluster, "secret", "\"a secret of the test that is long\"");
     cluster = set(cluster, "format", "" + format);
     cluster = set(cluster, "ring_directory", "\"" + root.resolve("rings") + "\"");
+    if (coded) {
+      cluster +=
+          "\n[[storage_policy]]\nindex = 0\nname = \"coded\"\ndefault = true\nerasure = \"2+1\"\n";
+    }
     // Nothing is ever sent there: it is for what servers tell of receivers.
     cluster += "\n[[event_receiver]]\nname = \"unused\"\nurl = \"http://127.0.0.1/\"\n";
     Files.writeString(directory.resolve("cluster.toml"), cluster);
