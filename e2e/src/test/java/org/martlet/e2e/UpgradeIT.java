@@ -8,18 +8,25 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.keymanager.KeyFile;
 
-/// From a release without encryption to this one, and what its servers do if they come back.
+/// From a release without encryption and erasure coding to this one, and what its servers do if
+/// they come back.
 @Tag("long")
 class UpgradeIT {
   private static final Path NEW = MartletProcess.home();
@@ -31,6 +38,20 @@ class UpgradeIT {
       key = "file/default"
       objects = "all"
       managers.file = { type = "file", path = "keys" }
+      """;
+
+  private static final String POLICIES =
+      """
+
+      [[storage_policy]]
+      index = 0
+      name = "Policy-0"
+      default = true
+
+      [[storage_policy]]
+      index = 1
+      name = "ec"
+      erasure = "2+1"
       """;
 
   @TempDir private Path root;
@@ -53,6 +74,160 @@ class UpgradeIT {
       anOldNodeRefusesItsDevice();
       anOldNodeWithANewDiskGetsNothingEncrypted();
     }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "old.release", matches = ".+")
+  void afterARollingUpgradeOldObjectsAreCodedInPlaceWhileClientsWork() throws Exception {
+    old = Path.of(System.getProperty("old.release"));
+    try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
+      cluster = started;
+      storeOldObjects();
+      List<String> before = whatClientsSee();
+      underLoad(() -> roll("node1", "node2"));
+      cluster.restartFrom(NEW, "proxy");
+      underLoad(
+          () -> {
+            roll("node1-listings", "node3");
+            assertThat(martlet("finalize")).contains("format 3");
+            addErasurePolicy();
+          });
+      roll("proxy");
+      underLoad(
+          () -> {
+            codeInPlace("/c", "plain");
+            codeInPlace("/v", "kept");
+          });
+      assertThat(whatClientsSee()).isEqualTo(before);
+      cluster.kill("node2");
+      assertThat(whatClientsSee()).isEqualTo(before);
+      assertThat(martlet("where", "/AUTH_test/c/plain")).contains("2 of 3 fragments", "NO more");
+      cluster.restartFrom(NEW, "node2");
+      oldServersTakeNoCodedRecordForAnEmptyObject();
+    }
+  }
+
+  private void storeOldObjects() throws IOException {
+    SwiftClient client = cluster.client();
+    client.createContainer("c");
+    must(201, client.put("/v", NOTHING, "X-Versions-Enabled", "true"));
+    for (String path : List.of("/c/plain", "/v/kept", "/v/kept")) {
+      must(201, client.put(path, BODY));
+    }
+    must(202, client.post("/c/plain", "X-Object-Meta-Color", "red"));
+    must(
+        201,
+        client.put(
+            "/c/plain-static?multipart-manifest=put", "[{\"path\":\"c/plain\"}]".getBytes(UTF_8)));
+    must(
+        201,
+        client.put(
+            "/c/plain-link",
+            NOTHING,
+            "X-Symlink-Target",
+            "c/plain",
+            "X-Symlink-Target-Etag",
+            Md5.hex(BODY)));
+  }
+
+  private List<String> whatClientsSee() throws IOException {
+    SwiftClient client = cluster.client();
+    List<String> seen = new ArrayList<>();
+    for (String path : List.of("/c/plain", "/c/plain-static", "/c/plain-link", "/v/kept")) {
+      HttpResponse<byte[]> read = client.get(path);
+      assertThat(must(200, read)).isEqualTo(BODY);
+      Stream.of("ETag", "X-Timestamp", "X-Object-Meta-Color", "X-Object-Version-Id")
+          .forEach(name -> seen.addAll(read.headers().allValues(name)));
+    }
+    for (String listing : List.of("/c?format=json&prefix=plain", "/v?format=json&versions")) {
+      seen.add(new String(must(200, client.get(listing)), UTF_8));
+    }
+    return seen;
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /// A client overwrites objects meanwhile, and finds each as it has left it. No request may fail.
+  private void underLoad(Step step) throws Exception {
+    SwiftClient client = cluster.client();
+    AtomicBoolean isOver = new AtomicBoolean();
+    FutureTask<Integer> load =
+        new FutureTask<>(
+            () -> {
+              int round = 0;
+              for (; !isOver.get(); round++) {
+                String path = "/c/load-" + round % 8;
+                if (round >= 8) {
+                  assertThat(must(200, client.get(path))).isEqualTo(bodyOf(round - 8));
+                }
+                must(201, client.put(path, bodyOf(round)));
+                Waiting.pause(Duration.ofMillis(20));
+              }
+              return round;
+            });
+    Thread.startVirtualThread(load);
+    try {
+      step.run();
+    } finally {
+      isOver.set(true);
+    }
+    assertThat(load.get()).isGreaterThan(8);
+  }
+
+  private static byte[] bodyOf(int round) {
+    byte[] body = new byte[round % 3 == 0 ? BODY.length : 100];
+    new Random(round).nextBytes(body);
+    return body;
+  }
+
+  private void roll(String... processes) {
+    for (String process : processes) {
+      cluster.process(process).stop();
+      cluster.restartFrom(NEW, process);
+    }
+  }
+
+  private void addErasurePolicy() throws IOException {
+    for (String ring : List.of("object-1", "fragments-1")) {
+      Files.copy(root.resolve("rings/object.ring.gz"), root.resolve("rings/" + ring + ".ring.gz"));
+    }
+    for (String machine : List.of("node1", "node2", "node3", "proxy")) {
+      Files.writeString(
+          root.resolve(machine + "/cluster.toml"), POLICIES, StandardOpenOption.APPEND);
+    }
+    roll("node1", "node1-listings", "node2", "node3");
+  }
+
+  private void codeInPlace(String container, String object) throws IOException {
+    SwiftClient client = cluster.client();
+    must(204, client.post(container, "X-Change-Storage-Policy", "ec"));
+    Waiting.await(
+        container + " to be moved",
+        () ->
+            client.head(container).headers().allValues("X-Storage-Policy-Change").contains("done"));
+    assertThat(martlet("where", "/AUTH_test" + container + "/" + object))
+        .contains("3 of 3 fragments of its body are sound");
+  }
+
+  private void oldServersTakeNoCodedRecordForAnEmptyObject() throws IOException {
+    Path device = withNewDisk("node3");
+    withoutPolicies("node3");
+    cluster.restartFrom(old, "node3");
+    must(201, cluster.client().put("/c/later", BODY));
+    replicateUntil(device, "plain-link");
+    assertThat(volumes(device)).doesNotContain("Sysmeta-Coded");
+
+    withoutPolicies("proxy");
+    SwiftClient client = proxy(old);
+    mustFail(client.get("/c/plain"));
+    mustFail(client.copy("/c/plain", "Destination", "c/copy"));
+  }
+
+  private void withoutPolicies(String machine) throws IOException {
+    Path file = root.resolve(machine + "/cluster.toml");
+    Files.writeString(file, Files.readString(file).replace(POLICIES, ""));
   }
 
   private void encryptionBeginsWithFinalize() throws IOException {
@@ -110,9 +285,7 @@ class UpgradeIT {
   }
 
   private void anOldNodeWithANewDiskGetsNothingEncrypted() throws IOException {
-    Path device = root.resolve("node3/devices/d1");
-    Files.move(device, root.resolve("removed"));
-    ObjectServerProcess.initDevices(cluster.clusterFile(), List.of(Files.createDirectory(device)));
+    Path device = withNewDisk("node3");
     cluster.restartFrom(old, "node3");
     SwiftClient client = proxy(NEW);
     must(201, client.put("/c/later", BODY));
@@ -124,6 +297,14 @@ class UpgradeIT {
     cluster.restartFrom(NEW, "node3");
     replicateUntil(device, "later-small");
     assertThat(volumes(device)).contains("Sysmeta-Crypto");
+  }
+
+  private Path withNewDisk(String node) throws IOException {
+    cluster.kill(node);
+    Path device = root.resolve(node + "/devices/d1");
+    Files.move(device, root.resolve("removed"));
+    ObjectServerProcess.initDevices(cluster.clusterFile(), List.of(Files.createDirectory(device)));
+    return device;
   }
 
   private void replicateUntil(Path device, String name) {

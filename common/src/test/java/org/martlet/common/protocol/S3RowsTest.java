@@ -17,7 +17,15 @@ class S3RowsTest {
   private static final List<S3Row> ROWS =
       List.of(
           new S3Row(
-              "größe/\uD83D\uDE00", false, 1L << 40, "\"a-2\"", 1_800_000_000, "", false, false),
+              "größe/\uD83D\uDE00",
+              false,
+              1L << 40,
+              "\"a-2\"",
+              1_800_000_000,
+              "",
+              false,
+              false,
+              "COLD"),
           S3Row.prefix("dir/"),
           new S3Row("k", false, 0, "\"e\"", 5, "null", true, true));
 
