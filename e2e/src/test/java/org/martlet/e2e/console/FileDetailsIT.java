@@ -284,4 +284,14 @@ class FileDetailsIT extends AdminCase {
             url + "js/s3/xml.js");
     assertThat(failed).isEqualTo("");
   }
+
+  @Test
+  void operatorsSeeWhichDisksHaveItsFragments() throws Exception {
+    client.createContainer("fragments");
+    client.put("/fragments/a", new byte[300_000]);
+    asOperator("#/cluster/where?p=/AUTH_test/fragments/a");
+    browser.awaitText("Its record and all fragments of its body are in place and sound.");
+    browser.awaitText("3, sound");
+    look("where-fragments");
+  }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
+import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
@@ -48,6 +49,11 @@ class KeylessNodeIT extends NodeCase {
         Transfer.known(
             new Transfer.Checksums(
                 head.etag(), HexFormat.fromHexDigits(head.crc32c().orElseThrow())));
+    Optional<CodedBody> coded = CodedBody.in(head.attributes());
+    if (coded.isPresent()) {
+      head.attributes().set(Attributes.CODED, ofRecordIn(wrong, coded.get()).text());
+      sums = Transfer.known(new Transfer.Checksums(head.etag(), 0));
+    }
     DeviceCommand put =
         new DeviceCommand.Put(
             Versioning.NEVER,
@@ -59,6 +65,18 @@ class KeylessNodeIT extends NodeCase {
     Timestamp at = now();
     assertThat(devices.change(device, wrong, put.at(at), read.body()).status()).isEqualTo(201);
     return at;
+  }
+
+  private static CodedBody ofRecordIn(Place place, CodedBody body) {
+    return new CodedBody(
+        body.id(),
+        body.policy(),
+        place.policy(),
+        body.scheme(),
+        body.size(),
+        body.crc32c(),
+        body.fragmentCrcs(),
+        body.commitBy());
   }
 
   private void mustReturn(Place object, Timestamp written) throws Exception {
@@ -156,6 +174,22 @@ class KeylessNodeIT extends NodeCase {
   }
 
   @Test
+  void whereFindsABodyInAnotherPolicyAndTheReconcilerTakesItsBytes() throws Exception {
+    Place object = store("AUTH_apart");
+    String large = BODY.repeat(50_000);
+    send("PUT", object.path(), large, "X-Object-Storage-Class", "COLD");
+    assertThat(where(object))
+        .contains("1 of 1 replicas of its body are sound", "COLD", "Fragments");
+
+    Place wrong = devices.place(object.path(), 1);
+    Timestamp written = misplace(object, wrong.primaries().getFirst(), wrong);
+
+    Waiting.await("the later copy in its place", () -> !written.isAfter(head(object).data()));
+    assertThat(head(object).attributes().get(Attributes.CODED)).isNull();
+    assertThat(get(object.path())).isEqualTo(large);
+  }
+
+  @Test
   void aHandoffHandsOver() throws Exception {
     Place object = store("AUTH_handed", "X-Object-Meta-Color", "blue");
     mustReturn(object, misplace(object, object.handoffs().iterator().next(), object));
@@ -163,15 +197,18 @@ class KeylessNodeIT extends NodeCase {
 
   @Test
   void whereFindsTheReplicaSound() throws Exception {
-    Place object = store("AUTH_sought");
+    assertThat(where(store("AUTH_sought"))).contains("sound", "agrees").doesNotContain(MD5);
+  }
+
+  private String where(Place object) {
     StringWriter out = new StringWriter();
     int code =
         new CommandLine(new WhereCommand())
             .setOut(new PrintWriter(out))
             .execute(
                 "--cluster", root.resolve("cluster.toml").toString(), object.path().toString());
-    assertThat(out.toString()).contains("sound", "agrees").doesNotContain(MD5);
-    assertThat(code).isZero();
+    assertThat(code).as("%s", out).isZero();
+    return out.toString();
   }
 
   @Test

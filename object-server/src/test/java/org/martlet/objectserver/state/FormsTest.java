@@ -178,11 +178,18 @@ class FormsTest {
             new ObjectRecord(
                 key, ObjectPath.object("a", "c", "o"), rewritten(put(7, new Etag(1, 2)), 5)),
             3);
-    try (InputStream file = getClass().getResourceAsStream("rewritten-envelope.bin")) {
+    try (InputStream file = getClass().getResourceAsStream("moved-envelope.bin")) {
       ByteBuffer golden = ByteBuffer.wrap(file.readAllBytes());
 
       assertThat(record.encode()).isEqualTo(golden);
       assertThat(PeerRecord.decode(key, golden)).isEqualTo(record);
+    }
+    try (InputStream file = getClass().getResourceAsStream("rewritten-envelope.bin")) {
+      ObjectState state =
+          PeerRecord.decode(key, ByteBuffer.wrap(file.readAllBytes())).record().state();
+
+      assertThat(Forms.shownEtag(state.data())).isEqualTo("ffffffffffff00010000000000000005");
+      assertThat(state.metadata()).isEqualTo(record.record().state().metadata());
     }
   }
 }
