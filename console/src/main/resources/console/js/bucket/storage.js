@@ -34,7 +34,7 @@ function Progress({ bucket }) {
   if (state === 'done') return html`<p>The last change is complete.</p>`;
   if (state === 'unknown') return html`<p>The server cannot say now how far the last change is.</p>`;
   const [done, left, failed] = ['done', 'left', 'failed'].map(name => Number(value.headers?.get(`${STATE}-${name}`)));
-  return html`<p>${state === 'waiting' ? 'The change waits, and will go on by itself' : 'Files are moving'}:
+  return html`<p>${state === 'waiting' ? 'The change waits for disks or an operator' : 'Files are moving'}:
       ${` ${count(done, 'version')} done`}${left > 0 && `, ${count(left, 'version')} left`}.
       ${failed > 0 && html` <span class="wrong">${count(failed, 'version')} could not move yet.</span>`}</p>
     ${left > 0 && html`<div class="meter" aria-hidden="true">

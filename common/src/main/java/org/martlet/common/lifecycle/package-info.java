@@ -1,4 +1,4 @@
-/// Rules by which the cluster removes a container's objects automatically: their content, their
+/// Rules by which the cluster removes or moves a container's objects: their content, their
 /// stored form, and which objects are due when.
 ///
 /// Not here: the form in which users write them (`proxy-server`, `s3.lifecycle`), the search for

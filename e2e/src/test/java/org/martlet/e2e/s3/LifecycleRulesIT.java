@@ -114,6 +114,7 @@ class LifecycleRulesIT {
             .build();
     LifecycleRule moved =
         rule("moved", "").toBuilder()
+            .expiration(after -> after.days(2))
             .transitions(to -> to.days(1).storageClass(TransitionStorageClass.GLACIER))
             .build();
     assertThatThrownBy(() -> put("rules", month, moved))
