@@ -1,4 +1,4 @@
-/// Removes objects that are due by the rules of their containers.
+/// Removes or moves objects that are due by the rules of their containers.
 ///
 /// Container servers have an index by age for containers with rules on each device. This package
 /// reads the due objects from it. docs/adr/0015-lifecycle.md has the reasons.

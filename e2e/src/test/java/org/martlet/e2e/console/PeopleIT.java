@@ -168,12 +168,12 @@ class PeopleIT extends AdminCase {
     look("people-accounts");
     keyboard.press("AUTH_bees");
     keyboard.press("Set quotas");
-    keyboard.fill("Size", "much");
+    keyboard.fill("Size, in GB", "much");
     keyboard.fill("Objects", "20");
     keyboard.press("Save");
     browser.awaitText("Size: write a number");
     look("people-set-quotas");
-    keyboard.fill("Size", "0.00001");
+    keyboard.fill("Size, in GB", "0.00001");
     confirm("Save");
     browser.awaitText("0 % of 10 KB");
     boss.createContainer("hive");
