@@ -14,7 +14,9 @@ final class Caller {
   static final int STREAMED = 65_536;
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);
-  private static final int STREAMED_IN_TEN = 2;
+
+  /// No shorter body is erasure-coded.
+  private static final int CODED = 262_144;
 
   private final Recording recording;
   private final Random random;
@@ -56,8 +58,13 @@ final class Caller {
 
   /// One that no other request has.
   byte[] body() {
-    byte[] body =
-        new byte[dice(10) < STREAMED_IN_TEN ? STREAMED + 1 + dice(200_000) : 16 + dice(2_000)];
+    int size =
+        switch (dice(10)) {
+          case 0 -> STREAMED + 1 + dice(190_000);
+          case 1, 2 -> CODED + dice(500_000);
+          default -> 16 + dice(2_000);
+        };
+    byte[] body = new byte[size];
     random.nextBytes(body);
     return body;
   }

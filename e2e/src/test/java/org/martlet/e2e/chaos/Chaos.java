@@ -5,18 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.Consistency;
 
 /// The command behind `e2e/chaos`.
 final class Chaos {
   private static final String USAGE =
       """
-      usage: e2e/chaos [--seed N] [--minutes M] [--slow F] [--available] [--namespaces] [--work DIR]
+      usage: e2e/chaos [--seed N] [--minutes M] [--slow F] [--erasure K+M] [--away N]
+                       [--available] [--namespaces] [--work DIR]
 
         --seed N        the schedule, the clients and the rings follow from it [the time of day]
         --minutes M     no round begins after so many minutes [10]; 600 for a night
         --slow F        clients rest and faults last F times as long [1], which spares the processors;
                         below 1, only the clients are faster
+        --erasure K+M   the default policy is erasure-coded, on K+M nodes, or at least five
+        --away N        the most nodes that are broken at once [all; M with --erasure]
         --available     consistency = "available" instead of "strong": anomalies are only reported
         --namespaces    every member in a network namespace of its own, so that it can be cut off
                         from others, both ways and one way (needs root)
@@ -31,12 +37,16 @@ final class Chaos {
     double slow = 1;
     Consistency consistency = Consistency.STRONG;
     boolean namespaces = false;
+    Optional<Scheme> erasure = Optional.empty();
+    OptionalInt away = OptionalInt.empty();
     Path work = null;
     for (int i = 0; i < arguments.length; i++) {
       switch (arguments[i]) {
         case "--seed" -> seed = Long.parseLong(arguments[++i]);
         case "--minutes" -> minutes = Integer.parseInt(arguments[++i]);
         case "--slow" -> slow = Double.parseDouble(arguments[++i]);
+        case "--erasure" -> erasure = Optional.of(Scheme.parse(arguments[++i]));
+        case "--away" -> away = OptionalInt.of(Integer.parseInt(arguments[++i]));
         case "--available" -> consistency = Consistency.AVAILABLE;
         case "--namespaces" -> namespaces = true;
         case "--work" -> work = Files.createDirectories(Path.of(arguments[++i]));
@@ -57,7 +67,14 @@ final class Chaos {
     Path directory = work == null ? Files.createTempDirectory("martlet-chaos") : work;
     ChaosOptions options =
         new ChaosOptions(
-            seed, Duration.ofMinutes(minutes), consistency, slow, namespaces, directory);
+            seed,
+            Duration.ofMinutes(minutes),
+            consistency,
+            slow,
+            namespaces,
+            erasure,
+            away,
+            directory);
     List<String> problems = new ChaosRun(options, System.out).run();
     System.exit(problems.isEmpty() ? 0 : 1);
   }

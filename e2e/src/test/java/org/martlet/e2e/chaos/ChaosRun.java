@@ -19,14 +19,15 @@ import org.martlet.e2e.chaos.FaultKind.Need;
 ///
 /// The controller's side: it knows what is broken and nothing of what was written.
 final class ChaosRun {
-  private static final Duration CONVERGENCE = Duration.ofSeconds(120);
+  private static final int CONVERGENCE_MILLIS = 120_000;
+  private static final int PASS_MILLIS = 3_000;
   private static final int CALM_MILLIS = 1_500;
   private static final int ROUND_MILLIS = 25_000;
   private static final int STRIDE_WHILE_STARTING = 4;
   private static final int ANOMALIES_SHOWN = 10;
 
   /// Between two comparisons of all devices, which take thirty requests.
-  private static final Duration COMPARING = Duration.ofMillis(500);
+  private static final int COMPARING_MILLIS = 500;
 
   private final ChaosOptions options;
   private final PrintStream out;
@@ -37,6 +38,10 @@ final class ChaosRun {
   private int rounds;
   private long slowestConvergence;
 
+  private interface Comparison {
+    List<String> differences() throws IOException;
+  }
+
   ChaosRun(ChaosOptions options, PrintStream out) {
     this.options = options;
     this.out = out;
@@ -45,14 +50,19 @@ final class ChaosRun {
   /// What was found; empty if every promise held.
   List<String> run() throws IOException {
     say("seed %d, replay: %s, files: %s", options.seed(), options.replay(), options.work());
-    try (ChaosCluster cluster = ChaosCluster.start(options.work(), network(), options.shape())) {
+    Map<String, String> passes =
+        Map.of(
+            "MARTLET_REPLICATOR__REPLICATION__INTERVAL",
+            options.stretched(PASS_MILLIS).toMillis() + " ms");
+    try (ChaosCluster cluster =
+        ChaosCluster.start(options.work(), network(), options.shape(), passes)) {
       say("%d nodes and two proxies are up", cluster.size());
       // Whoever ends this process early must not find servers, mounts and namespaces left behind.
       Thread mender = new Thread(cluster::close, "mender");
       Runtime.getRuntime().addShutdownHook(mender);
       try (CheckerProcess checker = CheckerProcess.start(cluster, options)) {
         // Else the first fault may leave no majority, and nothing to check.
-        ProbeCluster.around(cluster, 1).awaitVotes();
+        ProbeCluster.around(cluster, options.shape().policies().size()).awaitVotes();
         rounds(cluster, checker, new Convergence(cluster));
         checker.tell("figures");
         checker.reports().forEach(report -> say("%s", report));
@@ -86,7 +96,7 @@ final class ChaosRun {
     if (convergence.isComplete()) {
       present.add(Need.REPAIR);
     }
-    Schedule schedule = new Schedule(options.seed(), cluster.size(), present);
+    Schedule schedule = new Schedule(options.seed(), cluster.size(), options.mostAway(), present);
     say(
         "faults: %s; not possible here: %s",
         schedule.kinds(),
@@ -104,6 +114,9 @@ final class ChaosRun {
       breakThings(cluster, checker, faults, schedule.round(rounds, ROUND_MILLIS));
       checker.tell("pause");
       check(checker, convergence);
+      if (options.erasure().isPresent()) {
+        checkFragments(cluster);
+      }
       report(checker, evidence);
       rounds++;
     } while (problems.isEmpty() && System.nanoTime() < end);
@@ -143,13 +156,23 @@ final class ChaosRun {
       for (int reading = 0; reading < 2; reading++) {
         checker.tell("read-copies");
         Waiting.pause(Duration.ofMillis(CALM_MILLIS));
-        converge(convergence);
+        converge("replicas are equal", convergence::differences);
       }
       checker.tell("verify-copies");
       checker.tell("verify-listings");
     }
     checker.grade(Grade.CALM);
     checker.tell("verify-history");
+  }
+
+  private void checkFragments(ChaosCluster cluster) {
+    try (FragmentCensus census = new FragmentCensus(cluster)) {
+      converge("all named fragments, and no others, are in place", census::differences);
+      say("round %d: %s", rounds, census.figures());
+      if (census.bodies() == 0) {
+        problems.add("round " + rounds + ": no body is coded");
+      }
+    }
   }
 
   /// A finding ends the run, since the next round would build on it. An anomaly does not.
@@ -171,29 +194,29 @@ final class ChaosRun {
     }
   }
 
-  private void converge(Convergence convergence) {
+  private void converge(String goal, Comparison comparison) {
     long waiting = System.nanoTime();
     List<List<String>> last = new ArrayList<>();
     boolean converged =
         Waiting.until(
-            CONVERGENCE,
+            options.stretched(CONVERGENCE_MILLIS),
             () -> {
-              Waiting.pause(last.isEmpty() ? Duration.ZERO : COMPARING);
+              Waiting.pause(last.isEmpty() ? Duration.ZERO : options.stretched(COMPARING_MILLIS));
               last.clear();
-              last.add(differences(convergence));
+              last.add(differences(comparison));
               return last.getFirst().isEmpty();
             });
     long took = Duration.ofNanos(System.nanoTime() - waiting).toMillis();
     slowestConvergence = Math.max(slowestConvergence, took);
-    say("round %d: replicas are equal after %d ms: %s", rounds, took, converged);
+    say("round %d: %s after %d ms: %s", rounds, goal, took, converged);
     if (!converged) {
-      problems.add("round " + rounds + ": replicas do not become equal: " + last.getFirst());
+      problems.add("round " + rounds + ": not true that " + goal + ": " + last.getFirst());
     }
   }
 
-  private static List<String> differences(Convergence convergence) {
+  private static List<String> differences(Comparison comparison) {
     try {
-      return convergence.differences();
+      return comparison.differences();
     } catch (IOException e) {
       return List.of(e.toString());
     }

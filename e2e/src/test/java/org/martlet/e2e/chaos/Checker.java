@@ -38,11 +38,13 @@ final class Checker {
   private final Registers registers;
   private final Verification verification;
   private final Rewrites rewrites;
+  private final PolicyChanges policyChanges;
+  private final int policies;
   private final ReentrantReadWriteLock running = new ReentrantReadWriteLock(true);
   private volatile @Nullable Contest contest;
   private volatile boolean ended;
 
-  private Checker(Environment shared, Path rings, long seed, Pace pace) {
+  private Checker(Environment shared, Path rings, long seed, Pace pace, int policies) {
     Gateway first = shared.gateways().getFirst();
     this.shared = shared;
     this.pace = pace;
@@ -50,10 +52,13 @@ final class Checker {
     this.random = new Random(seed);
     this.registers = new Registers(first.s3(), shared.findings());
     this.rewrites = new Rewrites(shared);
+    this.policyChanges = new PolicyChanges(shared, seed);
+    this.policies = policies;
     this.verification = new Verification(first.swift(), world, shared.findings(), rings);
   }
 
-  /// Arguments: URLs of two proxies, directory of the rings, file for the journal, seed, beat.
+  /// Arguments: URLs of two proxies, directory of the rings, file for the journal, seed, beat,
+  /// number of policies.
   public static void main(String[] arguments) throws IOException {
     try (Journal journal = new Journal(Path.of(arguments[3]))) {
       Environment shared =
@@ -65,7 +70,12 @@ final class Checker {
               new Tally());
       Pace pace = new Pace(Duration.parse(arguments[5]));
       Checker checker =
-          new Checker(shared, Path.of(arguments[2]), Long.parseLong(arguments[4]), pace);
+          new Checker(
+              shared,
+              Path.of(arguments[2]),
+              Long.parseLong(arguments[4]),
+              pace,
+              Integer.parseInt(arguments[6]));
       checker.begin();
       checker.obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
@@ -101,6 +111,10 @@ final class Checker {
     return Objects.requireNonNull(contest, "no round has begun");
   }
 
+  private List<String> rivalsAnd(String... buckets) {
+    return Stream.concat(Stream.of(buckets), contest().buckets().stream()).toList();
+  }
+
   private void start(String name, IntConsumer client) {
     Thread.ofPlatform().daemon().name(name).start(() -> run(client));
   }
@@ -125,17 +139,13 @@ final class Checker {
     if (contest != null) {
       contest().clear();
     }
-    contest = new Contest(shared, round, seed);
+    contest = new Contest(shared, round, seed, ClusterFiles.policyName(round % policies));
     // By now there is something to encrypt. One shared container stays as it is.
     if (round == 1) {
-      start(
-          "operator",
-          beat ->
-              rewrites.act(
-                  Stream.concat(
-                          Stream.of(World.shared(2), Registers.BUCKET),
-                          contest().buckets().stream())
-                      .toList()));
+      start("operator", beat -> rewrites.act(rivalsAnd(World.shared(2), Registers.BUCKET)));
+    }
+    if (round == 1 && policies > 1) {
+      start("policies", beat -> policyChanges.act(rivalsAnd(World.shared(1), World.shared(2))));
     }
     running.writeLock().unlock();
   }
@@ -156,6 +166,7 @@ final class Checker {
         case "verify-newest" -> {
           verification.readsAreNewest();
           rewrites.awaitEnd();
+          policyChanges.awaitEnd();
         }
         case "read-copies" -> verification.readCopies();
         case "verify-copies" -> {

@@ -45,7 +45,8 @@ final class CheckerProcess implements AutoCloseable {
                 cluster.files().rings().toString(),
                 root.resolve("history.log").toString(),
                 Long.toString(options.seed()),
-                options.beat().toString())
+                options.beat().toString(),
+                Integer.toString(options.shape().policies().size()))
             .redirectError(ProcessBuilder.Redirect.appendTo(root.resolve("checker.log").toFile()))
             .start();
     CheckerProcess checker = new CheckerProcess(process);

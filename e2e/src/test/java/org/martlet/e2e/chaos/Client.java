@@ -54,6 +54,8 @@ final class Client {
       change(object, Change.DELETE);
     } else if (dice < 72) {
       read(object, dice < 66);
+    } else if (dice < 80) {
+      readRange(object);
     } else if (dice < 88) {
       List<ObjectTruth> all = world.all();
       readOfAnother(all.get(random.nextInt(all.size())));
@@ -152,6 +154,28 @@ final class Client {
           .add("STALE", name(object) + " is " + found.get() + ", may be " + object.possible());
     } else if (!object.possible().contains(found.get())) {
       to.findings().anomaly(name(object) + " is " + found.get() + ", may be " + object.possible());
+    }
+  }
+
+  /// Within the longest body that the object may have.
+  private void readRange(ObjectTruth object) {
+    int size =
+        object.possible().stream()
+            .filter(State::isLive)
+            .mapToInt(state -> Content.size(object.name(), state.data()))
+            .max()
+            .orElse(0);
+    int first = random.nextInt(size + 1);
+    int last = first + random.nextInt(random.nextBoolean() ? 100 : 400_000);
+    try {
+      HttpResponse<byte[]> answer =
+          reader().send("GET", "/" + name(object), NOTHING, "Range", "bytes=" + first + "-" + last);
+      to.findings().count("range " + answer.statusCode());
+      if (answer.statusCode() == 206) {
+        reads.range(object, answer, first, last);
+      }
+    } catch (IOException e) {
+      to.findings().count("range cut");
     }
   }
 

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingFile;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.RingBuilding;
 import org.martlet.keymanager.KeyFile;
@@ -16,7 +18,8 @@ import org.martlet.keymanager.KeyFile;
 /// Everything that is written for a cluster before it starts, and its rings.
 ///
 /// Each member has its own copy of the rings, so that they can reach it late. Every node has two
-/// devices; the second ones have no weight at first, a change of the rings gives them some.
+/// devices; the second ones have no weight at first, a change of the rings gives them some. In a
+/// ring of fragments, both have weight.
 final class ClusterFiles {
   static final List<String> SERVICES = List.of("object", "container", "account");
   static final String SECRET = "a secret of the chaos that is long";
@@ -105,12 +108,32 @@ final class ClusterFiles {
   }
 
   /// One ring for each service, and for each further policy another of objects.
-  private List<String> ringNames() {
+  List<String> replicatedRings() {
     List<String> names = new ArrayList<>(SERVICES);
     for (int policy = 1; policy < shape.policies().size(); policy++) {
       names.add(ringName(policy));
     }
     return names;
+  }
+
+  List<String> ringNames() {
+    List<String> names = replicatedRings();
+    shape.erasure().map(Erasure::ringName).ifPresent(names::add);
+    return names;
+  }
+
+  /// A ring as it was last given to everybody.
+  Ring ring(String name) throws IOException {
+    return RingFile.read(rings().resolve(name + ".ring.gz"));
+  }
+
+  ClusterShape shape() {
+    return shape;
+  }
+
+  /// The policy of a ring of objects; 0 for the others.
+  static int policyOf(String ring) {
+    return ring.contains("-") ? Integer.parseInt(ring.split("-", 2)[1]) : 0;
   }
 
   /// Of a policy's objects.
@@ -126,14 +149,22 @@ final class ClusterFiles {
   void makeRings(long seed) throws IOException {
     Files.createDirectories(rings());
     for (String service : ringNames()) {
-      ringBuilder(service, "create", "" + PART_POWER, "3", "0");
+      int replicas = shape.erasure().map(erasure -> erasure.replicas(service)).orElse(3);
+      ringBuilder(service, "create", "" + PART_POWER, "" + replicas, "0");
+      boolean ofFragments = !replicatedRings().contains(service);
+      if (ofFragments) {
+        // No node gets two fragments of a body, whatever the weights.
+        ringBuilder(service, "set_overload", "1000%");
+      }
       List<String> add = new ArrayList<>(List.of("add"));
       for (String device : List.of("d1", "d2")) {
         for (int n = 1; n <= shape.nodes(); n++) {
           String port = ":" + ports.of(service);
           String address = network.address(n) + port + "R" + network.replicationAddress(n) + port;
           add.addAll(
-              List.of("r1z" + n + "-" + address + "/" + device, device.equals("d1") ? "100" : "0"));
+              List.of(
+                  "r1z" + n + "-" + address + "/" + device,
+                  device.equals("d1") ? "100" : ofFragments ? "30" : "0"));
         }
       }
       ringBuilder(service, add.toArray(String[]::new));
@@ -212,7 +243,11 @@ final class ClusterFiles {
       if (shape.policies().get(policy) == Consistency.STRONG) {
         tables.append("consistency = \"strong\"\n");
       }
+      if (shape.erasure().isPresent()) {
+        tables.append(shape.erasure().get().keys(policy));
+      }
     }
+    shape.erasure().map(Erasure::table).ifPresent(tables::append);
     return tables.toString();
   }
 

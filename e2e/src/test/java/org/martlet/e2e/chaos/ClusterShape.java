@@ -1,6 +1,7 @@
 package org.martlet.e2e.chaos;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.martlet.common.protocol.Consistency;
 
@@ -24,12 +25,29 @@ record ClusterShape(
     boolean separate,
     boolean images,
     long seed,
-    int patience) {
+    int patience,
+    Optional<Erasure> erasure) {
   /// Enough for a machine that is busy with other things.
   static final int PATIENT = 40;
 
   ClusterShape {
     policies = List.copyOf(policies);
+  }
+
+  ClusterShape(
+      int nodes,
+      int proxies,
+      List<Consistency> policies,
+      boolean separate,
+      boolean images,
+      long seed,
+      int patience) {
+    this(nodes, proxies, policies, separate, images, seed, patience, Optional.empty());
+  }
+
+  ClusterShape with(Erasure coded) {
+    return new ClusterShape(
+        nodes, proxies, policies, separate, images, seed, patience, Optional.of(coded));
   }
 
   int members() {

@@ -32,10 +32,13 @@ final class Content {
 
   private static int size(Random random) {
     int kind = random.nextInt(100);
-    if (kind < 75) {
+    if (kind < 65) {
       return SMALL[random.nextInt(SMALL.length)];
     }
-    return kind < 95 ? MIDDLE[random.nextInt(MIDDLE.length)] : 300_000 + random.nextInt(2_500_000);
+    if (kind < 80) {
+      return MIDDLE[random.nextInt(MIDDLE.length)];
+    }
+    return 300_000 + random.nextInt(kind < 97 ? 300_000 : 2_500_000);
   }
 
   /// Tells the operation also where the body is empty, and in listings.

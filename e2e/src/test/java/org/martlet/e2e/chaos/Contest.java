@@ -19,7 +19,8 @@ final class Contest {
   private final List<String> buckets;
   private final List<Workload> workloads;
 
-  Contest(Environment to, int round, long seed) {
+  /// @param policy of the bucket with versions
+  Contest(Environment to, int round, long seed, String policy) {
     this.recording = new Recording(to);
     this.prefix = "round" + round + "-";
     this.referee = new Caller(recording, new Random(seed + round));
@@ -27,7 +28,7 @@ final class Contest {
     String versioned = prefix + "versioned";
     this.buckets = List.of(plain, versioned);
     referee.makeBucket(plain);
-    referee.makeBucket(versioned, "X-Versions-Enabled", "true");
+    referee.makeBucket(versioned, "X-Versions-Enabled", "true", "X-Storage-Policy", policy);
     this.workloads =
         List.of(
             new PlainWrites(plain, "a", "b"),

@@ -11,8 +11,6 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.replication.DigestTable;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingFile;
-import org.martlet.common.ring.RingFileException;
 
 /// Whether all replicas are equal and everything is where the ring says: by the digests of every
 /// device, which do not ask the replicators what they think.
@@ -25,8 +23,8 @@ final class Convergence {
   /// Asks the first node which services compare replicas at all.
   Convergence(ChaosCluster cluster) throws IOException {
     this.cluster = cluster;
-    for (String service : ClusterFiles.SERVICES) {
-      Ring ring = ring(service);
+    for (String service : cluster.files().replicatedRings()) {
+      Ring ring = cluster.files().ring(service);
       RingDevice any = ring.devices().getFirst();
       if (ask(service, any, ring.partPower()).statusCode() == 200) {
         services.add(service);
@@ -49,7 +47,7 @@ final class Convergence {
   }
 
   private void compare(String service, List<String> found) throws IOException {
-    Ring ring = ring(service);
+    Ring ring = cluster.files().ring(service);
     SortedMap<Integer, SortedMap<Integer, Digest>> devices = new TreeMap<>();
     for (RingDevice device : ring.devices()) {
       devices.put(device.id().value(), roots(service, device, ring.partPower()));
@@ -75,14 +73,6 @@ final class Convergence {
     return devices.get(device.id().value()).getOrDefault(partition, Digest.ZERO);
   }
 
-  private Ring ring(String service) throws IOException {
-    try {
-      return RingFile.read(cluster.files().rings().resolve(service + ".ring.gz"));
-    } catch (RingFileException e) {
-      throw new IOException(e);
-    }
-  }
-
   private SortedMap<Integer, Digest> roots(String service, RingDevice device, int partPower)
       throws IOException {
     HttpResponse<byte[]> answer = ask(service, device, partPower);
@@ -94,7 +84,8 @@ final class Convergence {
 
   private HttpResponse<byte[]> ask(String service, RingDevice device, int partPower)
       throws IOException {
-    String policy = service.equals("object") ? "policy=0&" : "";
+    String policy =
+        service.startsWith("object") ? "policy=" + ClusterFiles.policyOf(service) + "&" : "";
     String target =
         "/" + device.device() + "/replication/roots?" + policy + "part_power=" + partPower;
     return cluster.backend().get(device.address(), target);

@@ -95,7 +95,7 @@ final class Faults {
       }
       case PROXY -> proxy(fault).launch(Map.of());
       case PROXY_FREEZE -> proxy(fault).process().thaw();
-      case PROXY_SKEW -> proxy(fault).launch(wrongClock(fault, 1));
+      case PROXY_SKEW -> proxy(fault).launch(wrongClock(fault, 1, proxySkewSeconds()));
       case RING -> {
         // The rings stay as they are now.
       }
@@ -143,14 +143,19 @@ final class Faults {
 
   private void skew(Fault fault) {
     process(fault).kill();
-    node(fault).launch(wrongClock(fault, 30));
+    node(fault).launch(wrongClock(fault, 30, SKEW_SECONDS));
+  }
+
+  /// This error lasts, and a proxy that lags by the commit window can store no coded body.
+  private int proxySkewSeconds() {
+    return cluster.files().shape().erasure().map(e -> e.windowSeconds() / 2).orElse(SKEW_SECONDS);
   }
 
   /// Two servers may be five minutes apart, so each may be two away from the right time.
-  private static Map<String, String> wrongClock(Fault fault, int leastSeconds) {
+  private static Map<String, String> wrongClock(Fault fault, int leastSeconds, int mostSeconds) {
     Random random = new Random(fault.seed());
     // Small errors are as likely as large ones.
-    double spread = Math.pow((double) SKEW_SECONDS / leastSeconds, random.nextDouble());
+    double spread = Math.pow((double) mostSeconds / leastSeconds, random.nextDouble());
     String sign = fault.seed() % 2 == 0 ? "+" : "-";
     return FakeClock.environment(sign + (int) (leastSeconds * spread) + "s");
   }

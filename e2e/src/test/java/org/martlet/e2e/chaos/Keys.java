@@ -33,7 +33,15 @@ record Keys(String bucket, List<String> names) {
 
   void put(Caller caller, String key) {
     byte[] body = caller.body();
-    put(caller.any(body.length > Caller.STREAMED ? "PUT, streamed" : "PUT"), key, body, List.of());
+    Call call = caller.any(body.length > Caller.STREAMED ? "PUT, streamed" : "PUT");
+    String storageClass =
+        caller.oneOf(List.of("STANDARD", Erasure.CODED_CLASS, Erasure.REPLICATED_CLASS));
+    put(
+        call,
+        key,
+        body,
+        List.of(),
+        call.either(new String[] {"x-amz-storage-class", storageClass}, new String[0]));
   }
 
   void delete(Caller caller, String key) {

@@ -51,6 +51,16 @@ final class ObjectReads {
     return Optional.of(new State(data, meta));
   }
 
+  /// Checks the bytes of a 206.
+  void range(ObjectTruth truth, HttpResponse<byte[]> answer, int first, int last) {
+    byte[] whole = Content.body(truth.name(), Content.operation(header(answer, "Content-Type")));
+    int end = Math.min(last + 1, whole.length);
+    if (first >= end || !Arrays.equals(Arrays.copyOfRange(whole, first, end), answer.body())) {
+      findings.add(
+          "CORRUPT", "%s has wrong bytes from %d to %d".formatted(truth.name(), first, last));
+    }
+  }
+
   static String header(HttpResponse<?> answer, String name) {
     return answer.headers().firstValue(name).orElse("");
   }

@@ -36,7 +36,7 @@ class ObjectRepairProbeIT {
 
   @BeforeAll
   void start(@TempDir Path work) throws IOException {
-    cluster = ProbeCluster.start(work, 1, 1, false);
+    cluster = ProbeCluster.start(work, ProbeCluster.shape(1, 2, false).with(RemovalProbes.ERASURE));
     cluster.does(201, "PUT", "/c");
   }
 
@@ -58,9 +58,17 @@ class ObjectRepairProbeIT {
     }
   }
 
-  /// The last ones: they change the ring.
   @Nested
   @Order(2)
+  class OfRemoval extends RemovalProbes {
+    OfRemoval() {
+      super(cluster);
+    }
+  }
+
+  /// The last ones: they change the ring.
+  @Nested
+  @Order(3)
   class OfPartPower extends PartPowerProbes {
     OfPartPower() {
       super(cluster.cluster());

@@ -23,8 +23,6 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingFile;
-import org.martlet.common.ring.RingFileException;
 import org.martlet.common.runtime.Waiting;
 
 /// Four nodes and a proxy for tests that stop servers on purpose, write, start them again, and wait
@@ -53,31 +51,29 @@ final class ProbeCluster implements AutoCloseable {
   /// Its policies go on without a majority.
   static ProbeCluster start(Path root, int proxies, int policies, boolean separate)
       throws IOException {
+    return start(root, shape(proxies, policies, separate));
+  }
+
+  static ProbeCluster start(Path root, ClusterShape shape) throws IOException {
+    return around(ChaosCluster.start(root, new LoopbackNetwork(), shape), shape.policies().size());
+  }
+
+  static ClusterShape shape(int proxies, int policies, boolean separate) {
     List<Consistency> all = Collections.nCopies(policies, Consistency.AVAILABLE);
-    ClusterShape shape =
-        new ClusterShape(NODES, proxies, all, separate, false, 7, ClusterShape.PATIENT);
-    return around(ChaosCluster.start(root, new LoopbackNetwork(), shape), policies);
+    return new ClusterShape(NODES, proxies, all, separate, false, 7, ClusterShape.PATIENT);
   }
 
   /// @param cluster of four nodes
   static ProbeCluster around(ChaosCluster cluster, int policies) throws IOException {
     Map<String, Ring> rings = new TreeMap<>();
     for (String service : List.of("container", "account")) {
-      rings.put(service, ring(cluster, service));
+      rings.put(service, cluster.files().ring(service));
     }
     for (int policy = 0; policy < policies; policy++) {
       String name = ClusterFiles.ringName(policy);
-      rings.put(name, ring(cluster, name));
+      rings.put(name, cluster.files().ring(name));
     }
     return new ProbeCluster(cluster, rings);
-  }
-
-  private static Ring ring(ChaosCluster cluster, String service) throws IOException {
-    try {
-      return RingFile.read(cluster.files().rings().resolve(service + ".ring.gz"));
-    } catch (RingFileException e) {
-      throw new IOException(e);
-    }
   }
 
   ChaosNode node(int number) {
@@ -137,8 +133,7 @@ final class ProbeCluster implements AutoCloseable {
   /// Waits until the devices of a new cluster have compared themselves, and so have a vote.
   void awaitVotes() {
     for (Map.Entry<String, Ring> ring : rings.entrySet()) {
-      int policy =
-          ring.getKey().contains("-") ? Integer.parseInt(ring.getKey().split("-", 2)[1]) : 0;
+      int policy = ClusterFiles.policyOf(ring.getKey());
       for (RingDevice device : ring.getValue().devices()) {
         if (device.weight() > 0) {
           await(

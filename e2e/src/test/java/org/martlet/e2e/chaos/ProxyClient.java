@@ -1,6 +1,7 @@
 package org.martlet.e2e.chaos;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -80,6 +81,16 @@ final class ProxyClient {
       response = attempt(method, path, body, headers);
     }
     return response;
+  }
+
+  /// Begins a GET, which goes on only as fast as the caller reads.
+  InputStream download(String path) throws IOException, InterruptedException {
+    login();
+    URI uri = URI.create(url + "/v1/" + account + path);
+    return http.send(
+            HttpRequest.newBuilder(uri).header("X-Auth-Token", token).build(),
+            BodyHandlers.ofInputStream())
+        .body();
   }
 
   HttpResponse<byte[]> sendAnonymously(String method, String path) throws IOException {

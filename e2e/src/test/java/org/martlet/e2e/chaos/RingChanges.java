@@ -30,7 +30,7 @@ final class RingChanges {
     List<String> weights = second ? SECOND : FIRST;
     String weight = weights.get(random.nextInt(weights.size()));
     int device = (second ? cluster.size() : 0) + node - 1;
-    for (String service : ClusterFiles.SERVICES) {
+    for (String service : cluster.files().ringNames()) {
       cluster.files().ringBuilder(service, "set_weight", "d" + device, weight);
       cluster.files().ringBuilder(service, "rebalance", "--force", "" + (seed & 0xffff));
     }
@@ -56,7 +56,7 @@ final class RingChanges {
     command.addAll(List.of(martlet, "ring", "push", "--force", "--cluster"));
     command.add(cluster.files().member(0).resolve("cluster.toml").toString());
     command.addAll(List.of("--server", cluster.proxy(1).address()));
-    for (String service : ClusterFiles.SERVICES) {
+    for (String service : cluster.files().ringNames()) {
       command.add(cluster.files().rings().resolve(service + ".ring.gz").toString());
     }
     MartletProcess.Finished finished = MartletProcess.run(command, null);

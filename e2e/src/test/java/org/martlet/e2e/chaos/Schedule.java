@@ -12,8 +12,7 @@ import java.util.stream.IntStream;
 ///
 /// A round is a row of steps that ends with at most one lossy fault, since the controller waits
 /// until replicas are equal at the end of each round. Most steps break one node or a proxy, or
-// both;
-/// some break most nodes. At most one change of the rings is in a round, for the same reason.
+/// both; some break most nodes. At most one change of the rings is in a round, for the same reason.
 final class Schedule {
   private static final int SHORTEST = 1_500;
   private static final int SPREAD = 6_000;
@@ -22,12 +21,14 @@ final class Schedule {
 
   private final long seed;
   private final int nodes;
+  private final int mostAway;
   private final List<FaultKind> kinds;
 
   /// @param present what this machine and this cluster have
-  Schedule(long seed, int nodes, Set<FaultKind.Need> present) {
+  Schedule(long seed, int nodes, int mostAway, Set<FaultKind.Need> present) {
     this.seed = seed;
     this.nodes = nodes;
+    this.mostAway = mostAway;
     this.kinds =
         Arrays.stream(FaultKind.values()).filter(kind -> kind.isPossible(present)).toList();
   }
@@ -92,7 +93,7 @@ final class Schedule {
   private Step crowd(Random random) {
     List<Integer> victims = new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
     Collections.shuffle(victims, random);
-    int count = 2 + random.nextInt(nodes - 1);
+    int count = Math.min(mostAway, 2 + random.nextInt(nodes - 1));
     List<FaultKind> choice = harmless().stream().filter(FaultKind::isOfNode).toList();
     List<Fault> faults =
         victims.subList(0, count).stream()

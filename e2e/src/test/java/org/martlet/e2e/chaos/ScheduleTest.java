@@ -14,17 +14,17 @@ class ScheduleTest {
   @Test
   void theSameSeedGivesTheSameRounds() {
     for (int round = 0; round < 20; round++) {
-      assertThat(new Schedule(7, 5, ALL).round(round, 30_000))
-          .isEqualTo(new Schedule(7, 5, ALL).round(round, 30_000));
+      assertThat(new Schedule(7, 5, 5, ALL).round(round, 30_000))
+          .isEqualTo(new Schedule(7, 5, 5, ALL).round(round, 30_000));
     }
-    assertThat(new Schedule(7, 5, ALL).round(1, 30_000))
-        .isNotEqualTo(new Schedule(8, 5, ALL).round(1, 30_000));
+    assertThat(new Schedule(7, 5, 5, ALL).round(1, 30_000))
+        .isNotEqualTo(new Schedule(8, 5, 5, ALL).round(1, 30_000));
   }
 
   @Test
   void aRoundLosesCopiesOnceAtMostAndLast() {
     for (int seed = 0; seed < 200; seed++) {
-      List<Step> steps = new Schedule(seed, 5, ALL).round(seed, 30_000);
+      List<Step> steps = new Schedule(seed, 5, 5, ALL).round(seed, 30_000);
       List<Step> lossy =
           steps.stream()
               .filter(s -> s.faults().stream().anyMatch(f -> f.kind().isLossy()))
@@ -40,7 +40,7 @@ class ScheduleTest {
   @Test
   void noNodeHasTwoFaultsAtATime() {
     for (int seed = 0; seed < 200; seed++) {
-      for (Step step : new Schedule(seed, 5, ALL).round(0, 30_000)) {
+      for (Step step : new Schedule(seed, 5, 5, ALL).round(0, 30_000)) {
         List<Fault> ofNodes = step.faults().stream().filter(f -> f.kind().isOfNode()).toList();
         assertThat(ofNodes).extracting(Fault::node).doesNotHaveDuplicates();
         assertThat(step.grade().away()).isEqualTo(Math.min(2, ofNodes.size()));
@@ -49,10 +49,17 @@ class ScheduleTest {
   }
 
   @Test
+  void noMoreNodesAreAwayThanAllowed() {
+    assertThat(new Schedule(1, 6, 2, ALL).round(0, 1_000_000))
+        .extracting(step -> step.faults().stream().filter(f -> f.kind().isOfNode()).count())
+        .containsOnly(0L, 1L, 2L);
+  }
+
+  @Test
   void everyKindComesSoonerOrLater() {
     Set<FaultKind> seen = new HashSet<>();
     for (int round = 0; round < 20; round++) {
-      new Schedule(1, 5, ALL)
+      new Schedule(1, 5, 5, ALL)
           .round(round, 30_000)
           .forEach(step -> step.faults().forEach(fault -> seen.add(fault.kind())));
     }
@@ -61,7 +68,7 @@ class ScheduleTest {
 
   @Test
   void withoutMeansThereAreOnlyKindsThatNeedNone() {
-    assertThat(new Schedule(1, 5, Set.of()).kinds())
+    assertThat(new Schedule(1, 5, 5, Set.of()).kinds())
         .containsExactly(
             FaultKind.KILL,
             FaultKind.RESTART,

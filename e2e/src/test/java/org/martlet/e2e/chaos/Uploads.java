@@ -3,6 +3,7 @@ package org.martlet.e2e.chaos;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.martlet.common.history.Condition;
 import org.martlet.common.history.History;
@@ -33,6 +34,7 @@ final class Uploads implements Workload {
 
   private final String bucket;
   private final List<Upload> uploads = new CopyOnWriteArrayList<>();
+  private final Map<Upload, String> completed = new ConcurrentHashMap<>();
 
   Uploads(Caller caller, String bucket) {
     this.bucket = bucket;
@@ -68,7 +70,7 @@ final class Uploads implements Workload {
   /// @return the ETag, if the part is stored
   private Optional<String> putPart(Caller caller, Upload upload, String number) {
     Call call = caller.s3("put part");
-    byte[] body = Content.bytes("part " + call.number());
+    byte[] body = caller.body();
     String etag = Content.etag(body);
     History.Change part = call.write(upload.part(number), etag);
     History.Change row = call.write(upload.partRow(number), etag);
@@ -103,8 +105,19 @@ final class Uploads implements Workload {
       row.notDone();
       return true;
     }
-    call.end(answer, part, row);
+    if (call.end(answer, part, row)) {
+      completed.put(upload, etag);
+      read(caller, upload, etag);
+    }
     return false;
+  }
+
+  private static void read(Caller caller, Upload upload, String etagOfPart) {
+    Call call = caller.any("get multipart");
+    Answer answer = call.send("GET", upload.path());
+    if (call.succeeded(answer) && !answer.digest().equals(etagOfPart)) {
+      call.recording().findings().add("CORRUPT", call + " has other bytes than its part");
+    }
   }
 
   /// Of an upload with one part.
@@ -138,6 +151,7 @@ final class Uploads implements Workload {
 
   @Override
   public void review(Caller caller) {
+    completed.forEach((upload, etag) -> read(caller, upload, etag));
     listParts(caller, uploads.getFirst());
     listUploads(caller);
   }

@@ -1,5 +1,6 @@
 package org.martlet.e2e.chaos;
 
+import static org.martlet.common.protocol.Attributes.CODED;
 import static org.martlet.common.protocol.Attributes.CRYPTO;
 import static org.martlet.common.protocol.Attributes.CRYPTO_META;
 
@@ -126,17 +127,20 @@ final class Verification {
         device.address(),
         target(device, partition, truth),
         BackendHeaders.KNOWS_ENCRYPTION,
+        "true",
+        BackendHeaders.KNOWS_FRAGMENTS,
         "true");
   }
 
-  /// Only a proxy can tell what an encrypted copy holds. That speaks for all copies if their bytes
-  /// are equal.
+  /// Only a proxy can tell what an encrypted or coded copy holds. That speaks for all copies if
+  /// they are equal.
   private Optional<State> state(RingDevice device, ObjectTruth truth, HttpResponse<byte[]> copy) {
     if (ObjectReads.header(copy, CRYPTO).isEmpty()
+        && ObjectReads.header(copy, CODED).isEmpty()
         && ObjectReads.header(copy, CRYPTO_META).isEmpty()) {
       return reads.state(device.label(), truth, copy, true);
     }
-    findings.count("copy encrypted");
+    findings.count("copy encrypted or coded");
     return newest(truth);
   }
 
@@ -158,14 +162,23 @@ final class Verification {
   /// What every device holds, once replicas say that they are equal.
   void copiesAreEqualAndInPlace() throws IOException {
     Ring ring = ring("object");
-    world.all().parallelStream().forEach(truth -> copies(ring, truth));
+    world.all().parallelStream()
+        .forEach(
+            truth -> {
+              if (!Waiting.until(READS, () -> copies(ring, truth))) {
+                findings.add("DIVERGED", truth.name() + " names different coded bodies");
+              }
+            });
   }
 
-  private void copies(Ring ring, ObjectTruth truth) {
+  /// @return false if it is too early to judge: a proxy may just be coding a body that it had to
+  ///     store with its record
+  private boolean copies(Ring ring, ObjectTruth truth) {
     PartitionId partition = partition(ring, truth);
     List<RingDevice> primaries = ring.primaries(partition);
     Set<State> states = new HashSet<>();
     Set<String> clocks = new HashSet<>();
+    Set<String> bodies = new HashSet<>();
     for (RingDevice device : ring.devices()) {
       try {
         HttpResponse<byte[]> answer = copy(device, partition, truth);
@@ -180,6 +193,7 @@ final class Verification {
                   + Content.etag(answer.body())
                   + " "
                   + ObjectReads.header(answer, CRYPTO_META));
+          bodies.add(ObjectReads.header(answer, CODED));
         } else if (answer.statusCode() != 404 || !clock.isEmpty()) {
           findings.add(
               "MISPLACED", truth.name() + " is on " + device.label() + ": " + answer.statusCode());
@@ -187,6 +201,9 @@ final class Verification {
       } catch (IOException e) {
         findings.add("UNREADABLE", truth.name() + " on " + device.label() + ": " + e);
       }
+    }
+    if (bodies.size() > 1) {
+      return false;
     }
     if (states.size() != 1 || clocks.size() != 1) {
       findings.add("DIVERGED", truth.name() + " is " + states + " " + clocks);
@@ -196,6 +213,7 @@ final class Verification {
     } else {
       truth.settled(states.iterator().next());
     }
+    return true;
   }
 
   private Ring ring(String service) throws IOException {
