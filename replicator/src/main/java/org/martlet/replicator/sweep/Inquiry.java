@@ -35,7 +35,7 @@ final class Inquiry {
   private final InstantSource clock;
   private final RemovalRule rule;
   private final LongSupplier nanos;
-  private final Map<Integer, Handover> handovers = new HashMap<>();
+  private final Map<Integer, HandoverProof> handovers = new HashMap<>();
 
   Inquiry(SweptCluster cluster, Batches batches, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
@@ -88,10 +88,11 @@ final class Inquiry {
   }
 
   private boolean isHandedOver(int policy, Ring ring) {
-    Handover handover = handovers.get(policy);
+    HandoverProof handover = handovers.get(policy);
     if (handover == null || !handover.isOf(ring)) {
       handover =
-          new Handover(ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
+          new HandoverProof(
+              ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
       handovers.put(policy, handover);
     }
     return handover.isComplete(nanos);

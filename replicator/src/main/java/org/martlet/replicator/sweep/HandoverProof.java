@@ -19,7 +19,7 @@ import org.martlet.replicator.sweep.HandoverReports.Report;
 /// A node forgets its previous ring when its own devices are done. So new primaries may deny a
 /// record that is still on its way to them. Coded records never go to handoffs, so each device has
 /// to report only once.
-final class Handover {
+final class HandoverProof {
   /// How long a silent server that has left the ring is waited for, as by proxies.
   private static final Duration GIVEN_UP = Duration.ofHours(1);
 
@@ -38,7 +38,7 @@ final class Handover {
 
   private Optional<Long> lastTry = Optional.empty();
 
-  Handover(Ring ring, int policy, HandoverReports reports, Duration retry) {
+  HandoverProof(Ring ring, int policy, HandoverReports reports, Duration retry) {
     this.ring = ring;
     this.policy = policy;
     this.reports = reports;
