@@ -24,8 +24,10 @@ record Answer(int status, HttpHeaders headers, String body) {
   /// A body has one character for each byte.
   static Answer of(HttpResponse<byte[]> response) {
     String body = new String(response.body(), StandardCharsets.ISO_8859_1);
-    // S3 can tell of a failure after it has sent 200.
-    boolean failedLate = response.statusCode() == 200 && body.contains("<Error><Code>");
+    // S3 can tell of a failure after it has sent 200, and a listing that it could not get a key.
+    boolean failedLate =
+        response.statusCode() == 200
+            && (body.contains("<Error><Code>") || body.contains("withheld.unavailable."));
     return new Answer(failedLate ? 503 : response.statusCode(), response.headers(), body);
   }
 
