@@ -12,6 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 
 /// What one device has of one body.
 ///
@@ -20,9 +21,6 @@ import org.martlet.common.protocol.Attributes;
 /// @param described present if there is a fragment
 public record FragmentsHere(
     List<Integer> indexes, OptionalInt home, Optional<Described> described) {
-  private static final String INDEXES = "X-Backend-Fragment-Indexes";
-  private static final String HOME = "X-Backend-Fragment-Home";
-  private static final String OWNER = "X-Backend-Fragment-Owner";
 
   /// What every fragment of a body says about it.
   public record Described(ObjectPath owner, CodedBody body) {}
@@ -40,8 +38,8 @@ public record FragmentsHere(
   ///
   /// @throws IllegalArgumentException if it is malformed
   public static FragmentsHere in(Headers response) {
-    String indexes = response.get(INDEXES);
-    String home = response.get(HOME);
+    String indexes = response.get(BackendHeaders.FRAGMENT_INDEXES);
+    String home = response.get(BackendHeaders.FRAGMENT_HOME);
     return new FragmentsHere(
         indexes == null
             ? List.of()
@@ -54,15 +52,20 @@ public record FragmentsHere(
 
   private static ObjectPath owner(Headers response) {
     return ObjectPath.parseObject(
-        Objects.requireNonNullElse(PercentCoding.decode(response.getOr(OWNER, "")), ""));
+        Objects.requireNonNullElse(
+            PercentCoding.decode(response.getOr(BackendHeaders.FRAGMENT_OWNER, "")), ""));
   }
 
   public Headers headers() {
     Headers to = new Headers();
-    home.ifPresent(index -> to.set(HOME, index));
+    home.ifPresent(index -> to.set(BackendHeaders.FRAGMENT_HOME, index));
     if (described.isPresent()) {
-      to.add(INDEXES, indexes.stream().map(String::valueOf).collect(Collectors.joining(",")));
-      to.add(OWNER, PercentCoding.encodePath(described.get().owner().toString()));
+      to.add(
+          BackendHeaders.FRAGMENT_INDEXES,
+          indexes.stream().map(String::valueOf).collect(Collectors.joining(",")));
+      to.add(
+          BackendHeaders.FRAGMENT_OWNER,
+          PercentCoding.encodePath(described.get().owner().toString()));
       to.add(Attributes.CODED, described.get().body().text());
     }
     return to;

@@ -24,9 +24,6 @@ import org.martlet.common.replication.ItemList;
 public final class HttpDeviceFragments implements DeviceFragments {
   private static final int MAX_ITEMS = FragmentLists.MAX_ITEMS;
 
-  /// In every refusal of a server that knows fragments.
-  public static final String KNOWN = "X-Backend-Fragments";
-
   private final DeviceCalls calls;
 
   public HttpDeviceFragments(DeviceCalls calls) {
@@ -173,7 +170,7 @@ public final class HttpDeviceFragments implements DeviceFragments {
   }
 
   private static boolean isOfEarlierRelease(Response response) {
-    return !response.headers().contains(KNOWN) && endsWith(400, response);
+    return !response.headers().contains(BackendHeaders.FRAGMENTS) && endsWith(400, response);
   }
 
   /// Closes the response if it has this status.

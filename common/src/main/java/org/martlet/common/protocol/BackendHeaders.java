@@ -109,6 +109,15 @@ public final class BackendHeaders {
   /// `true`: the reader fetches a coded body from its fragments. Others get 501 for its GET.
   public static final String KNOWS_FRAGMENTS = "X-Backend-Knows-Fragments";
 
+  /// In every refusal of a server that knows fragments.
+  public static final String FRAGMENTS = "X-Backend-Fragments";
+
+  /// The fragments of a body that a device has, the one that its ring gives it, and their object.
+  public static final String FRAGMENT_INDEXES = "X-Backend-Fragment-Indexes";
+
+  public static final String FRAGMENT_HOME = "X-Backend-Fragment-Home";
+  public static final String FRAGMENT_OWNER = "X-Backend-Fragment-Owner";
+
   /// Replaces `Range` if the object is encrypted.
   public static final String ENCRYPTED_RANGE = "X-Backend-Encrypted-Range";
 

@@ -448,7 +448,7 @@ class FragmentsIT {
       ObjectNode.Answer answer =
           send(new Request(good.method(), target.toString(), good.headers(), body));
       assertThat(answer.status()).as(target.toString()).isIn(200, 201, 202, 204, 400, 404, 503);
-      assertThat(answer.headers().contains(HttpDeviceFragments.KNOWN))
+      assertThat(answer.headers().contains(BackendHeaders.FRAGMENTS))
           .isEqualTo(answer.status() >= 400);
     }
   }

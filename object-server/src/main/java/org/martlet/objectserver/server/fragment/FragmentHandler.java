@@ -8,11 +8,11 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
-import org.martlet.common.fragment.HttpDeviceFragments;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.replication.ItemList;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.server.device.BodyBudget;
@@ -65,7 +65,7 @@ public final class FragmentHandler {
 
   private static Response refusal(Throwable failure) {
     Response response = Answers.of(failure);
-    response.headers().set(HttpDeviceFragments.KNOWN, "true");
+    response.headers().set(BackendHeaders.FRAGMENTS, "true");
     return response;
   }
 
