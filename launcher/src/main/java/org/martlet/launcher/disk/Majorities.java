@@ -1,6 +1,5 @@
 package org.martlet.launcher.disk;
 
-import org.martlet.common.erasure.Scheme;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.PartitionId;
@@ -86,16 +86,20 @@ final class Majorities {
 
   private static List<Poll> polls(Cluster cluster) {
     return Stream.concat(
-            cluster.policies().all().stream()
-                .flatMap(policy -> polls(cluster, policy)),
+            cluster.policies().all().stream().flatMap(policy -> polls(cluster, policy)),
             Stream.of(cluster.containerRing(), cluster.accountRing())
                 .flatMap(rings -> polls(rings, one -> !one.path("filling").asBoolean(false))))
         .toList();
   }
 
   private static Stream<Poll> polls(Cluster cluster, StoragePolicy policy) {
-    return Stream.concat(polls(cluster.objectRing(policy), votesIn(policy)),
-        policy.erasure().stream().map(scheme -> new Poll(cluster.bodyRing(policy).current(), any -> true, Optional.of(scheme))));
+    return Stream.concat(
+        polls(cluster.objectRing(policy), votesIn(policy)),
+        policy.erasure().stream()
+            .map(
+                scheme ->
+                    new Poll(
+                        cluster.bodyRing(policy).current(), any -> true, Optional.of(scheme))));
   }
 
   /// While data moves, requests need a majority by each ring.

@@ -174,7 +174,8 @@ class InspectionIT {
   @Test
   void serverAndDeviceCountTheSameAlsoWithoutAnIndex() throws Exception {
     DeviceFacts live = JSON.readValue(ask("", true).body(), DeviceFacts.class);
-    assertThat(live.policies()).containsExactly(new DeviceFacts.Policy(0, 2, 2 + LARGE.length, 1, 0L));
+    assertThat(live.policies())
+        .containsExactly(new DeviceFacts.Policy(0, 2, 2 + LARGE.length, 1, 0L));
     assertThat(live.isSound()).isTrue();
     node.stop();
     assertThat(offline(OfflineDevice::describe).orElseThrow().policies())

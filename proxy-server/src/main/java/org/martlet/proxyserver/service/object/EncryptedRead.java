@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.service.object;
 
-
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
