@@ -70,7 +70,12 @@ class ObjectReadsTest {
             "X-Backend-Etag-Is-At",
             "X-Object-Sysmeta-Secret"));
     assertThat(asked.getFirst().selection().encode(Timestamp.ZERO, false).names())
-        .containsExactly("X-Timestamp", "Range", "X-Backend-Knows-Encryption", "If-Match");
+        .containsExactly(
+            "X-Timestamp",
+            "Range",
+            "X-Backend-Knows-Encryption",
+            "X-Backend-Knows-Fragments",
+            "If-Match");
   }
 
   @Test
