@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -193,20 +194,21 @@ class StorageClassesIT {
     swift.createContainer("archive");
     swift.put("/tiers", new byte[0], "X-Versions-Location", "archive");
     put("tiers", "o", "REPLICATED");
-    Runnable copy =
-        () ->
+    Consumer<String> copy =
+        directive ->
             s3.copyObject(
                 to ->
                     to.sourceBucket("tiers")
                         .sourceKey("o")
                         .destinationBucket("tiers")
                         .destinationKey("o")
-                        .metadataDirective("COPY")
+                        .metadataDirective(directive)
                         .storageClass("STANDARD"));
 
-    copy.run();
+    // What s3cmd sends before it deletes the source of a move.
+    mustFail("InvalidRequest", () -> copy.accept("COPY"));
+    copy.accept(null);
     mustHave("tiers", "o", "STANDARD");
-    mustFail("InvalidRequest", copy);
 
     swift.delete("/tiers/o");
     mustHave("tiers", "o", "REPLICATED");

@@ -144,12 +144,13 @@ final class CopyObject {
   ///
   /// s3cmd names a class in each copy, but with the directive to change nothing. When it moves an
   /// object onto itself, it would then delete the object: this copy must fail, unless the class
-  /// does change.
+  /// does change, and is not the one that s3cmd names unasked.
   private boolean hasNewClass(S3Request request, Found source) {
     String named = request.headers().get(ObjectWrites.STORAGE_CLASS);
     return named != null
         && (!request.headers().contains("x-amz-metadata-directive")
-            || !shownClass.apply(named).equals(Attributes.storageClass(source.attributes())));
+            || (!named.equals("STANDARD")
+                && !shownClass.apply(named).equals(Attributes.storageClass(source.attributes()))));
   }
 
   /// Whether a copy of an object onto itself shall encrypt it anew, or take SSE-C away.
