@@ -265,7 +265,8 @@ class FragmentsIT {
     node.clock.advance(GRACE.minusMillis(1));
     assertThat(dropGarbage(sample)).isEqualTo(DropResult.KEPT);
     node.clock.advance(Duration.ofMillis(1));
-    Sample young = store(sample(100), HOME);
+    Sample young = sample(100);
+    stream(young, 100, FragmentRequests.trailers(young.body()));
 
     assertThat(device.dropGarbage(CODED, List.of(sample.name(), young.name(), sample(1).name())))
         .containsExactly(DropResult.GONE, DropResult.KEPT, DropResult.GONE);
@@ -275,16 +276,29 @@ class FragmentsIT {
   }
 
   @Test
-  void aFragmentStaysWhileItIsRead() throws Exception {
+  void aFragmentStaysWhileItIsReadButKeepsNoOtherFromBeingHandedOver() throws Exception {
     restart();
-    Sample sample = store(sample(48 << 20), 0);
+    Sample sample = store(sample(48 << 20), 0, 2);
     node.clock.advance(GRACE);
     FragmentName name = sample.name().fragment(0);
     Body unread = device.read(CODED, name).orElseThrow();
+    assertThat(device.dropHandedOver(CODED, List.of(name, sample.name().fragment(2))))
+        .containsExactly(DropResult.KEPT, DropResult.GONE);
     assertThat(dropGarbage(sample)).isEqualTo(DropResult.KEPT);
-    assertThat(device.dropHandedOver(CODED, List.of(name))).containsExactly(DropResult.KEPT);
     unread.close();
     Waiting.await("the read has ended", () -> dropGarbage(sample) == DropResult.GONE);
+  }
+
+  @Test
+  void aFragmentThatRepairBringsStaysUntilItsReadersCanHoldIt() throws Exception {
+    restart();
+    Sample sample = sample(100);
+    node.clock.advance(GRACE);
+    store(sample, HOME);
+    node.clock.advance(GRACE.minusMillis(1));
+    assertThat(dropGarbage(sample)).isEqualTo(DropResult.KEPT);
+    node.clock.advance(Duration.ofMillis(1));
+    assertThat(dropGarbage(sample)).isEqualTo(DropResult.GONE);
   }
 
   @Test

@@ -192,6 +192,7 @@ final class FakeFragments implements DeviceFragments {
     FragmentName name = new BodyName(SimBody.hash(owner), body.id()).fragment(index);
     stored.putIfAbsent(name, new Stored(new Described(owner, body), bytes));
     written.add(name);
+    hold(name.body());
     if (!belongsHere(name)) {
       hints.add(new FragmentHint(body.policy(), name, FragmentHint.Reason.HANDOFF));
     }

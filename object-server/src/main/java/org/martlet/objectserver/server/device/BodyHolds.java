@@ -1,11 +1,12 @@
 package org.martlet.objectserver.server.device;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentName;
 
 /// The coded bodies that readers still need on one device.
 ///
@@ -23,7 +24,7 @@ public final class BodyHolds {
   private final LinkedHashMap<BodyName, Long> held = new LinkedHashMap<>();
 
   /// Has at most one entry for each running request.
-  private final Map<BodyName, Integer> readers = new HashMap<>();
+  private final ListMultimap<BodyName, Integer> indexesBeingRead = ArrayListMultimap.create();
 
   private long allHeld;
 
@@ -44,19 +45,19 @@ public final class BodyHolds {
 
   public synchronized boolean isHeld(BodyName body) {
     forgetEnded();
-    return !hasEnded(allHeld) || held.containsKey(body);
+    return !hasEnded(allHeld) || held.containsKey(body) || indexesBeingRead.containsKey(body);
   }
 
-  public synchronized void beginRead(BodyName body) {
-    readers.merge(body, 1, Integer::sum);
+  public synchronized void beginRead(FragmentName fragment) {
+    indexesBeingRead.put(fragment.body(), fragment.index());
   }
 
-  public synchronized void endRead(BodyName body) {
-    readers.computeIfPresent(body, (same, count) -> count == 1 ? null : count - 1);
+  public synchronized void endRead(FragmentName fragment) {
+    indexesBeingRead.remove(fragment.body(), fragment.index());
   }
 
-  public synchronized boolean isRead(BodyName body) {
-    return readers.containsKey(body);
+  public synchronized boolean isRead(FragmentName fragment) {
+    return indexesBeingRead.containsEntry(fragment.body(), fragment.index());
   }
 
   private void forgetEnded() {

@@ -43,7 +43,7 @@ record FragmentDrops(FragmentHomes homes, InstantSource clock) {
       throws StoreFault {
     List<CompletableFuture<DropResult>> results = new ArrayList<>();
     for (FragmentName name : names) {
-      results.add(drop(call, name, homes.isHome(call, name)));
+      results.add(drop(call, name, homes.isHome(call, name) || call.holds().isRead(name)));
     }
     return answer(results);
   }
@@ -55,7 +55,7 @@ record FragmentDrops(FragmentHomes homes, InstantSource clock) {
     if (there.isEmpty()) {
       return CompletableFuture.completedFuture(DropResult.GONE);
     }
-    if (isNeeded || call.holds().isRead(name.body())) {
+    if (isNeeded) {
       return CompletableFuture.completedFuture(DropResult.KEPT);
     }
     return call.store()

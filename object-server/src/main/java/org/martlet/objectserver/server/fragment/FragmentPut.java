@@ -105,8 +105,12 @@ final class FragmentPut implements BodyReception.Receiver {
     checkFormat();
   }
 
+  private boolean isRepair() {
+    return BackendFields.isTrue(request.headers(), BackendHeaders.REPLICATION);
+  }
+
   private void checkFormat() {
-    if (BackendFields.isTrue(request.headers(), BackendHeaders.REPLICATION)) {
+    if (isRepair()) {
       call.device().followFormat(DeviceIdentity.ENCRYPTION_FORMAT);
     }
     if (call.store().format() < DeviceIdentity.ENCRYPTION_FORMAT) {
@@ -132,6 +136,10 @@ final class FragmentPut implements BodyReception.Receiver {
                   body.fragmentCrc(name.index())));
     }
     checkFormat();
+    if (isRepair()) {
+      // A download may hold the body on its former device, and needs time to learn of this one.
+      call.holds().hold(name.body());
+    }
     ObjectRecord record = FragmentRecords.record(owner, name.body().hash(), body, name.index());
     Precondition changesNothing = there -> there.isEmpty() || there.get().record().equals(record);
     return call.store().submit(new Mutation.Put(record, received, changesNothing, DueTargets.NONE));

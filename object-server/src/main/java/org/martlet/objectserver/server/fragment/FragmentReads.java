@@ -59,7 +59,7 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
           ? Response.empty(200, headers)
           : Response.text(416, "Ask for one range of " + size + " bytes\n");
     }
-    OpenObject read = new OpenFragment(open, call.holds(), name.body());
+    OpenObject read = new OpenFragment(open, call.holds(), name);
     return new Response(
         isWhole ? 200 : 206,
         headers,

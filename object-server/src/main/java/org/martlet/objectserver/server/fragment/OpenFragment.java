@@ -3,7 +3,7 @@ package org.martlet.objectserver.server.fragment;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.objectserver.server.device.BodyHolds;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
@@ -13,14 +13,14 @@ import org.martlet.objectserver.store.StoredObject;
 final class OpenFragment implements OpenObject {
   private final OpenObject open;
   private final BodyHolds holds;
-  private final BodyName body;
+  private final FragmentName name;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  OpenFragment(OpenObject open, BodyHolds holds, BodyName body) {
+  OpenFragment(OpenObject open, BodyHolds holds, FragmentName name) {
     this.open = open;
     this.holds = holds;
-    this.body = body;
-    holds.beginRead(body);
+    this.name = name;
+    holds.beginRead(name);
   }
 
   @Override
@@ -56,7 +56,7 @@ final class OpenFragment implements OpenObject {
   @Override
   public void close() {
     if (!closed.getAndSet(true)) {
-      holds.endRead(body);
+      holds.endRead(name);
       open.close();
     }
   }
