@@ -51,7 +51,7 @@ public final class SegmentsBody implements Body {
   /// these fields.
   private long left;
 
-  private boolean resumable;
+  private boolean resumable = true;
 
   /// Provides one part after the other.
   @FunctionalInterface
@@ -135,8 +135,10 @@ public final class SegmentsBody implements Body {
 
   /// Replaces a body that failed by a new one from the same offset. Servers give up a body that
   /// nobody reads for a minute, which happens to bodies that were opened early for a slow client.
+  ///
+  /// A wrong checksum is final: it concerns bytes that the client already has.
   private CompletableFuture<Chunk> again(Throwable problem) {
-    if (!resumable) {
+    if (!resumable || HttpFault.of(problem).kind() == HttpFault.Kind.PROTOCOL) {
       return CompletableFuture.failedFuture(HttpFault.of(problem));
     }
     resumable = false;

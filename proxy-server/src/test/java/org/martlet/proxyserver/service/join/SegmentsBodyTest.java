@@ -171,6 +171,35 @@ class SegmentsBodyTest {
   }
 
   @Test
+  void aPartThatBreaksOffGoesOnAlsoIfItIsTheFirst() throws Exception {
+    Body body =
+        SegmentsBody.open(
+            10, source(failingOnce(HttpFault.Kind.CLOSED), failingOnce(HttpFault.Kind.CLOSED)));
+
+    assertThat(read(body, Long.MAX_VALUE)).isEqualTo(10);
+  }
+
+  @Test
+  void aPartWithAWrongChecksumIsNotCompletedByAnotherRead() throws Exception {
+    Body body =
+        SegmentsBody.open(
+            8, source(from -> zeros(3, () -> {}), failingOnce(HttpFault.Kind.PROTOCOL)));
+
+    assertThatThrownBy(() -> read(body, 8)).hasCauseInstanceOf(HttpFault.class);
+  }
+
+  /// Five bytes, of which the first read gives three.
+  private static SegmentsBody.Part failingOnce(HttpFault.Kind kind) {
+    Queue<CompletableFuture<Chunk>> first =
+        new ConcurrentLinkedQueue<>(
+            List.of(
+                CompletableFuture.completedFuture(Chunk.of(ZEROS, 0, 3)),
+                CompletableFuture.failedFuture(new HttpFault(kind, "of the test"))));
+    return from ->
+        from == 0 ? Bodies.pulling(5, first::remove, () -> {}) : zeros(5 - from, () -> {});
+  }
+
+  @Test
   void whoGivesUpClosesAlsoWhatIsOpenAlready() throws Exception {
     CountDownLatch closed = new CountDownLatch(2);
     CountDownLatch opened = new CountDownLatch(1);
