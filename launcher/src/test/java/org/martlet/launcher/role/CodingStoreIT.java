@@ -3,9 +3,11 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ticker;
+import com.google.common.primitives.Bytes;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,16 +39,22 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.Finalization;
+import org.martlet.proxyserver.service.large.Manifest;
+import org.martlet.proxyserver.service.large.ManifestEntry;
 import org.martlet.proxyserver.service.object.BodyPolicies;
 import org.martlet.proxyserver.service.object.Coding;
+import org.martlet.proxyserver.service.object.Found;
+import org.martlet.proxyserver.service.object.Mover;
 import org.martlet.proxyserver.service.object.ObjectAccess;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Reading;
@@ -266,6 +274,62 @@ class CodingStoreIT extends LayersCase {
 
     afterRecord = () -> write(object, Body.of(content(LARGEST)));
     assertThat(bytes(read(Reading.content()))).isEqualTo(content(LARGEST));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDownloadFollowsPartsThatMoveAndOutlastsItsManifest(boolean encrypts) throws Exception {
+    List<ObjectPath> parts = new ArrayList<>();
+    List<ManifestEntry> entries = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      ObjectPath part = ObjectPath.object("a", "c", path.object() + i);
+      String etag =
+          layers
+              .objects()
+              .write(caller(), part, encrypts ? object() : clear(), Body.of(BODY))
+              .etag();
+      parts.add(part);
+      entries.add(
+          new ManifestEntry.Segment(
+              "c",
+              part.object(),
+              BODY.length,
+              etag,
+              "a/b",
+              0,
+              Optional.empty(),
+              false,
+              Optional.empty()));
+    }
+    layers.large().write(caller(), path, Manifest.of(entries), clear());
+    Found download = read(Reading.content());
+
+    moveAway(parts);
+    layers.objects().delete(caller(), path);
+
+    assertThat(bytes(download)).isEqualTo(Bytes.concat(BODY, BODY, BODY));
+  }
+
+  @Test
+  void theRangesOfAnEncryptedObjectFollowItsMove() throws Exception {
+    write(object(), Body.of(BODY));
+    Found download = read(reading(Headers.of("Range", "bytes=0-9,-10")));
+
+    moveAway(List.of(path));
+
+    assertThat(bytes(download))
+        .containsSequence(Arrays.copyOfRange(BODY, BODY.length - 10, BODY.length));
+  }
+
+  /// Afterwards, the former fragments cannot be opened.
+  private void moveAway(List<ObjectPath> objects) throws InterruptedException {
+    bodyPolicy(2);
+    Budget unlimited = new Budget(0, 0, () -> 1, InstantSource.system(), Thread::sleep);
+    for (ObjectPath object : objects) {
+      assertThat(layers.mover().settle(object, VersionId.NULL, unlimited))
+          .isEqualTo(Mover.Result.MOVED);
+    }
+    refused = "GET /d./fragments/.*policy=1.*";
   }
 
   @Test

@@ -148,6 +148,14 @@ final class EncryptedRead {
     return fetch(needed).map(frames -> decryption.of(frames, needed.start(), range));
   }
 
+  /// The attribute has a salt that is new for each body, and that a move between policies keeps.
+  private boolean hasSameFrames(Found other) {
+    return stored
+        .attributes()
+        .getOr(Attributes.CRYPTO, "")
+        .equals(other.attributes().get(Attributes.CRYPTO));
+  }
+
   /// Reads stored bytes of the same body; empty if it is gone.
   private Optional<Body> fetch(ByteRange bytes) throws InterruptedException {
     ObjectHead first = stored.head();
@@ -157,9 +165,7 @@ final class EncryptedRead {
         Reading.content().with(how.consistency()).withVersion(version).withRange(bytes);
     try {
       Found found = below.read(target, exactly, now, admitted -> {});
-      if (found.result() == Found.Result.PART
-          && first.hasSameBody(found.head())
-          && found.begins()) {
+      if (found.result() == Found.Result.PART && hasSameFrames(found) && found.begins()) {
         return Optional.of(found.body());
       }
       found.discard();
