@@ -1,5 +1,7 @@
 package org.martlet.replicator.fragment;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +42,7 @@ record Descent(Site site, Peers peers) {
     /// @return whether to look into the leaf
     boolean enter(Digests leaf);
 
-    void bodies(SortedMap<BodyName, Spread> page) throws LocalFault;
+    void bodies(List<ListedBody> page) throws LocalFault;
   }
 
   /// Asks each device once, for all of its leaves.
@@ -124,7 +125,8 @@ record Descent(Site site, Peers peers) {
     Optional<FragmentName> next = Optional.empty();
     do {
       Optional<FragmentName> after = next;
-      TreeMap<BodyName, List<Place>> found = new TreeMap<>();
+      TreeMap<BodyName, ListedFragment> found = new TreeMap<>();
+      ListMultimap<BodyName, Place> places = ArrayListMultimap.create();
       TreeSet<BodyName> cuts = new TreeSet<>();
       for (RingDevice device : devices) {
         List<ListedFragment> page =
@@ -134,21 +136,21 @@ record Descent(Site site, Peers peers) {
                     there -> there.list(site.policy(), range, after, FragmentLists.MAX_ITEMS))
                 .orElse(List.of());
         for (ListedFragment listed : page) {
-          found
-              .computeIfAbsent(listed.name().body(), any -> new ArrayList<>())
-              .add(new Place(device, listed.name().index()));
+          found.putIfAbsent(listed.name().body(), listed);
+          places.put(listed.name().body(), new Place(device, listed.name().index()));
         }
         if (page.size() == FragmentLists.MAX_ITEMS) {
           cuts.add(page.getLast().name().body());
         }
       }
-      SortedMap<BodyName, Spread> whole = new TreeMap<>();
+      List<ListedBody> whole = new ArrayList<>();
       (cuts.isEmpty() ? found : found.headMap(cuts.first()))
-          .forEach((body, places) -> whole.put(body, new Spread(scheme, places)));
+          .forEach(
+              (body, any) -> whole.add(new ListedBody(any, new Spread(scheme, places.get(body)))));
       next =
           cuts.isEmpty()
               ? Optional.empty()
-              : Optional.of(whole.lastKey().fragment(Scheme.MAX_FRAGMENTS - 1));
+              : Optional.of(whole.getLast().name().fragment(Scheme.MAX_FRAGMENTS - 1));
       visitor.bodies(whole);
     } while (next.isPresent());
   }

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.fragment.BodyName;
@@ -60,6 +59,7 @@ final class FragmentPass {
   private volatile boolean postponed;
   private volatile boolean cut;
   private boolean collected;
+  private boolean hasStrays;
 
   FragmentPass(Site site, Ring ring, boolean ringIsNew) {
     this.site = site;
@@ -74,7 +74,13 @@ final class FragmentPass {
     return collected;
   }
 
-  End run() throws LocalFault {
+  /// Whether the next pass must ask all devices.
+  boolean expectsStrays() {
+    return hasStrays || !collected;
+  }
+
+  /// @param everywhere see [Survey#run]
+  End run(boolean everywhere) throws LocalFault {
     Instant began = site.now();
     progress.begin(peers.ring());
     List<FragmentDigest> misplaced =
@@ -82,7 +88,8 @@ final class FragmentPass {
             .filter(held -> !peers.belongsHere(peers.homes(held.partition()), held.index()))
             .toList();
     progress.handoffsFound(misplaced.size());
-    Survey.Result survey = new Survey(site, peers).run();
+    Survey.Result survey = new Survey(site, peers).run(everywhere);
+    hasStrays = survey.hasStrays();
     site.tally()
         .surveyed(
             survey.bodies(),
@@ -198,9 +205,9 @@ final class FragmentPass {
     }
 
     @Override
-    public void bodies(SortedMap<BodyName, Spread> page) throws LocalFault {
-      var due = page.entrySet().stream().filter(body -> isDue(body.getValue())).toList();
-      site.node().workers().catchUps().each(due, body -> mend(body.getKey(), body.getValue()));
+    public void bodies(List<ListedBody> page) throws LocalFault {
+      var due = page.stream().filter(body -> isDue(body.spread())).toList();
+      site.node().workers().catchUps().each(due, body -> mend(body.name(), body.spread()));
     }
 
     private boolean isDue(Spread spread) {
@@ -239,7 +246,7 @@ final class FragmentPass {
     AtomicLong gone = new AtomicLong();
     long listed = 0;
     Optional<FragmentName> next = Optional.empty();
-    while (handover.isPossible(peers.homes(held.partition()), held.index()) && turn.goesOn()) {
+    while (handover.isPossible(held.partition(), held.index()) && turn.goesOn()) {
       Optional<FragmentName> after = next;
       List<ListedFragment> page =
           peers.askLocal(local -> local.list(site.policy(), range, after, FragmentLists.MAX_ITEMS));

@@ -1,5 +1,7 @@
 package org.martlet.replicator.fragment;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,6 +12,7 @@ import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere;
 import org.martlet.common.fragment.FragmentsHere.Described;
 import org.martlet.common.http.Body;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.RingDevice;
@@ -21,6 +24,13 @@ import org.martlet.common.ring.RingDevice;
 ///
 /// - Threads: any that may block.
 final class Handover {
+  /// A primary that takes nothing may still have some fragments, which can then be dropped. After
+  /// so many that it lacks, the rest of the partition waits for the next pass.
+  private static final int LOOKS_IN_VAIN = 16;
+
+  private record Target(PartitionId partition, RingDevice home) {}
+
+  private final Multiset<Target> inVain = ConcurrentHashMultiset.create();
   private final Site site;
   private final Peers peers;
 
@@ -33,8 +43,15 @@ final class Handover {
   }
 
   /// Whether any device that should have an index can be asked.
-  boolean isPossible(Homes homes, int index) {
-    return homes.of(index).stream().anyMatch(peers::mayAsk);
+  boolean isPossible(PartitionId partition, int index) {
+    return peers.homes(partition).of(index).stream()
+        .anyMatch(
+            home ->
+                peers.mayAsk(home) && inVain.count(new Target(partition, home)) < LOOKS_IN_VAIN);
+  }
+
+  private PartitionId partitionOf(FragmentName name) {
+    return peers.ring().partition(name.body().hash());
   }
 
   /// @return whether the fragment is gone from the local device
@@ -44,7 +61,7 @@ final class Handover {
 
   private boolean move(FragmentName name) throws LocalFault {
     Homes homes = peers.homes(name.body());
-    if (!isPossible(homes, name.index())) {
+    if (!isPossible(partitionOf(name), name.index())) {
       return false;
     }
     FragmentsHere here = peers.lookHere(name.body());
@@ -76,10 +93,13 @@ final class Handover {
     }
     if (!there.home().equals(OptionalInt.of(name.index()))) {
       site.progress().ringsDiffer(home);
-      return false;
+    } else if (there.indexes().contains(name.index())) {
+      return true;
+    } else if (!refusing.contains(home)) {
+      return push(name, described, home);
     }
-    return there.indexes().contains(name.index())
-        || (!refusing.contains(home) && push(name, described, home));
+    inVain.add(new Target(partitionOf(name), home));
+    return false;
   }
 
   private boolean push(FragmentName name, Described described, RingDevice home) throws LocalFault {

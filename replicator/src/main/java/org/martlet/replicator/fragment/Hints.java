@@ -104,8 +104,7 @@ final class Hints {
       return belongsHere || handover.give(name);
     }
     if (belongsHere && !peers.lookHere(name.body()).indexes().contains(name.index())) {
-      Spread spread =
-          peers.find(name.body(), mender.ringIsNew() ? peers.all() : peers.near(name.body()));
+      Spread spread = peers.find(name.body(), peers.near(name.body().hash()));
       return switch (mender.mend(name.body(), peers.ownPlace(homes).orElseThrow(), spread)) {
         case MENDED, NEEDLESS -> true;
         case PENDING, POSTPONED, FAILED -> false;

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere.Described;
+import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.http.Body;
 import org.martlet.common.peer.LocalFault;
 import org.slf4j.Logger;
@@ -48,7 +49,8 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
       return Outcome.NEEDLESS;
     }
     FragmentName name = body.fragment(own.index());
-    return switch (new Records(site).liveness(body.hash(), described.body())) {
+    ListedFragment wanted = ListedFragment.of(body.hash(), described.body(), own.index());
+    return switch (new Records(site).liveness(wanted)) {
       case GARBAGE -> Outcome.NEEDLESS;
       case PENDING -> Outcome.PENDING;
       case NAMED, UNKNOWN ->

@@ -30,6 +30,7 @@ final class Passes {
   private Duration retry = LOOK;
 
   private int idlePasses;
+  private boolean asksEverywhere;
   private long seenRecoveries;
   private String lastFault = "";
   private volatile @Nullable Ring collectedBy;
@@ -62,6 +63,7 @@ final class Passes {
     if (wanted || ring != lastRing || recoveries != seenRecoveries) {
       retry = LOOK;
       idlePasses = 0;
+      asksEverywhere = true;
     } else if (!site.hasPassed(pause, lastPass)) {
       return LOOK;
     }
@@ -89,7 +91,8 @@ final class Passes {
         return FragmentPass.End.EMPTY;
       }
       FragmentPass pass = new FragmentPass(site, ring, isNew(ring));
-      FragmentPass.End end = pass.run();
+      FragmentPass.End end = pass.run(asksEverywhere);
+      asksEverywhere = pass.expectsStrays();
       if (pass.hasCollected()) {
         collectedBy = ring;
       }

@@ -16,11 +16,13 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.FragmentsHere;
 import org.martlet.common.fragment.FragmentsHere.Described;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.run.PeerHealth;
 
 /// The devices of a body ring and of its previous rings, the local one included, during one pass or
@@ -97,17 +99,21 @@ final class Peers {
   }
 
   /// Where a proxy may have put a body's fragments: previous primaries, handoffs and primaries.
-  List<RingDevice> near(BodyName body) {
+  List<RingDevice> near(ObjectHash hash) {
     Set<RingDevice> near = new LinkedHashSet<>();
     for (Ring before : previous) {
       before
-          .primaries(before.partition(body.hash()))
+          .primaries(before.partition(hash))
           .forEach(device -> near.add(byLabel.getOrDefault(PeerHealth.label(device), device)));
     }
-    PartitionId partition = ring.partition(body.hash());
+    PartitionId partition = ring.partition(hash);
     Iterables.addAll(near, Iterables.limit(ring.handoffs(partition), ring.rows()));
     near.addAll(ring.primaries(partition));
     return List.copyOf(near);
+  }
+
+  List<RingDevice> near(PartitionId partition) {
+    return near(Leaf.of(partition, ring.partPower()).range().first());
   }
 
   boolean isLocal(RingDevice device) {

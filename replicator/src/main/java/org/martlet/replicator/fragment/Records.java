@@ -1,11 +1,19 @@
 package org.martlet.replicator.fragment;
 
-import java.util.ArrayList;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Streams;
+import java.util.HashMap;
 import java.util.List;
-import org.martlet.common.erasure.CodedBody;
+import java.util.Map;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
-import org.martlet.common.model.ObjectHash;
+import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
@@ -18,20 +26,55 @@ import org.martlet.replicator.run.Space;
 ///
 /// - Threads: any that may block.
 record Records(Site site) {
-  Liveness liveness(ObjectHash hash, CodedBody body) throws LocalFault {
-    RingHolder rings = site.environment().recordRings().apply(body.recordPolicy()).orElse(null);
-    if (rings == null) {
-      return Liveness.UNKNOWN;
+  /// The records of one policy that have the same primaries.
+  private record Group(int policy, RingHolder rings, List<RingDevice> primaries) {}
+
+  Liveness liveness(ListedFragment fragment) throws LocalFault {
+    return Iterables.getOnlyElement(liveness(List.of(fragment)).values());
+  }
+
+  /// Bodies of one partition share their requests.
+  Map<BodyName, Liveness> liveness(List<ListedFragment> fragments) throws LocalFault {
+    Map<BodyName, Liveness> found = new HashMap<>();
+    ListMultimap<Group, Question> groups =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    for (ListedFragment fragment : fragments) {
+      BodyName body = fragment.name().body();
+      int policy = fragment.recordPolicy();
+      RingHolder rings = site.environment().recordRings().apply(policy).orElse(null);
+      if (rings == null) {
+        found.put(body, Liveness.UNKNOWN);
+      } else {
+        Ring ring = rings.current();
+        List<RingDevice> primaries = ring.primaries(ring.partition(body.hash()));
+        groups.put(
+            new Group(policy, rings, primaries),
+            new Question(body, policy, fragment.commitBy(), primaries.size()));
+      }
     }
-    PeerHealth health = site.health(Space.objects(body.recordPolicy()), rings);
-    Ring ring = rings.current();
-    List<RingDevice> primaries = ring.primaries(ring.partition(hash));
-    List<Question> question = List.of(new Question(hash, body, primaries.size()));
-    List<Verdict> verdicts = new ArrayList<>();
-    for (RingDevice primary : primaries) {
+    for (Group group : groups.keySet()) {
+      for (List<Question> batch : Lists.partition(groups.get(group), BodyReferences.MAX_BATCH)) {
+        ListMultimap<Question, Verdict> verdicts = ask(group, batch);
+        for (Question one : batch) {
+          boolean mayCommit = !site.now().isAfter(one.commitBy());
+          found.put(one.body(), Liveness.of(verdicts.get(one), one.primaries(), mayCommit));
+        }
+      }
+    }
+    return found;
+  }
+
+  private ListMultimap<Question, Verdict> ask(Group group, List<Question> questions)
+      throws LocalFault {
+    PeerHealth health = site.health(Space.objects(group.policy()), group.rings());
+    ListMultimap<Question, Verdict> verdicts = ArrayListMultimap.create();
+    for (RingDevice primary : group.primaries()) {
+      List<Question> open =
+          questions.stream().filter(one -> !verdicts.containsEntry(one, Verdict.NAMED)).toList();
       try {
-        if (health.isUp(primary) && !verdicts.contains(Verdict.NAMED)) {
-          verdicts.addAll(site.environment().references().apply(primary).ask(question).verdicts());
+        if (health.isUp(primary) && !open.isEmpty()) {
+          List<Verdict> told = site.environment().references().apply(primary).ask(open).verdicts();
+          Streams.forEachPair(open.stream(), told.stream(), verdicts::put);
         }
       } catch (ReplicaFault e) {
         if (e.kind() == ReplicaFault.Kind.STOPPED) {
@@ -40,6 +83,6 @@ record Records(Site site) {
         health.failed(primary, e);
       }
     }
-    return Liveness.of(verdicts, primaries.size(), !site.now().isAfter(body.commitBy()));
+    return verdicts;
   }
 }

@@ -6,14 +6,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentLists;
-import org.martlet.common.fragment.FragmentsHere.Described;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
@@ -48,12 +46,14 @@ final class Survey {
   /// @param bodies by the number of their fragments
   /// @param primaries of the local device's partitions
   /// @param isEmpty whether no primary has any fragment
+  /// @param hasStrays whether fragments are, or may be, on other devices than [Peers#near] gives
   record Result(
       List<Gap> gaps,
       long lacking,
       SortedMap<Integer, Long> bodies,
       Set<RingDevice> primaries,
-      boolean isEmpty) {}
+      boolean isEmpty,
+      boolean hasStrays) {}
 
   private final Site site;
   private final Peers peers;
@@ -63,6 +63,7 @@ final class Survey {
   private long lacking;
   private int proofs;
   private long unreadable;
+  private boolean hasStrays;
 
   Survey(Site site, Peers peers) {
     this.site = site;
@@ -70,7 +71,9 @@ final class Survey {
     this.descent = new Descent(site, peers);
   }
 
-  Result run() throws LocalFault {
+  /// @param everywhere whether to ask all devices where primaries differ: a machine that has just
+  ///     joined knows no previous ring
+  Result run(boolean everywhere) throws LocalFault {
     Ring ring = peers.ring();
     List<PartitionId> own = peers.ownPartitions();
     site.progress().phase(Phase.COMPARING, own.size());
@@ -86,9 +89,13 @@ final class Survey {
           uneven.add(partition.id);
         }
       }
-      // All devices: a machine that has just joined knows no previous ring.
-      for (Digests digests : descent.digests(ring.partPower(), uneven, peers.all())) {
+      List<Digests> differing =
+          everywhere
+              ? descent.digests(ring.partPower(), uneven, peers.all())
+              : descent.digests(ring.partPower(), uneven, peers::near);
+      for (Digests digests : differing) {
         Partition partition = new Partition(digests);
+        hasStrays |= !peers.near(partition.id).containsAll(partition.devices);
         descent.descend(digests, partition.devices, partition);
       }
       site.progress().partitionsDone(some.size());
@@ -97,7 +104,7 @@ final class Survey {
     gaps.sort(
         Comparator.comparingInt(Gap::left)
             .thenComparing(Gap::partition, Comparator.reverseOrder()));
-    return new Result(gaps, lacking, bodies, primaries, isEmpty);
+    return new Result(gaps, lacking, bodies, primaries, isEmpty, hasStrays || unreadable > 0);
   }
 
   private final class Partition implements Descent.Visitor {
@@ -151,15 +158,24 @@ final class Survey {
     }
 
     @Override
-    public void bodies(SortedMap<BodyName, Spread> page) throws LocalFault {
-      for (Map.Entry<BodyName, Spread> body : page.entrySet()) {
-        Spread spread = body.getValue();
-        if (counts && isSuspect(spread) && (proofs < PROOFS || !spread.isReadable())) {
-          prove(body.getKey(), spread);
-        } else {
-          add(spread, 1);
+    public void bodies(List<ListedBody> page) throws LocalFault {
+      Map<BodyName, Liveness> proved =
+          new Records(site)
+              .liveness(page.stream().filter(this::needsProof).map(ListedBody::fragment).toList());
+      for (ListedBody body : page) {
+        Liveness liveness = proved.get(body.name());
+        if (liveness == null) {
+          add(body.spread(), 1);
+        } else if (liveness == Liveness.NAMED
+            || (liveness.deservesRepair() && body.spread().isReadable())) {
+          add(needsProof(body) ? lookAgain(body.name()) : body.spread(), 1);
         }
       }
+    }
+
+    /// The body may be on its way in or out. Its record tells, and then a second look.
+    private boolean needsProof(ListedBody body) {
+      return counts && isSuspect(body.spread()) && (proofs < PROOFS || !body.spread().isReadable());
     }
 
     /// Whether more is missing than silent primaries explain.
@@ -167,30 +183,26 @@ final class Survey {
       return spread.left() < Math.min(answering.size(), homes.scheme().fragments());
     }
 
-    /// The body may be on its way in or out. So this asks for its record, and then looks again.
-    private void prove(BodyName body, Spread listed) throws LocalFault {
-      Optional<Described> described = peers.describe(body, listed);
-      if (described.isEmpty()) {
-        return;
+    private Spread lookAgain(BodyName body) throws LocalFault {
+      Spread spread = peers.find(body, devices);
+      proofs += isSuspect(spread) ? 1 : 0;
+      if (!spread.isReadable() && unreadable++ < LOGGED) {
+        peers
+            .describe(body, spread)
+            .ifPresent(
+                described ->
+                    LOG.warn(
+                        "{} cannot be read: body {} needs {} fragments, and the devices that answer have {}",
+                        PercentCoding.encodePath(described.owner().toString()),
+                        body.id(),
+                        homes.scheme().data(),
+                        spread.left()));
       }
-      Liveness liveness = new Records(site).liveness(body.hash(), described.get().body());
-      if (liveness == Liveness.NAMED || (liveness.deservesRepair() && listed.isReadable())) {
-        Spread spread = peers.find(body, devices);
-        proofs += isSuspect(spread) ? 1 : 0;
-        if (!spread.isReadable() && unreadable++ < LOGGED) {
-          LOG.warn(
-              "{} cannot be read: body {} needs {} fragments, and the devices that answer have {}",
-              PercentCoding.encodePath(described.get().owner().toString()),
-              body.id(),
-              homes.scheme().data(),
-              spread.left());
-        }
-        add(spread, 1);
-      }
+      return spread;
     }
 
     private void add(Spread spread, long count) {
-      if (counts) {
+      if (counts && spread.left() > 0) {
         bodies.merge(spread.left(), count, Long::sum);
       }
       if (spread.canFill(own)) {

@@ -24,7 +24,11 @@ class FragmentRepairTest {
 
   /// Node i is primary i of all partitions; two more are handoffs.
   private void start(Scheme scheme) {
-    cluster = new SimCluster(scheme, scheme.fragments() + 2, 1);
+    start(scheme, scheme.fragments() + 2);
+  }
+
+  private void start(Scheme scheme, int machines) {
+    cluster = new SimCluster(scheme, machines, 1);
     ring(IntStream.range(0, scheme.fragments()).toArray());
     cluster.nodes.forEach(node -> node.loops.remove("sweep"));
     cluster.run(1);
@@ -310,6 +314,68 @@ class FragmentRepairTest {
     cluster.requests = 0;
     cluster.run(10 * INTERVAL);
     assertThat(cluster.requests).isEqualTo(3 * 2);
+  }
+
+  @Test
+  void uploadsUnderWayDoNotMakeEachPassAskAllDevices() throws Exception {
+    start(new Scheme(2, 1), 100);
+    upload("under way", 5, 1, 2);
+
+    assertThat(requestsOfNext("pass-fragments-1")).isBetween(1L, 20L);
+  }
+
+  @Test
+  void aHintDoesNotAskAllDevicesAfterARestart() throws Exception {
+    start(new Scheme(2, 1), 100);
+    store(1, 0);
+    node(0).start();
+    node(0).fragments.hintMissed(SimCluster.POLICY, List.of(bodies.getFirst().inRow(0)));
+
+    assertThat(requestsOfNext("hints")).isLessThan(20);
+    assertThat(rebuilt()).isOne();
+  }
+
+  @Test
+  void aBodyThatSeemsUnreadableIsSoughtOnAllDevices() throws Exception {
+    start(new Scheme(2, 1), 100);
+    commit(upload("far", 5, 0, 1)).write(1, node(50).fragments);
+
+    requestsOfNext("pass-fragments-1");
+    requestsOfNext("pass-fragments-1");
+
+    assertThat(rebuilt()).isOne();
+  }
+
+  @Test
+  void deletedBodiesOnADeviceThatIsBackDoNotDelayItsRepair() throws Exception {
+    start(new Scheme(2, 1));
+    for (int i = 0; i < 400; i++) {
+      upload("deleted" + i, 1, 1, 2);
+    }
+    store(1, 0);
+
+    assertThat(requestsOfNext("pass-fragments-1")).isLessThan(50);
+    assertThat(cluster.counted()).isEqualTo(Map.of(2, 1L));
+    assertThat(rebuilt()).isOne();
+  }
+
+  @Test
+  void aFullPrimaryIsNotAskedAboutEachFragmentInEachPass() throws Exception {
+    start(new Scheme(2, 1));
+    store(400);
+    ring(3, 1, 2);
+    node(3).fragments.full = true;
+
+    assertThat(requestsOfNext("pass-fragments-1")).isLessThan(100);
+    assertThat(node(0).status().left()).isEqualTo(400);
+  }
+
+  /// Of a loop of node 0, after an interval.
+  private long requestsOfNext(String loop) {
+    cluster.clock.advance(SimCluster.INTERVAL);
+    cluster.requests = 0;
+    node(0).loops.get(loop).run();
+    return cluster.requests;
   }
 
   @Test
