@@ -14,6 +14,7 @@ import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.BackendHeaders;
@@ -127,6 +128,11 @@ public final class FragmentDevices {
   public HttpClient.Call get(BackendNode node, FragmentName name, ByteRange range) {
     return noted(
         node, client.gets().send(node, request(node, to -> to.get(name, range)), range.length()));
+  }
+
+  /// The CRC-32C of each block of a response to [#get]; none if the device has not sent them.
+  public static int[] blockSums(Response fragment) {
+    return VerifiedBody.sumsOf(fragment);
   }
 
   /// Sends the head of an upload.

@@ -56,6 +56,19 @@ final class VerifiedBody implements Body {
     }
   }
 
+  /// The checksums that the blocks of a response match, whoever verifies them; none if unknown.
+  static int[] sumsOf(Response response) {
+    if (response.body() instanceof VerifiedBody body) {
+      return body.sums.clone();
+    }
+    String header = response.headers().get(BackendHeaders.VERIFIED_SUMS);
+    try {
+      return header == null ? new int[0] : BlockSums.decode(header, response.body().length());
+    } catch (IllegalArgumentException malformed) {
+      return new int[0];
+    }
+  }
+
   @Override
   public long length() {
     return source.length();

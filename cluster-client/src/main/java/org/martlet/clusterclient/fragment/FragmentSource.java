@@ -3,11 +3,13 @@ package org.martlet.clusterclient.fragment;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.FragmentDevices;
 import org.martlet.clusterclient.backend.Listening;
 import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.common.erasure.Stripes.Span;
@@ -18,6 +20,7 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
+import org.martlet.common.protocol.BlockSums;
 
 /// A range of one fragment on its way from one device. Offsets are those in the fragment.
 ///
@@ -31,6 +34,7 @@ final class FragmentSource {
   private final HttpClient.Call call;
   private final Deque<Chunk> chunks = new ArrayDeque<>(4);
   private @Nullable Body body;
+  private int[] sums = {};
 
   /// Where the first chunk begins, and where the last one ends.
   private long kept;
@@ -62,6 +66,7 @@ final class FragmentSource {
     if (response != null && !isClosed && isAsAsked(response)) {
       body = response.body();
       body.allowLongChunks();
+      sums = FragmentDevices.blockSums(response);
       return;
     }
     if (response != null) {
@@ -177,16 +182,24 @@ final class FragmentSource {
   }
 
   /// Passes on bytes that have arrived, without a copy.
-  void slice(long offset, int length, Consumer<Chunk> taker) {
+  void slice(long offset, int length, Consumer<ReadChunk> taker) {
     long start = kept;
     for (Chunk chunk : chunks) {
       long from = Math.max(offset, start);
       long to = Math.min(offset + length, start + chunk.size());
       if (from < to) {
-        taker.accept(chunk.slice((int) (from - start), (int) (to - from)));
+        Chunk part = chunk.slice((int) (from - start), (int) (to - from));
+        taker.accept(new ReadChunk(part, sumOf(from - span.from(), part.size())));
       }
       start += chunk.size();
     }
+  }
+
+  /// @param at in the response
+  private OptionalInt sumOf(long at, int length) {
+    return sums.length > 0 && length == BlockSums.BLOCK_BYTES && at % length == 0
+        ? OptionalInt.of(sums[(int) (at / length)])
+        : OptionalInt.empty();
   }
 
   /// Frees the chunks up to the end of a window.

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.SerialEvents;
@@ -43,9 +42,9 @@ public final class FragmentsBody implements Body {
   private final StripeGatherer gatherer;
   private final Hold hold;
   private final Semaphore streams;
-  private final @Nullable CRC32C crc;
+  private final boolean isWhole;
   private final SerialEvents events = new SerialEvents();
-  private final Queue<Chunk> ready = new ArrayDeque<>();
+  private final Queue<ReadChunk> ready = new ArrayDeque<>();
 
   /// Completes the consumer's future. It runs after the events, so that the consumer's next call
   /// finds none running, and gets its chunk at once.
@@ -53,6 +52,9 @@ public final class FragmentsBody implements Body {
 
   /// The next byte for the consumer.
   private long position;
+
+  /// Of the bytes before it, if the whole body is read.
+  private long crc;
   private long reach = LONGEST_REACH;
   private @Nullable ReadPlan plan;
   private @Nullable Demand demand;
@@ -76,7 +78,7 @@ public final class FragmentsBody implements Body {
     this.read = read;
     this.range = range;
     this.position = range.start();
-    this.crc = range.length() == read.body().size() ? new CRC32C() : null;
+    this.isWhole = range.length() == read.body().size();
     this.hold = new Hold(read);
     this.gatherer = new StripeGatherer(read, this::event);
   }
@@ -215,13 +217,14 @@ public final class FragmentsBody implements Body {
   }
 
   private Chunk take() {
-    Chunk chunk = ready.remove();
+    ReadChunk next = ready.remove();
+    Chunk chunk = next.chunk();
     position += chunk.size();
-    if (crc != null) {
-      crc.update(chunk.bytes());
+    if (isWhole) {
+      crc = next.crcAfter(crc);
     }
     if (position == range.end()) {
-      if (crc != null && (int) crc.getValue() != read.body().crc32c()) {
+      if (isWhole && (int) crc != read.body().crc32c()) {
         LOG.error("{} has a wrong CRC-32C: body {}", read.owner(), read.body().id());
         fail(new HttpFault(HttpFault.Kind.PROTOCOL, "the body has a wrong checksum"));
       } else {
@@ -284,7 +287,7 @@ public final class FragmentsBody implements Body {
   private void release() {
     plan = null;
     cancelAlarm();
-    ready.forEach(Chunk::release);
+    ready.forEach(ReadChunk::release);
     ready.clear();
     endRequests();
   }

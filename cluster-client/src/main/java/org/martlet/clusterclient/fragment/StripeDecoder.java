@@ -39,7 +39,7 @@ final class StripeDecoder {
       List<Piece> pieces,
       Span window,
       NavigableMap<Integer, FragmentSource> units,
-      Consumer<Chunk> taker) {
+      Consumer<ReadChunk> taker) {
     IntFunction<@Nullable FragmentSource> holder =
         index -> units.get(scheme.isCopies() ? units.firstKey() : Integer.valueOf(index));
     int[] wanted = new int[pieces.size()];
@@ -59,8 +59,8 @@ final class StripeDecoder {
       if (source != null) {
         source.slice(piece.fragmentOffset(), piece.length(), taker);
       } else {
-        taker.accept(
-            decoded.slice((int) (start + piece.fragmentOffset() - window.from()), piece.length()));
+        int offset = (int) (start + piece.fragmentOffset() - window.from());
+        taker.accept(new ReadChunk(decoded.slice(offset, piece.length())));
         start += window.length();
       }
     }

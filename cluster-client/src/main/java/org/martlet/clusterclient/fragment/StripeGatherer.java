@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import org.martlet.clusterclient.fragment.SourceChoice.Prospect;
 import org.martlet.clusterclient.fragment.SourceChoice.Way;
 import org.martlet.common.erasure.Stripes.Span;
-import org.martlet.common.http.Chunk;
 
 /// Gets one stripe after the other from the devices, and replaces those that fail or are late.
 ///
@@ -47,7 +46,7 @@ final class StripeGatherer {
 
   /// Passes on the plan's present stripe if it is there, and otherwise asks for it. It is there
   /// only when enough devices have also answered for the rest of the plan.
-  Progress gather(ReadPlan plan, Consumer<Chunk> taker) {
+  Progress gather(ReadPlan plan, Consumer<ReadChunk> taker) {
     Span window = plan.window();
     NavigableMap<Integer, FragmentSource> units = pull(window);
     BitSet needed = plan.needed();

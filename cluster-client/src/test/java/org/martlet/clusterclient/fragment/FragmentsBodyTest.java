@@ -2,6 +2,7 @@ package org.martlet.clusterclient.fragment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Bytes;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -90,6 +91,17 @@ class FragmentsBodyTest {
         () -> {
           devices.get(0).fault = Fault.DOWN;
           devices.get(4).fragments.get(4)[9] ^= 1;
+          assertThat(devices.read(body).length).isLessThan(BYTES.length);
+          assertThat(devices.counts.of(Event.READ_FAILED)).isOne();
+        });
+  }
+
+  @Test
+  void goodBlocksInTheWrongOrderDoNotEndTheBody() throws Exception {
+    devices.run(
+        () -> {
+          byte[] first = devices.get(0).fragments.get(0);
+          Bytes.rotate(first, Scheme.UNIT, 0, 2 * Scheme.UNIT);
           assertThat(devices.read(body).length).isLessThan(BYTES.length);
           assertThat(devices.counts.of(Event.READ_FAILED)).isOne();
         });

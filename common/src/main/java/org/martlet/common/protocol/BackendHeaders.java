@@ -69,6 +69,9 @@ public final class BackendHeaders {
   /// In the response to such a GET, if the device leaves that to it: see [BlockSums].
   public static final String BLOCK_SUMS = "X-Backend-Block-Checksums";
 
+  /// The same checksums with a fragment that its device verifies itself.
+  public static final String VERIFIED_SUMS = "X-Backend-Verified-Checksums";
+
   /// [S3Rows#TYPE]: a container is listed in that form.
   public static final String ROW_FORM = "X-Backend-Row-Form";
 

@@ -63,7 +63,7 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
     return new Response(
         isWhole ? 200 : 206,
         headers,
-        bodies.of(call.server(), call.device(), read, BodyLayout.of(range), headers));
+        bodies.withChecksums(call.server(), call.device(), read, BodyLayout.of(range), headers));
   }
 
   Response look(FragmentCall call) throws StoreFault {

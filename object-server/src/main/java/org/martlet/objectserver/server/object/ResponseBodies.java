@@ -44,6 +44,19 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
         object, layout, device.lane(), buffers, chunkBytes, unverified.map(this::throughPipes));
   }
 
+  /// The same for a reader that wants the checksums also if the device verifies the blocks.
+  public Body withChecksums(
+      ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
+      throws StoreFault {
+    if (!server.takesPipes()) {
+      unverified(object, layout)
+          .ifPresent(
+              blocks ->
+                  headers.set(BackendHeaders.VERIFIED_SUMS, BlockSums.encode(blocks.checksums())));
+    }
+    return of(server, device, object, layout, headers);
+  }
+
   private StoredBody.Shortcut throughPipes(OpenObject.Unverified blocks) {
     return (position, left) ->
         pipes
