@@ -170,8 +170,12 @@ public final class ProcessLog implements AutoCloseable {
         Thread.ofPlatform().daemon().name("log").factory());
   }
 
+  /// While one thread starts SLF4J, it holds this lock, and all others would get a substitute.
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   private static LoggerContext context() {
-    return (LoggerContext) LoggerFactory.getILoggerFactory();
+    synchronized (LoggerFactory.class) {
+      return (LoggerContext) LoggerFactory.getILoggerFactory();
+    }
   }
 
   private static Encoder<ILoggingEvent> encoder(LoggerContext context, LogConfig.Format format) {
