@@ -42,9 +42,9 @@ public record ErasureWish(
   /// @throws IllegalArgumentException if the cluster cannot have it
   public Layout in(Layout layout, StoragePolicies ofFile) {
     Optional<AddedPolicy> known = layout.policies().stream().filter(this::means).findFirst();
-    known.ifPresent(this::checkSame);
+    known.ifPresentOrElse(this::checkSame, () -> checkNoTwin(ofFile));
     AddedPolicy policy = known.orElseGet(() -> newPolicy(layout, ofFile));
-    int replicas = recordReplicas.orElseGet(() -> usualReplicas(layout));
+    int replicas = recordReplicas.orElseGet(() -> usualReplicas(layout, policy));
     SchemeFit.checkRecords(scheme, replicas);
 
     List<AddedPolicy> policies = new ArrayList<>(layout.policies());
@@ -77,6 +77,17 @@ public record ErasureWish(
     }
   }
 
+  /// A policy cannot be removed, so nobody should get a second one by mistake.
+  private void checkNoTwin(StoragePolicies ofFile) {
+    for (StoragePolicy policy : ofFile.all()) {
+      if (name.isEmpty() && policy.erasure().equals(Optional.of(scheme))) {
+        throw new IllegalArgumentException(
+            "the policy %s of cluster.toml has erasure coding %s already: change it there. For more replicas, use --replicas instead; for a second policy, add --policy-name"
+                .formatted(policy.name(), scheme));
+      }
+    }
+  }
+
   private AddedPolicy newPolicy(Layout layout, StoragePolicies ofFile) {
     int index = 1;
     while (ofFile.find(index).isPresent()
@@ -100,14 +111,19 @@ public record ErasureWish(
         false);
   }
 
-  private int usualReplicas(Layout layout) {
+  /// Of a policy that exists, no more than were chosen for it.
+  private int usualReplicas(Layout layout, AddedPolicy policy) {
     long zones =
         layout.members().stream()
             .filter(one -> one.presence() == Presence.STAYING)
             .map(Member::zone)
             .distinct()
             .count();
-    return SchemeFit.usualReplicas(scheme, zones);
+    int usual = SchemeFit.usualReplicas(scheme, zones);
+    return layout
+        .ring(policy.recordRing())
+        .map(ring -> Math.clamp((long) ring.wantedReplicas(), scheme.parity() + 1, usual))
+        .orElse(usual);
   }
 
   private LayoutRing raised(LayoutRing ring, AddedPolicy policy, int replicas) {

@@ -13,7 +13,7 @@ import org.martlet.common.ring.RingDevice;
 /// What the steps of a change copy, if all partitions of a ring are equally large.
 ///
 /// @param bytes all that is copied
-/// @param busiest the sum, over the steps, of what the machine sends that sends most
+/// @param busiest the sum, over the steps, of what the busiest machine sends or rebuilds
 /// @param lost the greatest share of a ring's partitions that had all replicas on lost disks
 public record Forecast(long bytes, long busiest, double lost) {
   /// @param data by ring, the bytes of one replica of everything
@@ -26,7 +26,11 @@ public record Forecast(long bytes, long busiest, double lost) {
       for (LayoutRing ring : before.rings()) {
         Ring next = after.ring(ring.name()).orElseThrow().ring();
         double each = (double) data.getOrDefault(ring.name(), 0L) / next.partitionCount();
-        send(ring.ring(), next, lostIn(before, ring), each, sent);
+        if (ring.scheme().isPresent()) {
+          moveFragments(ring.ring(), next, lostIn(before, ring), each, sent);
+        } else {
+          send(ring.ring(), next, lostIn(before, ring), each, sent);
+        }
       }
       bytes += sent.values().stream().mapToDouble(Double::doubleValue).sum();
       busiest += sent.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
@@ -61,6 +65,22 @@ public record Forecast(long bytes, long busiest, double lost) {
       List<RingDevice> senders = leaving.isEmpty() ? living : leaving;
       senders.forEach(
           one -> sent.merge(one.address(), copies * each / senders.size(), Double::sum));
+    }
+  }
+
+  /// A fragment belongs to its row. The old device of the row hands it over; if that is lost, the
+  /// new one rebuilds it, within the budget of its own machine.
+  private static void moveFragments(
+      Ring before, Ring after, Set<DeviceId> lost, double each, Map<String, Double> work) {
+    for (int part = 0; part < before.partitionCount(); part++) {
+      List<RingDevice> had = before.primaries(new PartitionId(part));
+      List<RingDevice> has = after.primaries(new PartitionId(part));
+      for (int row = 0; row < had.size(); row++) {
+        RingDevice old = had.get(row);
+        if (!old.id().equals(has.get(row).id())) {
+          work.merge((lost.contains(old.id()) ? has.get(row) : old).address(), each, Double::sum);
+        }
+      }
     }
   }
 

@@ -4,12 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.RingDevice;
 
 /// Whether machines and disks fit an erasure coding scheme k+m: each fragment of a body has a disk
 /// of its own, and no machine has more than m of them. A lone machine is judged only by its disks.
+/// Servers at one address are one machine, as they are for uploads.
 public final class SchemeFit {
   private SchemeFit() {}
 
@@ -48,7 +50,14 @@ public final class SchemeFit {
   /// How many disks each machine that takes part in a ring shall have there.
   static List<Integer> disks(Layout layout, LayoutRing ring) {
     return layout.members().stream()
-        .map(one -> (int) one.disks().stream().filter(disk -> ring.weightOf(one, disk) > 0).count())
+        .collect(
+            Collectors.toMap(
+                Member::address,
+                one ->
+                    (int) one.disks().stream().filter(disk -> ring.weightOf(one, disk) > 0).count(),
+                Integer::sum))
+        .values()
+        .stream()
         .filter(count -> count > 0)
         .toList();
   }
@@ -122,7 +131,7 @@ public final class SchemeFit {
     for (int part = 0; part < ring.ring().partitionCount(); part++) {
       Map<String, Integer> held = new HashMap<>();
       for (RingDevice device : ring.ring().primaries(new PartitionId(part))) {
-        most = Math.max(most, held.merge(device.address(), 1, Integer::sum));
+        most = Math.max(most, held.merge(device.ip(), 1, Integer::sum));
       }
     }
     return most;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.StoragePolicy;
 
 class ErasureStepsTest {
   private static final StoragePolicies OF_FILE = StoragePolicies.single(Consistency.STRONG);
@@ -176,5 +177,48 @@ class ErasureStepsTest {
     Layout three = two.with(equal(3, 2));
     Steps.check(three, NOW);
     assertThat(Outage.ofMachine(applied(three))).isEqualTo(new Outage(0, 0));
+  }
+
+  @Test
+  void serversAtOneAddressAreOneMachineAsTheyAreForUploads() {
+    Member beside =
+        Member.of(
+            "10.0.0.2", new Ports(6300, 6301, 6302), Optional.empty(), "", equal(2, 2).disks());
+
+    assertThatThrownBy(() -> wish("4+2").in(joined("2 2").with(beside), OF_FILE))
+        .hasMessageContaining("these 2 machines take only 4");
+    assertThatThrownBy(() -> Steps.check(CODED.with(beside), NOW))
+        .hasMessageContaining("would not survive the loss of one machine");
+  }
+
+  @Test
+  void aRepeatedWishKeepsTheReplicasThatTheOperatorChose() {
+    Layout four = applied(wish("6+3", null, 4, false).in(THREE, OF_FILE));
+
+    assertThat(Pending.of(wish("6+3").in(four, OF_FILE)).lines()).isEmpty();
+  }
+
+  @Test
+  void aSchemeOfTheFileGetsASecondPolicyOnlyByName() {
+    var ofFile =
+        new StoragePolicies(
+            List.of(
+                OF_FILE.byDefault(),
+                new StoragePolicy(1, "ec", false, false).withErasure(FOUR_TWO)));
+
+    assertThatThrownBy(() -> wish("4+2").in(THREE, ofFile))
+        .hasMessageContaining("the policy ec of cluster.toml");
+    assertThat(wish("4+2", "more", null, false).in(THREE, ofFile).policies()).hasSize(1);
+  }
+
+  @Test
+  void theSuccessorOfADeadMachineRebuildsWithinItsOwnBudget() {
+    Layout replaced =
+        applied(wish("4+2").in(applied(joined("1 1 1 1 1 1")), OF_FILE))
+            .changing(at(1), one -> one.with(Presence.LOST))
+            .with(equal(7, 1));
+
+    assertThat(Forecast.of(replaced, Steps.all(replaced, NOW), Map.of("fragments-1", TERABYTE)))
+        .isEqualTo(new Forecast(TERABYTE, TERABYTE, 0));
   }
 }
