@@ -20,7 +20,7 @@ record Assumptions(
   ///
   /// @param budget `bytes_per_second` of each machine
   /// @param requests `requests_per_second` of each machine
-  /// @param disk the bytes that one writes
+  /// @param disk the bytes that one reads or writes
   /// @param network the bytes that a machine receives
   record Rates(long budget, int requests, long disk, long network) {}
 

@@ -87,8 +87,7 @@ record Estimate(Hardware hardware, Assumptions assumed, Scheme scheme, int repli
     double share = (double) kept.fragments() / hardware.devices();
     double items = usable() / assumed.objectSize() * share;
     double partitions = Math.max(1, hardware.partitions() * share);
-    // If all machines have equally many devices of each partition, the data stays on its machine.
-    int takers = kept.fragments() % hardware.machines() == 0 ? 1 : hardware.machines();
+    int takers = takers(kept);
     double disks =
         assumed.spreads() ? Math.clamp(takers * hardware.disks() - 1.0, 1, partitions) : 1;
     double receivers = Math.min(takers, disks);
@@ -99,12 +98,27 @@ record Estimate(Hardware hardware, Assumptions assumed, Scheme scheme, int repli
         Doubles.min(
             disks * rates.disk(),
             budgets * rates.budget(),
-            receivers * rates.network() / kept.data());
+            Math.max(1.0, hardware.devices() - 1) * rates.disk() / kept.data(),
+            hardware.machines() == 1
+                ? Double.POSITIVE_INFINITY
+                : receivers * rates.network() / kept.data());
     double itemsPerSecond =
         Math.min(
             Math.min(disks, budgets) * Assumptions.ITEMS_PER_SECOND,
             budgets * rates.requests() / (kept.isCopies() ? 1 : kept.data() + OTHER_REQUESTS));
     return Math.max(items * itemBytes / bytesPerSecond, items / itemsPerSecond);
+  }
+
+  /// The machines that get the data of a removed disk. If all have equally many devices of each
+  /// partition, it stays on its machine.
+  private int takers(Scheme kept) {
+    return kept.fragments() % hardware.machines() == 0 ? 1 : hardware.machines();
+  }
+
+  /// Whether the data of a removed disk is too much for the disks that get it.
+  boolean overflows() {
+    int disks = takers(bodies()) * hardware.disks();
+    return assumed.spreads() && assumed.fill() * disks > disks - 1;
   }
 
   double yearlyLossOfBodies() {

@@ -141,7 +141,7 @@ public final class PlanCommand implements Runnable {
   @Option(
       names = "--disk-rate",
       paramLabel = "SIZE",
-      description = "What a disk writes in a second" + DEFAULT)
+      description = "What a disk reads or writes in a second" + DEFAULT)
   private String diskRate = "150MiB";
 
   @Option(names = "--json", description = "Print JSON.")

@@ -55,6 +55,13 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
                 notes.add(
                     one.name()
                         + " does not code objects of this size: they stay with their records."));
+    estimates.stream()
+        .filter(Estimate::overflows)
+        .forEach(
+            one ->
+                notes.add(
+                    "With %s, the disks that take over from a removed one have no room for its data, so the repair never ends. Lower --fill, or leave out --spread."
+                        .formatted(one.name())));
     if (estimates.stream().anyMatch(one -> one.repairSeconds() > SLOW_SECONDS)) {
       notes.add(
           "A repair takes more than a week. Try higher rates, such as --bytes-per-second"

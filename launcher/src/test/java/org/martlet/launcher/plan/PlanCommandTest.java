@@ -58,6 +58,8 @@ class PlanCommandTest {
     "--erasure 8+3 --bytes-per-second 1GB, repair_seconds, 302800",
     "--erasure 8+3 --spread, repair_seconds, 65550",
     "--erasure 4+2 --spread, repair_seconds, 382800",
+    "--erasure 8+3 --spread --disk-rate 10MB, repair_seconds, 145800",
+    "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 391300",
     "--erasure 8+3 --machines 10, survives/machines, 2",
     "--erasure 4+2, serves/disks, 1",
     "--erasure 4+2 --record-replicas 5, serves/machines, 2",
@@ -151,5 +153,13 @@ class PlanCommandTest {
     assertThatThrownBy(() -> run(arguments))
         .isInstanceOf(UserMistake.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void aRepairForWhichTheOtherDisksHaveNoRoomIsTold() {
+    assertThat(run("--erasure 4+2 --machines 3 --disks 3 --spread")).contains("no room");
+    assertThat(run("--erasure 4+2 --machines 3 --disks 3 --spread --fill 60"))
+        .doesNotContain("no room");
+    assertThat(run("--erasure 4+2 --machines 4 --disks 3 --spread")).doesNotContain("no room");
   }
 }
