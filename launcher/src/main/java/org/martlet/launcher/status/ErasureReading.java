@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.common.erasure.Scheme;
@@ -19,11 +20,13 @@ import org.martlet.common.ring.RingDevice;
 ///
 /// @param records the object ring of every policy
 /// @param online the devices that serve, as `address/device`
+/// @param filling those that may still lack records
 /// @param devices what servers say of each
 /// @param repairs what the repair of each device says of each policy
 record ErasureReading(
     Map<StoragePolicy, Ring> records,
     Set<String> online,
+    List<Filling> filling,
     List<Facts> devices,
     List<Facts> repairs) {
 
@@ -47,8 +50,7 @@ record ErasureReading(
         .filter(left -> bodies.get(left) > 0)
         .findFirst()
         .ifPresent(ofBodies::limit);
-    List<WorstLoss> ofRecords =
-        recordRings(policy).map(ring -> new WorstLoss(ring, this::isOnline)).toList();
+    List<WorstLoss> ofRecords = recordPolicies(policy).map(this::lossOfRecords).toList();
     List<Erasure.Failure> failures =
         new ArrayList<>(failures("disk", WorstLoss::afterDisks, ofBodies, ofRecords, needed));
     failures.addAll(failures("machine", WorstLoss::afterMachines, ofBodies, ofRecords, needed));
@@ -75,11 +77,23 @@ record ErasureReading(
   }
 
   /// With a storage class, a record can be in any policy that has enough replicas.
-  private Stream<Ring> recordRings(StoragePolicy policy) {
+  private Stream<StoragePolicy> recordPolicies(StoragePolicy policy) {
     return records.entrySet().stream()
         .filter(
             other -> other.getKey().index() == policy.index() || !isWeak(other.getValue(), policy))
-        .map(Map.Entry::getValue);
+        .map(Map.Entry::getKey);
+  }
+
+  /// A disk counts once it is filled. If none is, the policy is new, and they have all there is.
+  private WorstLoss lossOfRecords(StoragePolicy policy) {
+    Ring ring = Objects.requireNonNull(records.get(policy));
+    Set<RingDevice> unfilled =
+        filling.stream()
+            .filter(one -> one.policy() == policy.index())
+            .map(Filling::device)
+            .collect(Collectors.toSet());
+    boolean isNew = unfilled.containsAll(ring.devices());
+    return new WorstLoss(ring, device -> isOnline(device) && (isNew || !unfilled.contains(device)));
   }
 
   private static boolean isWeak(Ring records, StoragePolicy bodies) {

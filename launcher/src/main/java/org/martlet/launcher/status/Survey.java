@@ -376,6 +376,7 @@ final class Survey {
                 .filter(CopiesOnline::serves)
                 .map(device -> device.node() + "/" + device.device())
                 .collect(Collectors.toSet()),
+            Filling.of(this),
             processes.keySet().stream()
                 .flatMap(server -> reply(server, DEVICES).list("devices").stream())
                 .toList(),

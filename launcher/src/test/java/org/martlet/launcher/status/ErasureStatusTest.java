@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.cluster.HealthConfig;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +28,7 @@ final class ErasureStatusTest {
       new HashMap<>(Map.of(EC, CopiesOnlineTest.ring(new int[][] {{0, 1}, {2, 3}, {4, 5}}, PAIRS)));
   private Ring fragments = CopiesOnlineTest.ring(SIX, PAIRS);
   private Set<String> offline = Set.of();
+  private List<RingDevice> filling = List.of();
   private Clues clues = Samples.NO_CLUES;
 
   private List<ClusterStatus.Device> devices() {
@@ -48,6 +50,7 @@ final class ErasureStatusTest {
                 .filter(CopiesOnline::serves)
                 .map(one -> one.node() + "/" + one.device())
                 .collect(Collectors.toSet()),
+            filling.stream().map(device -> new Filling(device, EC.index(), 0, 0)).toList(),
             List.of(),
             Stream.of(repairs)
                 .map(json -> Facts.of(JsonMapper.shared().readTree(json.replace('\'', '"'))))
@@ -180,5 +183,17 @@ final class ErasureStatusTest {
     assertThat(
             List.of(found.objects(), found.storedBytes(), found.codedBytes(), found.usableBytes()))
         .containsExactly(2L, 410L, 400L, 4000L);
+  }
+
+  @Test
+  void aNewDiskCountsForRecordsOnlyWhenItVotes() {
+    filling = List.of(records.get(EC).devices().getFirst());
+    assertThat(costs(read()))
+        .startsWith(
+            "1 disk: readable, 1 fragment to spare; 1 replica, no majority",
+            "2 disk: readable, no fragment to spare; lost");
+
+    filling = records.get(EC).devices();
+    assertThat(costs(read()).getFirst()).as("a new policy").endsWith("2 replicas, a majority");
   }
 }
