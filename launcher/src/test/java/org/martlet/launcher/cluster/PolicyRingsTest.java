@@ -84,24 +84,25 @@ class PolicyRingsTest {
     Cluster cluster = load("erasure = '2+2'");
     RingHolder bodies = cluster.view(InstantSource.system()).rings().bodies(1).orElseThrow();
     for (Ring wrong : List.of(ring(2, 0, 1, 2), ring(2, 0, 1, 2, 3, 4), ring(2, 0, 0, 2, 3))) {
-      assertThatThrownBy(() -> push(cluster, wrong)).hasMessageContaining("exactly 4 replicas");
+      assertThatThrownBy(() -> push(cluster, "fragments-1", wrong))
+          .hasMessageContaining("exactly 4 replicas");
       RingFile.write(file("fragments-1"), wrong);
       cluster.checkRings();
       assertThat(bodies.current().version()).isEqualTo(1);
     }
 
-    push(cluster, ring(2, 1, 0, 2, 3));
+    push(cluster, "fragments-1", ring(2, 1, 0, 2, 3));
     assertThat(bodies.previous()).as("other rows are another placement").hasSize(1);
   }
 
-  private void push(Cluster cluster, Ring ring) throws Exception {
-    byte[] content = RingFile.content(file("fragments-1"), ring);
+  private void push(Cluster cluster, String name, Ring ring) throws Exception {
+    byte[] content = RingFile.content(file(name), ring);
     cluster
         .inbox()
         .take(
-            "fragments-1",
+            name,
             content,
-            cluster.ringSeal().write(RingSeal.Sealed.of("fragments-1", ring.version(), content)));
+            cluster.ringSeal().write(RingSeal.Sealed.of(name, ring.version(), content)));
   }
 
   @Test
@@ -116,5 +117,21 @@ class PolicyRingsTest {
     assertThatThrownBy(() -> load("deprecated = true")).hasMessageContaining("is replicated now");
     assertThatThrownBy(() -> load("")).hasMessageContaining("is missing now");
     assertThat(load("erasure = '2+2'\ndeprecated = true").schemeOf("fragments-1")).isPresent();
+  }
+
+  @Test
+  void aRingWithTooFewReplicasOfRecordsIsNeitherTakenNorLoaded() throws Exception {
+    Cluster cluster = load("erasure = '2+2'");
+    RingHolder records = cluster.objectRing(cluster.policies().find(1).orElseThrow());
+
+    for (Ring weak : List.of(ring(2, 0, 1), ring(2, 0, 1, 1))) {
+      assertThatThrownBy(() -> push(cluster, "object-1", weak))
+          .hasMessageContaining("at least 3 replicas");
+      RingFile.write(file("object-1"), weak);
+      cluster.checkRings();
+      assertThat(records.current().version()).isEqualTo(1);
+      assertThatThrownBy(() -> load("erasure = '2+2'"))
+          .hasMessageContainingAll("object-1.ring.gz", "at least 3 replicas");
+    }
   }
 }
