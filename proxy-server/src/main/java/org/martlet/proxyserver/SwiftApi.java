@@ -35,6 +35,7 @@ import org.martlet.proxyserver.swift.large.ManifestUpload;
 import org.martlet.proxyserver.swift.rules.DomainRemap;
 import org.martlet.proxyserver.swift.rules.ListEndpoints;
 import org.martlet.proxyserver.swift.rules.OpenExpired;
+import org.martlet.proxyserver.swift.rules.StorageClassHeader;
 import org.martlet.proxyserver.swift.web.StaticWeb;
 
 /// Puts the parts of Swift's API together. Each feature is a line in [#filters] or a layer in
@@ -65,6 +66,7 @@ final class SwiftApi {
         new DomainRemap(rules.domainRemap()),
         reloadable.rules().names(),
         new OpenExpired(api.allowOpenExpired()),
+        new StorageClassHeader(cluster.policies()),
         new ListEndpoints(rules.endpoints(), storage::placeAny, cache),
         new QuotedEtags(cache, api.quotedEtags(), process.clock()),
         new InfoPage(

@@ -16,7 +16,6 @@ import org.martlet.proxyserver.s3.acl.Access;
 import org.martlet.proxyserver.s3.acl.AclFields;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.error.ErrorCode;
-import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.settings.OwnershipSetting;
@@ -110,7 +109,7 @@ final class Buckets {
     if (!tags.isEmpty()) {
       settings.addAll(ContainerTags.attributes(tags));
     }
-    Optional<StoragePolicy> policy = policy(request, location);
+    Optional<StoragePolicy> policy = policy(request, location, before);
     Headers attributes = access.map(Access::attributes).orElseGet(Headers::new);
     if (before.exists()) {
       mustMatch(request, before, settings, access);
@@ -136,8 +135,8 @@ final class Buckets {
   }
 
   /// The storage policy that the request names: as in Swift's API, or as at Ceph after a colon in
-  /// the location.
-  private Optional<StoragePolicy> policy(S3Request request, String location) {
+  /// the location. The header alone fails no request, since earlier releases ignored it.
+  private Optional<StoragePolicy> policy(S3Request request, String location, ContainerInfo before) {
     Optional<String> header = Optional.ofNullable(request.headers().get(STORAGE_POLICY));
     if (location.contains(":")) {
       String name = location.substring(location.indexOf(':') + 1);
@@ -152,14 +151,7 @@ final class Buckets {
       }
       return policy;
     }
-    return header.map(
-        name ->
-            containers
-                .offeredPolicy(name)
-                .orElseThrow(
-                    () ->
-                        S3Errors.invalidArgument(
-                            STORAGE_POLICY, name, "New buckets cannot have this storage policy.")));
+    return before.exists() ? Optional.empty() : header.flatMap(containers::offeredPolicy);
   }
 
   private static boolean hasAcl(ContainerInfo bucket) {
