@@ -24,6 +24,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.ObjectHead;
@@ -105,8 +106,9 @@ final class ObjectMove {
   }
 
   /// The content type comes with the copy, and must win against that of the removal, which is
-  /// empty.
+  /// empty. The rank goes, because the copy may count its forms from the start.
   private static ListingRow row(ListingRow row, Timestamp data, int policy) {
+    ListedForm form = ListedForm.parse(row.etag());
     Timestamp typed = row.contentTypeClock();
     return new ListingRow(
         row.name(),
@@ -115,7 +117,7 @@ final class ObjectMove {
         row.metadata(),
         row.deleted(),
         row.size(),
-        row.etag(),
+        new ListedForm(form.etag(), form.storageClass(), "").field(),
         row.contentType(),
         policy,
         row.version());
@@ -323,7 +325,7 @@ final class ObjectMove {
   }
 
   /// Fragments belong to the record in the wrong policy, and go with it. So the copy gets the
-  // bytes.
+  /// bytes.
   private Body bytes(Response read, Route route) throws ReplicaFault {
     try {
       Optional<CodedBody> body = CodedBody.in(read.headers());

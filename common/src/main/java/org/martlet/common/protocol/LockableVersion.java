@@ -20,6 +20,11 @@ public final class LockableVersion {
     return Integer.toUnsignedLong(number) << KIND_BITS | (isLockable ? LOCKABLE : USUAL);
   }
 
+  /// Whether two clocks differ at most by the small offsets that the reconciler adds.
+  public static boolean isSameWrite(Timestamp a, Timestamp b) {
+    return a.ticks() == b.ticks() && a.offset() >>> KIND_BITS == b.offset() >>> KIND_BITS;
+  }
+
   /// Whether the version of that timestamp can be locked.
   public static boolean is(Timestamp moment) {
     return (moment.offset() & ((1L << KIND_BITS) - 1)) == LOCKABLE;

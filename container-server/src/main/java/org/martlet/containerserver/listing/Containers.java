@@ -222,7 +222,7 @@ public final class Containers {
             id, ListingInfo.created(id.path(), at, update.createWithPolicy().getAsInt()));
       }
       for (ListingRow row : update.rows()) {
-        transaction.merge(id, RowType.OBJECTS, MultipartRows.withParts(row));
+        transaction.mergeReported(id, MultipartRows.withParts(row));
       }
       return true;
     }

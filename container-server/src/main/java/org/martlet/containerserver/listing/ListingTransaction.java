@@ -32,6 +32,7 @@ import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.MisplacedMark;
+import org.martlet.containerserver.listing.row.ReconciledRows;
 import org.martlet.containerserver.listing.row.RowPlace;
 import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.Totals;
@@ -219,6 +220,15 @@ public final class ListingTransaction {
     listing.changed = true;
     changedRows++;
     return true;
+  }
+
+  /// Merges a row that does not come from another replica of the container.
+  void mergeReported(ListingId id, ListingRow reported) throws KeyValueFault {
+    @Nullable ListingRow listed = row(id, RowType.OBJECTS, RowType.OBJECTS.name(reported)).current;
+    merge(
+        id,
+        RowType.OBJECTS,
+        listed == null ? reported : ReconciledRows.levelWith(listed, reported));
   }
 
   /// Makes a container report to its account although it has not changed.

@@ -23,6 +23,7 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowsClock;
 import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.MetadataValue;
+import org.martlet.containerserver.listing.row.ReconciledRows;
 import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.Totals;
 
@@ -176,6 +177,23 @@ class JoinTest {
     return Combinators.combine(
             Arbitraries.longs().between(100, 104), Arbitraries.longs().between(0, 1))
         .as(Timestamp::new);
+  }
+
+  @Test
+  void onlyARewriteOfTheSameWriteAndPolicyTakesTheClockOfAReconciledRow() {
+    ListingRow rewritten = reconciled(3, "ab; form=01", 0);
+    ListingRow listed = reconciled(5, "ab", 0);
+    assertThat(ReconciledRows.levelWith(listed, rewritten).data()).isEqualTo(listed.data());
+    for (ListingRow other :
+        List.of(reconciled(4, "ab", 1), reconciled(4, "", 0), reconciled(1 << 16, "cd", 0))) {
+      assertThat(ReconciledRows.levelWith(other, rewritten)).isEqualTo(rewritten);
+    }
+  }
+
+  /// @param etag empty for a deletion
+  private static ListingRow reconciled(int offset, String etag, int policy) {
+    Timestamp at = new Timestamp(1, offset);
+    return new ListingRow("name", at, at, at, etag.isEmpty(), 0, etag, "a/b", policy);
   }
 
   @Test

@@ -166,11 +166,17 @@ class KeylessNodeIT extends NodeCase {
   }
 
   @Test
-  void theReconcilerMoves() throws Exception {
+  void theReconcilerMovesAndTheRowStillFollowsATransition() throws Exception {
     Place object = store("AUTH_moved", "X-Object-Meta-Color", "blue");
     Place wrong = devices.place(object.path(), 1);
     mustReturn(object, misplace(object, wrong.primaries().getFirst(), wrong));
     Waiting.await("its row", () -> get("/AUTH_moved/c?format=json").contains(MD5));
+
+    set(
+        "AUTH_moved",
+        ListingAttributes.LIFECYCLE,
+        "id=r&on=true&form=single&more=0&to=COLD.from.1");
+    Waiting.await("its class", () -> get("/AUTH_moved/c?format=json").contains("COLD"));
   }
 
   @Test
