@@ -131,7 +131,11 @@ final class SwiftApi {
                     requests),
                 layers.versions()),
             new ObjectRenames(
-                layers.stored(), layers.objects(), services.access(), services.containers()),
+                layers.stored(),
+                layers.objects(),
+                services.access(),
+                services.containers(),
+                layers.classes()),
             constraints),
         constraints,
         new SwiftCors(services.cache(), config.clientApi().cors()));

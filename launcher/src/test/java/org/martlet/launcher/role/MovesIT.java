@@ -35,6 +35,8 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.proxyserver.service.container.CustomerKeyFailure;
+import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.large.Manifest;
 import org.martlet.proxyserver.service.large.ManifestEntry;
 import org.martlet.proxyserver.service.object.Encrypter;
@@ -43,12 +45,24 @@ import org.martlet.proxyserver.service.object.Mover;
 import org.martlet.proxyserver.service.object.Objects.NewObject;
 import org.martlet.proxyserver.service.object.Reading;
 import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.proxyserver.service.seal.CustomerKey;
 import org.martlet.proxyserver.service.seal.Encryption;
 
 /// Bodies move between policies in place, on real devices.
 class MovesIT extends RewriteCase {
   private static final int CODED = 300_001;
   private static final int WITH_RECORD = -1;
+  private static final CustomerKey KEY = new CustomerKey(content(CustomerKey.LENGTH));
+
+  /// @return its ETag
+  private String put(int size, Encryption encryption) throws Exception {
+    NewObject object =
+        new NewObject(Headers.of("Content-Type", "a/b", COLOR, "red"), Optional.empty(), false);
+    return layers
+        .objects()
+        .write(CALLER, path, object.encrypted(encryption), Body.of(content(size)))
+        .etag();
+  }
 
   private Mover.Result transition(String storageClass) throws Exception {
     return layers
@@ -113,6 +127,34 @@ class MovesIT extends RewriteCase {
     assertThat(settle()).isEqualTo(MISSING);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {SHORT, CODED})
+  void anObjectWithSseCMovesWithoutItsKeyAndStillNeedsIt(int size) throws Exception {
+    String etag = put(size, Encryption.customer(KEY));
+    Reading withKey = Reading.content().withCustomerKey(Optional.of(KEY));
+
+    keys.areAway = true;
+    buckets.settings.put(ListingAttributes.BODY_POLICY, "2");
+    assertThat(settle()).isEqualTo(size == CODED ? MOVED : IN_PLACE);
+    assertThat(transition("COLD")).isEqualTo(MOVED);
+    keys.areAway = false;
+
+    assertThat(encrypt()).isEqualTo(Encrypter.Result.ENCRYPTED_BEFORE);
+    Found found = layers.objects().read(CALLER, path, withKey);
+    assertThat(new BlockingBody(found.body()).readAll(size)).isEqualTo(content(size));
+    assertThat(found.head().etag()).isEqualTo(etag);
+    assertThat(found.attributes().get(COLOR)).isEqualTo("red");
+    assertThatThrownBy(() -> shows(size, "red")).isInstanceOf(CustomerKeyFailure.class);
+  }
+
+  @Test
+  void anExpiredObjectMovesAndStaysExpired() throws Exception {
+    put(CODED);
+    layers.objects().updateMetadata(CALLER, path, Headers.of(Attributes.DELETE_AT, "1000000000"));
+    assertThat(transition("COLD")).isEqualTo(MOVED);
+    assertThatThrownBy(() -> shows(CODED, "red")).isInstanceOf(Failure.class);
+  }
+
   @Test
   void withoutEnoughDevicesForFragmentsNothingIsRewritten() throws Exception {
     put(CODED);
@@ -145,20 +187,23 @@ class MovesIT extends RewriteCase {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aManifestShowsItsClassOnlyAfterItsPartsHaveMoved(boolean isEncrypted) throws Exception {
+  @ValueSource(strings = {"clear", "SSE-S3", "SSE-C"})
+  void aManifestShowsItsClassOnlyAfterItsPartsHaveMoved(String mode) throws Exception {
+    Optional<CustomerKey> key = Optional.of(KEY).filter(any -> mode.equals("SSE-C"));
+    Encryption encryption =
+        key.<Encryption>map(Encryption::customer)
+            .orElse(mode.equals("clear") ? Encryption.NONE : Encryption.SERVER_KEY);
     ObjectPath whole = path;
-    ObjectPath part =
-        ObjectPath.object(UploadNames.account("a"), "c~parts-0", "part-" + isEncrypted);
+    ObjectPath part = ObjectPath.object(UploadNames.account("a"), "c~parts-0", "part-" + mode);
     path = part;
-    put(CODED);
+    String etag = put(CODED, encryption);
     path = whole;
     ManifestEntry entry =
         new ManifestEntry.Segment(
             part.container(),
             part.object(),
             CODED,
-            Md5.hex(content(CODED)),
+            etag,
             "a/b",
             0,
             Optional.empty(),
@@ -171,8 +216,7 @@ class MovesIT extends RewriteCase {
             CALLER,
             whole,
             Manifest.of(List.of(entry)),
-            new NewObject(attributes, Optional.empty(), false)
-                .encrypted(isEncrypted ? Encryption.SERVER_KEY : Encryption.NONE));
+            new NewObject(attributes, Optional.empty(), false).encrypted(encryption));
     keys.areAway = true;
     without(2, 3);
     assertThat(transition("COLD")).isEqualTo(DEVICES_AWAY);
@@ -182,7 +226,7 @@ class MovesIT extends RewriteCase {
     assertThat(transition("COLD")).isEqualTo(MOVED);
 
     keys.areAway = false;
-    Found found = layers.objects().read(CALLER, whole, Reading.content());
+    Found found = layers.objects().read(CALLER, whole, Reading.content().withCustomerKey(key));
     assertThat(new BlockingBody(found.body()).readAll(CODED)).isEqualTo(content(CODED));
     assertThat(found.attributes().get(Attributes.STORAGE_CLASS)).isEqualTo("COLD");
     assertThat(bodyPolicy()).isEqualTo(WITH_RECORD);

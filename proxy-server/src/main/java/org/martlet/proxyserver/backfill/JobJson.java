@@ -88,6 +88,7 @@ final class JobJson {
     return new ApiException(
         switch (failure.kind()) {
           case INVALID -> 400;
+          case DENIED -> 403;
           case CONFLICT, OLD_FORMAT -> 409;
           default -> 503;
         },

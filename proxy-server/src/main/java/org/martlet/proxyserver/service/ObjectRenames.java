@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.proxyserver.service.classes.StorageClasses;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Containers;
@@ -47,15 +49,21 @@ public final class ObjectRenames {
   private final Objects objects;
   private final ObjectAccess access;
   private final Containers containers;
+  private final StorageClasses classes;
 
   /// @param stored shows every manifest as it is stored
   /// @param objects with all layers
   public ObjectRenames(
-      Objects stored, Objects objects, ObjectAccess access, Containers containers) {
+      Objects stored,
+      Objects objects,
+      ObjectAccess access,
+      Containers containers,
+      StorageClasses classes) {
     this.stored = stored;
     this.objects = objects;
     this.access = access;
     this.containers = containers;
+    this.classes = classes;
   }
 
   /// Returns if nothing but a quota stands against a rename now. Changes nothing.
@@ -112,6 +120,7 @@ public final class ObjectRenames {
     if (!stays) {
       ObjectAcls.in(attributes).ifPresent(there::mayHave);
       ObjectCopy.mustNotStayClear(source, there);
+      classes.mustAdmitKept(containerOf(to), Attributes.storageClass(attributes));
     }
     if (Audience.of(there, to, attributes).exceeds(Audience.of(here, from, attributes))) {
       throw conflict(

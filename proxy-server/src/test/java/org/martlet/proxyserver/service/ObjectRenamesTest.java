@@ -18,6 +18,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.proxyserver.service.classes.StorageClasses;
 import org.martlet.proxyserver.service.container.AccountLimits;
 import org.martlet.proxyserver.service.container.Accounts;
 import org.martlet.proxyserver.service.container.CachedInfo;
@@ -82,7 +83,9 @@ class ObjectRenamesTest {
     Accounts accounts = new Accounts(servers, cache, clock, policies, true);
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     containers.put(caller, ObjectPath.container("a", "c"), new Headers(), Optional.empty());
-    renames = new ObjectRenames(memory, new Interrupted(), new ObjectAccess(cache), containers);
+    ObjectAccess access = new ObjectAccess(cache);
+    var classes = new StorageClasses(policies, access, (of, to) -> Optional.empty(), () -> true);
+    renames = new ObjectRenames(memory, new Interrupted(), access, containers, classes);
     memory.keep(FROM, "text");
     set(FROM, BackendHeaders.DATA_TIMESTAMP, Timestamp.ofTicks(5));
   }

@@ -72,6 +72,11 @@ public final class StorageClasses {
     return policy.flatMap(StoragePolicy::storageClass);
   }
 
+  /// Returns if an object can bring its class from another bucket into this one.
+  public void mustAdmitKept(ObjectPath bucket, String name) {
+    policies.ofClass(name).ifPresent(policy -> mustTake(bucket, policy));
+  }
+
   /// Returns if lifecycle rules can move objects of this bucket to that class.
   public void mustAdmitTransition(ObjectPath bucket, String name) {
     mustBeFinalized();
