@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.backfill;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UploadNames;
 
@@ -48,9 +49,9 @@ record Walk(Catalog catalog, Job.Order order, Visitor visitor) {
     if (!from.container().isEmpty()) {
       container(from);
     }
-    for (List<String> page = catalog.containers(account, from.container());
+    for (List<String> page = containers(account, from.container());
         !page.isEmpty();
-        page = catalog.containers(account, page.getLast())) {
+        page = containers(account, page.getLast())) {
       for (String container : page) {
         if (covers(ObjectPath.container(account, container))) {
           container(new Progress.Position(account, container, "", ""));
@@ -59,14 +60,23 @@ record Walk(Catalog catalog, Job.Order order, Visitor visitor) {
     }
   }
 
+  /// A job for one bucket does not list its account, which may be huge, or lack the bucket's row.
+  private List<String> containers(String account, String after) throws InterruptedException {
+    return order.bucket().isEmpty() || !account.equals(order.account())
+        ? catalog.containers(account, after)
+        : bucketAndArchive().filter(name -> name.compareTo(after) > 0).sorted().toList();
+  }
+
   private boolean covers(ObjectPath container) {
-    if (order.bucket().isEmpty()) {
-      return true;
-    }
+    return order.bucket().isEmpty()
+        || bucketAndArchive()
+            .map(name -> ObjectPath.container(order.account(), name))
+            .anyMatch(UploadNames.bucketOf(container)::equals);
+  }
+
+  private Stream<String> bucketAndArchive() {
     ObjectPath bucket = ObjectPath.container(order.account(), order.bucket());
-    ObjectPath owner = UploadNames.bucketOf(container);
-    return owner.equals(bucket)
-        || catalog.archive(bucket).filter(name -> name.equals(owner.container())).isPresent();
+    return Stream.concat(Stream.of(order.bucket()), catalog.archive(bucket).stream()).distinct();
   }
 
   private void container(Progress.Position from) throws InterruptedException {

@@ -149,6 +149,14 @@ class BucketMovesTest {
   }
 
   @Test
+  void aBucketMovesWithoutTheListingOfItsAccount() throws Exception {
+    cluster.faults.put("a", new Failure(Failure.Kind.UNAVAILABLE));
+    proxy().begin(BUCKET);
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsOnlyKeys(BODIES);
+  }
+
+  @Test
   void aLargeBucketGivesOthersTheirTurn() throws Exception {
     IntStream.range(0, 5000).forEach(i -> cluster.stored.add("a/b/big-" + i));
     proxy().begin(BUCKET);
