@@ -111,6 +111,12 @@ tests:
         values: '0+240x420'
       - series: 'martlet_service_interval_seconds{job="martlet-storage",instance="s1",service="expirer"}'
         values: '60x400'
+      - series: 'martlet_service_last_pass_timestamp_seconds{job="martlet-storage",instance="s1",service="transitions"}'
+        values: '600x420'
+      - series: 'martlet_service_interval_seconds{job="martlet-storage",instance="s1",service="transitions"}'
+        values: '60x400'
+      - series: 'martlet_service_done_total{job="martlet-storage",instance="s1",service="transitions"}'
+        values: '0+1x420'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 26h30m
