@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.ClusterListings;
 import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.clusterclient.backend.Hedging;
@@ -23,6 +23,7 @@ import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.proxyserver.backfill.Backfill;
 import org.martlet.proxyserver.backfill.BucketMoves;
@@ -76,13 +77,7 @@ record Services(
     ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
     ListingPages pages = new OpenedPages(majority, stored);
-    LeasedListings leased =
-        new LeasedListings(
-            new ClusterListings(storage, pages),
-            storage.withoutMajority(),
-            storage.policies(),
-            UUID.randomUUID().toString(),
-            Thread::sleep);
+    LeasedListings leased = leased(storage, pages);
     CachedInfo cache = config.cache().over(leased);
     ListingServers listingServers = new CurrentListings(leased, cache);
     CompletableFuture<OwnObjects> ownLater = new CompletableFuture<>();
@@ -104,39 +99,17 @@ record Services(
     ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
+    Coding coding =
+        coding(config.objects(), cluster, process, storage, access, policyChanges::misplaced);
     ObjectLayers layers =
-        ObjectLayers.over(
-                storage,
-                pages,
-                access,
-                process.timestamps(),
-                config.objects(),
-                config.constraints().maxFileSize(),
-                config.constraints().containerListingLimit(),
-                SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()),
-                keys,
-                coding(
-                    config.objects(),
-                    cluster,
-                    process,
-                    storage,
-                    access,
-                    policyChanges::leftWithRecord))
+        layers(config, process, storage, pages, access, keys, coding)
             .withQuotas(access, cluster.policies(), openParts);
-    OpenObjectSearch search =
-        new OpenObjectSearch(
-            layers.stored(), plain, config.cache().recheck(), Ticker.systemTicker());
-    BucketNames names = new BucketNames(plain, search, config.s3().uniqueNames());
+    BucketNames names = names(config, layers, plain);
     Containers containers =
         config.s3().enabled()
             ? plain.followedBy(List.of(names, new AbandonedUploads(layers.objects(), plain)))
             : plain;
-    ProxyMeters meters = new ProxyMeters(process.meters());
-    meters.register(leased);
-    meters.register(majority);
-    meters.register(storage.agreedReads());
-    meters.register(layers.hedging(), "objects");
-    meters.register(storage.listingHedging(), "listings");
+    register(new ProxyMeters(process.meters()), storage, leased, majority, layers);
     Uploads uploads =
         Uploads.over(
             layers,
@@ -170,12 +143,62 @@ record Services(
   /// Has a proxy take part in the jobs that rewrite stored objects.
   void resumeJobs(StorageCluster storage) {
     encryption.ifPresent(any -> backfill.resume());
-    policyChanges.resume(storage, cache, layers.mover());
+    policyChanges.resume(storage, layers.mover());
   }
 
   void closeJobs() {
     backfill.close();
     policyChanges.close();
+  }
+
+  private static LeasedListings leased(StorageCluster storage, ListingPages pages) {
+    return new LeasedListings(
+        new ClusterListings(storage, pages),
+        storage.withoutMajority(),
+        storage.policies(),
+        UUID.randomUUID().toString(),
+        Thread::sleep);
+  }
+
+  private static ObjectLayers layers(
+      ServiceSettings config,
+      ServiceEnvironment process,
+      StorageCluster storage,
+      ListingPages pages,
+      ObjectAccess access,
+      ScopeKeys keys,
+      Coding coding) {
+    return ObjectLayers.over(
+        storage,
+        pages,
+        access,
+        process.timestamps(),
+        config.objects(),
+        config.constraints().maxFileSize(),
+        config.constraints().containerListingLimit(),
+        SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()),
+        keys,
+        coding);
+  }
+
+  private static void register(
+      ProxyMeters meters,
+      StorageCluster storage,
+      LeasedListings leased,
+      MajorityPages majority,
+      ObjectLayers layers) {
+    meters.register(leased);
+    meters.register(majority);
+    meters.register(storage.agreedReads());
+    meters.register(layers.hedging(), "objects");
+    meters.register(storage.listingHedging(), "listings");
+  }
+
+  private static BucketNames names(ServiceSettings config, ObjectLayers layers, Containers plain) {
+    OpenObjectSearch search =
+        new OpenObjectSearch(
+            layers.stored(), plain, config.cache().recheck(), Ticker.systemTicker());
+    return new BucketNames(plain, search, config.s3().uniqueNames());
   }
 
   private static Backfill backfill(
@@ -194,7 +217,7 @@ record Services(
       ServiceEnvironment process,
       StorageCluster storage,
       ObjectAccess access,
-      Consumer<ObjectPath> misplaced) {
+      BiConsumer<ObjectPath, Timestamp> misplaced) {
     FragmentTools tools =
         new FragmentTools(
             process.codecs(),

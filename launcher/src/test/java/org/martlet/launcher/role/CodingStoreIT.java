@@ -106,7 +106,7 @@ class CodingStoreIT extends LayersCase {
         new FragmentReader(
             cluster, tools, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1)), never),
         new Finalization(() -> OptionalInt.of(format), Ticker.systemTicker()),
-        misplaced::add);
+        (object, written) -> misplaced.add(object));
   }
 
   @BeforeEach

@@ -156,6 +156,16 @@ class MovesIT extends RewriteCase {
   }
 
   @Test
+  void aBodyThatIsEncryptedWhileDevicesAreAwayIsReportedWithItsOldDate() throws Exception {
+    put(CODED);
+    transition("COLD");
+    devices.refuses = request -> request.matches("PUT /d./fragments.*");
+    encrypt();
+    assertThat(bodyPolicy()).isEqualTo(WITH_RECORD);
+    assertThat(misplaced).containsEntry(path, ObjectHead.of(stored(1)).data());
+  }
+
+  @Test
   void withoutEnoughDevicesForFragmentsNothingIsRewritten() throws Exception {
     put(CODED);
     String state = stored(1).get(BackendHeaders.STATE);

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,6 +69,7 @@ abstract class RewriteCase {
   final Keys keys = new Keys();
   final AllExist buckets = new AllExist();
   final Budget budget = new Budget(0, 0, () -> 1, InstantSource.system(), Thread::sleep);
+  final Map<ObjectPath, Timestamp> misplaced = new ConcurrentHashMap<>();
   StorageCluster cluster;
   ObjectLayers layers;
   ObjectPath path;
@@ -140,7 +143,8 @@ abstract class RewriteCase {
             100,
             SharedMemory.ofHeap(1 << 30),
             keys,
-            new Coding(policies, usual.writer(), usual.reader(), usual.finalization(), any -> {}));
+            new Coding(
+                policies, usual.writer(), usual.reader(), usual.finalization(), misplaced::put));
   }
 
   static byte[] content(int size) {

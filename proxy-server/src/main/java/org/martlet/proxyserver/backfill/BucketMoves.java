@@ -8,25 +8,26 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.object.Mover;
+import org.rocksdb.Status;
 
 /// The jobs that move bodies between storage policies: one record for each bucket that has work.
 /// Any process can ask for them; only proxies [#resume] to do the work.
 ///
-/// - Threads: any; calls block, but for [#leftWithRecord].
+/// - Threads: any; calls block, but for [#misplaced].
 public final class BucketMoves implements PolicyChanges, AutoCloseable {
   public static final String ACCOUNT = ".moves";
 
@@ -37,8 +38,8 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   /// How long the record of a complete job stays.
   private static final Duration KEPT = Duration.ofMinutes(10);
 
-  /// An object has the date at which its upload began. Uploads take less than this.
-  private static final Duration LONGEST_UPLOAD = Duration.ofDays(1);
+  /// A walk for a misplaced body also finds earlier ones, whose proxy has died before its note.
+  private static final Duration MARGIN = Duration.ofDays(1);
 
   private final Supplier<SmallObjects> records;
   private final StoragePolicies policies;
@@ -63,15 +64,12 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   }
 
   /// From now on, this proxy takes turns at the jobs. Call it once.
-  public void resume(StorageCluster cluster, InfoCache cache, Mover mover) {
-    resume(
-        new ClusterCatalog(cluster, MoveTask.NAME, bucket -> Optional.empty()),
-        bucket -> cache.containerOf(bucket).bodyPolicy(),
-        mover);
+  public void resume(StorageCluster cluster, Mover mover) {
+    resume(new ClusterCatalog(cluster, MoveTask.NAME, bucket -> Optional.empty()), mover);
   }
 
-  void resume(Catalog catalog, ToIntFunction<ObjectPath> bodyPolicy, Mover mover) {
-    Task task = new MoveTask(mover, policies, bodyPolicy, bucket -> revisits.add(bucket, 1));
+  void resume(Catalog catalog, Mover mover) {
+    Task task = new MoveTask(mover, policies);
     worker = Optional.of(new Worker(this::after, new Run.Tools(catalog, task, clock, beat)));
     worker.ifPresent(Worker::start);
   }
@@ -96,10 +94,15 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
     return named(Hashing.sha256().hashString(bucket.toString(), UTF_8).toString());
   }
 
+  @Override
+  public void reserve(ObjectPath bucket) throws InterruptedException {
+    change(bucket, job -> job.startedOver(UUID.randomUUID().toString()));
+  }
+
   /// A tenant's change keeps what the operator has set: the budget, and a stop.
   @Override
   public void begin(ObjectPath bucket) throws InterruptedException {
-    change(bucket, Job::startedOver);
+    change(bucket, job -> job.startedOver(""));
   }
 
   /// Starts or continues a job, with another budget.
@@ -107,11 +110,13 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
     return change(bucket, job -> job.continued(budget));
   }
 
-  @Override
-  public void leftWithRecord(ObjectPath object) {
+  /// Notes that a body was not stored where it belongs. Call it after the write. It never fails.
+  ///
+  /// @param object an object or a part
+  /// @param written its date, which after a rewrite may be years ago
+  public void misplaced(ObjectPath object, Timestamp written) {
     revisits.add(
-        UploadNames.bucketOf(object),
-        Math.max(1, clock.instant().minus(LONGEST_UPLOAD).getEpochSecond()));
+        UploadNames.bucketOf(object), Math.max(1, written.secondsRoundedUp() - MARGIN.toSeconds()));
   }
 
   /// It wakes no worker: the devices have only just been away, and more uploads will follow.

@@ -98,9 +98,11 @@ record Job(
   }
 
   /// At the start of a walk over everything. A stopped job stays so.
-  Job startedOver() {
+  ///
+  /// @param by its [#worker]
+  Job startedOver(String by) {
     return of(order.from(0), Progress.START)
-        .with(state == State.STOPPED ? state : State.RUNNING, "", Progress.START);
+        .with(state == State.STOPPED ? state : State.RUNNING, by, Progress.START);
   }
 
   /// Asks for one more walk, since the present one may have passed a version.

@@ -1,23 +1,11 @@
 package org.martlet.proxyserver.backfill;
 
-import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
-import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.StoragePolicies;
-import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.object.Mover;
 
 /// Brings each body to the policy where it belongs now.
-///
-/// @param bodyPolicy of a bucket
-/// @param revisit asks for another walk over all of a bucket
-record MoveTask(
-    Mover mover,
-    StoragePolicies policies,
-    ToIntFunction<ObjectPath> bodyPolicy,
-    Consumer<ObjectPath> revisit)
-    implements Task {
+record MoveTask(Mover mover, StoragePolicies policies) implements Task {
   static final String NAME = "move-bodies";
 
   @Override
@@ -27,16 +15,11 @@ record MoveTask(
 
   @Override
   public boolean rewrite(Catalog.Entry entry, int pass, Budget budget) throws InterruptedException {
-    ObjectPath bucket = UploadNames.bucketOf(entry.path());
-    int before = bodyPolicy.applyAsInt(bucket);
+
     Mover.Result result = mover.settle(entry.path(), entry.version(), budget);
     if (result == Mover.Result.DEVICES_AWAY) {
       throw new Run.Pause(
           "Too few devices can take fragments, or they are not finalized. See 'martlet status'.");
-    }
-    // The change was reversed meanwhile, and another proxy's walk may have passed this version.
-    if (result == Mover.Result.MOVED && bodyPolicy.applyAsInt(bucket) != before) {
-      revisit.accept(bucket);
     }
     return result == Mover.Result.MOVED;
   }

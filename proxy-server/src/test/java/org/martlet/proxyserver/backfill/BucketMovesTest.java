@@ -1,7 +1,9 @@
 package org.martlet.proxyserver.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Ticker;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,23 +16,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.TimestampSource;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.proxyserver.service.MemoryListings;
 import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.proxyserver.service.classes.BucketStorage;
+import org.martlet.proxyserver.service.classes.StorageClasses;
+import org.martlet.proxyserver.service.container.AccountLimits;
+import org.martlet.proxyserver.service.container.Accounts;
+import org.martlet.proxyserver.service.container.CachedInfo;
+import org.martlet.proxyserver.service.container.Caller;
+import org.martlet.proxyserver.service.container.ClusterCaller;
+import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.object.Mover;
+import org.martlet.proxyserver.service.object.ObjectAccess;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Changes of policy over a cluster in memory.
@@ -47,7 +63,7 @@ class BucketMovesTest {
   private final BucketMoves node = process();
   private volatile Duration ahead = Duration.ZERO;
 
-  private static final class Cluster extends MemoryCatalog implements Mover {
+  private final class Cluster extends MemoryCatalog implements Mover {
     final Map<String, Integer> places = new ConcurrentHashMap<>();
     final List<String> asked = new CopyOnWriteArrayList<>();
     volatile int policy = 1;
@@ -73,6 +89,9 @@ class BucketMovesTest {
       }
       meanwhile.accept(name);
       places.put(name, target);
+      if (target != policy) {
+        node.misplaced(path, Timestamp.of(Instant.ofEpochSecond(1000)));
+      }
       return Result.MOVED;
     }
 
@@ -96,7 +115,7 @@ class BucketMovesTest {
   }
 
   private BucketMoves proxy() {
-    process().resume(cluster, bucket -> cluster.policy, cluster);
+    process().resume(cluster, cluster);
     return proxies.getLast();
   }
 
@@ -157,6 +176,40 @@ class BucketMovesTest {
   }
 
   @Test
+  void anotherProxyMovesTheBodiesIfTheFirstIsCutOffOnceThePolicyIsStored() throws Exception {
+    MemoryListings servers = new MemoryListings(any -> {});
+    CachedInfo cache = new CachedInfo(servers, Duration.ofNanos(1), 1 << 20, Ticker.systemTicker());
+    Accounts accounts =
+        new Accounts(servers, cache, new TimestampSource(InstantSource.system()), ONE, true);
+    Containers containers = new Containers(servers, accounts, cache, ONE, AccountLimits.NONE);
+    Caller caller = new ClusterCaller("tx", Instant.now());
+    containers.put(caller, BUCKET, new Headers(), Optional.empty());
+    BooleanSupplier isStored =
+        () -> containers.info(BUCKET).header(ListingAttributes.BODY_POLICY) != null;
+    own.beforeReplacing =
+        () -> {
+          if (isStored.getAsBoolean()) {
+            throw new Failure(Failure.Kind.UNAVAILABLE);
+          }
+        };
+    var classes =
+        new StorageClasses(ONE, new ObjectAccess(cache), (of, to) -> Optional.empty(), () -> true);
+    var storage = new BucketStorage(containers, ONE, classes, node);
+
+    assertThatThrownBy(() -> storage.change(caller, BUCKET, ONE.byDefault()))
+        .isInstanceOf(Failure.class);
+
+    assertThat(storage.progress(BUCKET)).isPresent();
+    assertThat(node.of(BUCKET).read().orElseThrow().worker())
+        .as("no walk before the policy is stored")
+        .isNotEmpty();
+    own.beforeReplacing = () -> {};
+    proxy();
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsOnlyKeys(BODIES);
+  }
+
+  @Test
   void aLargeBucketGivesOthersTheirTurn() throws Exception {
     IntStream.range(0, 5000).forEach(i -> cluster.stored.add("a/b/big-" + i));
     proxy().begin(BUCKET);
@@ -194,7 +247,8 @@ class BucketMovesTest {
   @Test
   void codesWhatWasLeftWithItsRecordWithoutAskingForOldOrSmallObjects() {
     own.isDown = true;
-    node.leftWithRecord(ObjectPath.object(".uploads_a", "b~parts-0", "big"));
+    node.misplaced(
+        ObjectPath.object(".uploads_a", "b~parts-0", "big"), Timestamp.of(Instant.now()));
     Waiting.await("a failed attempt", () -> own.reads > 1);
     own.isDown = false;
     proxy();
@@ -216,7 +270,7 @@ class BucketMovesTest {
     node.begin(BUCKET);
     node.of(BUCKET).update(old -> old.map(job -> Job.of(job.order(), nearEnd)));
 
-    node.leftWithRecord(ObjectPath.object("a", "b", "big1"));
+    node.misplaced(ObjectPath.object("a", "b", "big1"), Timestamp.of(Instant.now()));
     await(BUCKET, job -> job.again() > 0);
     proxy();
 

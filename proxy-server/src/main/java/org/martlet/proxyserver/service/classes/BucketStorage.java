@@ -55,6 +55,7 @@ public final class BucketStorage {
   /// Sends new bodies to a [#possible] policy, and starts to move those that are stored.
   public void change(Caller caller, ObjectPath bucket, StoragePolicy policy)
       throws InterruptedException {
+    work.reserve(bucket);
     containers.update(
         caller, bucket, new Headers().set(ListingAttributes.BODY_POLICY, policy.index()));
     work.begin(bucket);

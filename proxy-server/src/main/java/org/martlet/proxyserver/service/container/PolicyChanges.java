@@ -15,15 +15,13 @@ public interface PolicyChanges {
   /// @param waiting why it cannot go on now; empty if it can
   record Status(long done, long left, long failed, String waiting) {}
 
-  /// Starts the work, or starts it over. Call it after the new policy is stored, also if that was
-  /// the same before: a request that has failed in between can then be repeated. Blocks.
-  void begin(ObjectPath bucket) throws InterruptedException;
+  /// Stores the work before the new policy is stored. If no [#begin] follows, a proxy takes it
+  /// over, as from a worker that has died. Blocks.
+  void reserve(ObjectPath bucket) throws InterruptedException;
 
-  /// Notes that a body was stored with its record, because devices for its fragments were away.
-  /// Call it after the write. Neither blocks nor fails.
-  ///
-  /// @param object an object or a part
-  void leftWithRecord(ObjectPath object);
+  /// Starts the work over. Call it after the new policy is stored, also if that was the same
+  /// before. Blocks.
+  void begin(ObjectPath bucket) throws InterruptedException;
 
   /// Empty if nothing is left to do. Blocks for one small read.
   Optional<Status> progress(ObjectPath bucket) throws InterruptedException;

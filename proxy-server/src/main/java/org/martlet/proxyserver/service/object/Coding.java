@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.fragment.FragmentCounts;
 import org.martlet.clusterclient.fragment.FragmentReader;
@@ -14,6 +14,7 @@ import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.fragment.StripeBuffers;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
@@ -22,13 +23,14 @@ import org.martlet.proxyserver.service.container.Finalization;
 
 /// What a proxy needs to keep bodies apart from their records.
 ///
-/// @param misplaced hears of each object whose body was not stored where it belongs; must not block
+/// @param misplaced gets the path and date of each object whose body was not stored where it
+///     belongs; must not block
 public record Coding(
     BodyPolicies policies,
     FragmentWriter writer,
     FragmentReader reader,
     Finalization finalization,
-    Consumer<ObjectPath> misplaced) {
+    BiConsumer<ObjectPath, Timestamp> misplaced) {
   /// For a cluster with one replicated policy.
   public static Coding none(StorageCluster cluster, ObjectAccess access) {
     FragmentTools tools =
@@ -39,7 +41,7 @@ public record Coding(
         new FragmentWriter(cluster, tools, InstantSource.system(), new Random()),
         new FragmentReader(cluster, tools.codecs(), tools.times()),
         new Finalization(OptionalInt::empty, Ticker.systemTicker()),
-        path -> {});
+        (path, written) -> {});
   }
 
   /// Whether devices can store fragments and storage classes. May block.

@@ -118,7 +118,7 @@ public final class CodingStore implements BodyStore {
             ? records.put(target, object, content)
             : put(target, object, content, policy.get());
     if (!stillBelongsIn(policy, target, object, content)) {
-      coding.misplaced().accept(target.path());
+      coding.misplaced().accept(target.path(), stored.at());
     }
     return stored;
   }
@@ -134,7 +134,7 @@ public final class CodingStore implements BodyStore {
         }
         Stored stored = records.put(target, object, peeked);
         coding.writer().tools().counts().add(FragmentCounts.Event.WRITE_DEFERRED);
-        coding.misplaced().accept(target.path());
+        coding.misplaced().accept(target.path(), stored.at());
         return stored;
       }
     }
