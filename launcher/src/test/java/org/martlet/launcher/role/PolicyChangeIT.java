@@ -10,12 +10,18 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.martlet.background.backend.Place;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Sha256;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.runtime.Waiting;
 import tools.jackson.databind.JsonNode;
@@ -119,6 +125,12 @@ class PolicyChangeIT extends NodeCase {
     assertThat(change("AUTH_mixed")).isEqualTo(3);
 
     assertThat(get(c + "?versions")).isEqualTo(listed);
+    set(
+        "AUTH_mixed",
+        ListingAttributes.LIFECYCLE,
+        "id=r&on=true&form=single&less=999999&to=COLD.from.1");
+    Waiting.await("four transitions", () -> get(c + "?format=json").split("COLD").length == 5);
+
     assertThat(List.of("/o", "/static", "/link", "/dynamic", "/hidden?version-id=null"))
         .allMatch(name -> get(c + name).equals(LARGE));
     assertThat(request("GET", "/v1" + c + "/hidden", "").statusCode()).isEqualTo(404);
@@ -137,6 +149,23 @@ class PolicyChangeIT extends NodeCase {
     assertThat(request("COPY", "/v1" + counted + "/o", "", "X-Rename-To", "c/free").body())
         .contains("has a quota");
     send("COPY", "/AUTH_limited/c/o", "", "X-Rename-To", "c/within");
+  }
+
+  @Test
+  void aBucketThatIsMadeAgainHasItsFirstPolicyAndChangesOverTheExpiredJob() throws Exception {
+    String c = "/AUTH_again/c";
+    send("PUT", c, "");
+    change("AUTH_again");
+    Place job =
+        devices.place(ObjectPath.object(".moves", "jobs", Sha256.hex(c.getBytes(UTF_8))), 0);
+    DeviceCommand expire =
+        new DeviceCommand.Post(Optional.empty(), Headers.of(Attributes.DELETE_AT, "1000000000"));
+    assertThat(devices.change(job.primaries().getFirst(), job, expire.at(now())).status())
+        .isEqualTo(202);
+    send("DELETE", c, "");
+
+    send("PUT", store("AUTH_again").path(), LARGE);
+    assertThat(change("AUTH_again")).isEqualTo(1);
   }
 
   @Test
