@@ -2,7 +2,6 @@ package org.martlet.clusterclient.fragment;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
 import org.martlet.clusterclient.backend.FragmentDevices;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.Listening;
@@ -21,11 +20,7 @@ import org.martlet.common.protocol.ErasureTimes;
 /// - Errors: an [HttpFault] if this process has no ring for a body's policy.
 /// - Threads: any.
 public final class FragmentReader {
-  /// The most fragments that devices of this process read ahead at once, which takes 48 MiB of
-  /// their buffers. Further reads ask for one stripe at a time.
-  static final int LOCAL_STREAMS = 192;
-
-  private final Semaphore streams = new Semaphore(LOCAL_STREAMS);
+  private final ReadMemory memory;
   private final StorageCluster cluster;
   private final FragmentTools tools;
   private final Hedging hedging;
@@ -37,6 +32,7 @@ public final class FragmentReader {
       StorageCluster cluster, FragmentTools tools, Hedging hedging, Delays delays) {
     this.cluster = cluster;
     this.tools = tools;
+    this.memory = new ReadMemory(tools.buffers().directMemory());
     this.hedging = hedging;
     this.delays = delays;
   }
@@ -57,7 +53,7 @@ public final class FragmentReader {
       throws HttpFault {
     Objects.checkFromToIndex(range.start(), range.end(), body.size());
     Objects.checkIndex(range.start(), range.end());
-    return new FragmentsBody(read(owner, body, transactionId), range, streams);
+    return new FragmentsBody(read(owner, body, transactionId), range, memory);
   }
 
   /// Keeps a body on its devices until a response has ended that opens one range after the other.

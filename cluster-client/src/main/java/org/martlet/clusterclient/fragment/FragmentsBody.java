@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendConfig;
@@ -41,7 +40,7 @@ public final class FragmentsBody implements Body {
   private final ByteRange range;
   private final StripeGatherer gatherer;
   private final Hold hold;
-  private final Semaphore streams;
+  private final ReadMemory memory;
   private final boolean isWhole;
   private final SerialEvents events = new SerialEvents();
   private final Queue<ReadChunk> ready = new ArrayDeque<>();
@@ -59,7 +58,7 @@ public final class FragmentsBody implements Body {
   private @Nullable ReadPlan plan;
   private @Nullable Demand demand;
   private @Nullable HttpFault fault;
-  private int permits;
+  private ReadMemory.@Nullable Grant grant;
   private boolean hasBegun;
   private boolean hasEnded;
   private boolean isStarved;
@@ -72,9 +71,8 @@ public final class FragmentsBody implements Body {
   /// @param takes false if the consumer only waits until there is a chunk
   private record Demand(CompletableFuture<Chunk> result, boolean takes, long at) {}
 
-  /// @param streams a permit for each fragment that a device of this process reads ahead
-  FragmentsBody(BodyRead read, ByteRange range, Semaphore streams) {
-    this.streams = streams;
+  FragmentsBody(BodyRead read, ByteRange range, ReadMemory memory) {
+    this.memory = memory;
     this.read = read;
     this.range = range;
     this.position = range.start();
@@ -184,17 +182,11 @@ public final class FragmentsBody implements Body {
   /// After a pause, requests begin short and grow, so that a slow client wastes few reads.
   private ReadPlan nextPlan() {
     endRequests();
-    long local = read.devices().primaries().stream().filter(read.devices()::isLocal).count();
-    int wanted = (int) Math.min(local, read.body().scheme().data());
-    if (streams.tryAcquire(wanted)) {
-      permits = wanted;
-    } else {
-      reach = 1;
-    }
     Stripes stripes = read.body().stripes();
     long end = Math.min(range.end(), stripes.bodyOffset(stripes.stripeAt(position) + reach));
+    grant = memory.take(read, position, end);
     reach = Math.min(LONGEST_REACH, 2 * reach);
-    return ReadPlan.of(stripes, position, end);
+    return ReadPlan.of(stripes, position, grant.end());
   }
 
   private void answer() {
@@ -294,8 +286,10 @@ public final class FragmentsBody implements Body {
 
   private void endRequests() {
     gatherer.release();
-    streams.release(permits);
-    permits = 0;
+    if (grant != null) {
+      grant.release().run();
+      grant = null;
+    }
   }
 
   private void fail(HttpFault why) {

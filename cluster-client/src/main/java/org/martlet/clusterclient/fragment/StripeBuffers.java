@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.wire.BufferPool;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.NetworkBuffers;
 import org.martlet.common.http.wire.WritableChunk;
 
 /// The memory in which stripes are encoded and decoded.
@@ -20,6 +21,11 @@ public interface StripeBuffers {
 
   /// Null while all memory is in use.
   @Nullable Buffer forRead(int size);
+
+  /// The limit of the process, from which the bytes of fragments are taken, too.
+  default long directMemory() {
+    return NetworkBuffers.limit();
+  }
 
   /// It may be on the heap, so the caller must have a budget for it.
   default Buffer forUpload(int size) {

@@ -207,7 +207,7 @@ class FragmentsBodyTest {
     devices.run(
         () -> {
           List<FragmentsBody> crowd =
-              Stream.generate(this::whole).limit(FragmentReader.LOCAL_STREAMS / 4).toList();
+              Stream.generate(this::whole).limit(ReadMemory.LOCAL_STREAMS / 4).toList();
           for (FragmentsBody one : crowd) {
             one.begin();
           }
@@ -218,6 +218,33 @@ class FragmentsBodyTest {
           crowd.forEach(Body::close);
           readsAll();
           assertThat(devices.get(0).requests).hasSize(8);
+        });
+  }
+
+  @Test
+  void anAccountBeyondItsShareReadsOneUnitAtATimeAndLeavesRoomForOthers() throws Exception {
+    devices.areLocal = false;
+    devices.run(
+        () -> {
+          List<FragmentsBody> crowd = Stream.generate(this::whole).limit(200).toList();
+          for (FragmentsBody one : crowd.subList(1, 200)) {
+            one.begin();
+          }
+          long memory = devices.memory;
+          crowd.getFirst().begin();
+          assertThat(devices.memory - memory).isEqualTo(Scheme.UNIT);
+
+          long requests = devices.requests("GET fragment");
+          Body other = devices.open(devices.neighbour(), body, 0, BYTES.length);
+          assertThat(devices.read(other, () -> {})).isEqualTo(BYTES);
+          assertThat(devices.requests("GET fragment") - requests).isEqualTo(4);
+
+          devices.get(1).fault = Fault.DOWN;
+          readsAll();
+          crowd.forEach(Body::close);
+          requests = devices.requests("GET fragment");
+          readsAll();
+          assertThat(devices.requests("GET fragment") - requests).isEqualTo(4);
         });
   }
 

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -52,6 +53,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
@@ -119,6 +121,7 @@ final class SimulatedDevices implements HttpClient {
   int openBodies;
   int buffers;
   boolean hasMemory = true;
+  boolean areLocal = true;
   private final Scheme scheme;
   private final int machines;
   private final Random random;
@@ -238,9 +241,24 @@ final class SimulatedDevices implements HttpClient {
     }
   }
 
+  /// An object of another account, with the same primaries.
+  ObjectPath neighbour() {
+    Function<ObjectPath, PartitionId> partition =
+        path -> rings.current().partition(new PathHasher("", "test").hash(path));
+    return Stream.iterate(0, n -> n + 1)
+        .map(n -> ObjectPath.object("b", "c", "o" + n))
+        .filter(path -> partition.apply(path).equals(partition.apply(OWNER)))
+        .findFirst()
+        .orElseThrow();
+  }
+
   FragmentsBody open(CodedBody body, long from, long to) {
+    return open(OWNER, body, from, to);
+  }
+
+  FragmentsBody open(ObjectPath owner, CodedBody body, long from, long to) {
     try {
-      return reader.open(OWNER, body, new ByteRange(from, to), "tx");
+      return reader.open(owner, body, new ByteRange(from, to), "tx");
     } catch (HttpFault e) {
       throw new UncheckedIOException(e);
     }
@@ -299,7 +317,7 @@ final class SimulatedDevices implements HttpClient {
 
   @Override
   public boolean isLocal(Endpoint to) {
-    return true;
+    return areLocal;
   }
 
   private final class Exchange implements Upload {
@@ -514,6 +532,11 @@ final class SimulatedDevices implements HttpClient {
   }
 
   private final class Buffers implements StripeBuffers {
+    @Override
+    public long directMemory() {
+      return 256 << 20;
+    }
+
     @Override
     public Buffer forRead(int size) {
       buffers++;

@@ -53,6 +53,11 @@ public final class NetworkBuffers extends AbstractByteBufAllocator {
     return Math.clamp(limitBytes / piece / 2 / PIECES, 1, loops);
   }
 
+  /// The most direct memory of this process, in bytes.
+  public static long limit() {
+    return PlatformDependent.maxDirectMemory();
+  }
+
   /// Whether the pools have taken less than a third of the process's limit.
   static boolean arePlenty() {
     return PlatformDependent.usedDirectMemory() < PlatformDependent.maxDirectMemory() / 3;
