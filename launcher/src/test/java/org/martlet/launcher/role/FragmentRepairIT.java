@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,6 +26,8 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.launcher.status.StatusCommand;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -45,7 +49,12 @@ class FragmentRepairIT extends NodeCase {
     server = RingFile.read(root.resolve("object.ring.gz")).devices().getFirst();
     Files.writeString(
         file,
-        Files.readString(file).replace("default = true", "default = true\nerasure = \"2+1\""));
+        Files.readString(file).replace("default = true", "default = true\nerasure = \"2+1\"")
+            + "[erasure]\ncommit_window = \"8 s\"\ngrace = \"1 s\"\n");
+    Path objects = root.resolve("object-server.toml");
+    Files.writeString(
+        objects,
+        Files.readString(objects).replace("store = {", "store = { audit_interval = \"1 s\","));
     writeRing("object", 1, 2, 0, 1);
     writeRing("fragments", 1, 4, 2, 1, 0);
     createDevice("d2");
@@ -53,7 +62,7 @@ class FragmentRepairIT extends NodeCase {
   }
 
   @Test
-  void anEmptyDiskAndAFlippedByteAreRebuiltAndARingChangeOnlyCopies() throws Exception {
+  void devicesWithoutRecordsAreRebuiltAuditedDrainedAndSwept() throws Exception {
     send("PUT", "/AUTH_test/c", "");
     awaitWhole(1, 0);
     SIZES.forEach(size -> send("PUT", "/AUTH_test/c/" + size, content(size)));
@@ -67,8 +76,7 @@ class FragmentRepairIT extends NodeCase {
     assertThat(sum("/rebuilt")).isEqualTo(3);
 
     flipAByteOfTheLargestFragment("d2");
-    assertReadable();
-    Waiting.await("the damaged fragment is rebuilt", () -> sum("/rebuilt") > 3);
+    Waiting.await("the audit has the damaged fragment rebuilt", () -> sum("/rebuilt") > 3);
 
     Instant changed = Instant.now();
     writeRing("fragments", 2, 4, 3, 0, 1);
@@ -84,6 +92,24 @@ class FragmentRepairIT extends NodeCase {
                     .filter(last -> Instant.parse(last).isAfter(changed))
                     .count()
                 == 4);
+
+    assertThat(
+            status().path("devices").valueStream().map(device -> device.path("state").asString()))
+        .hasSize(4)
+        .containsOnly("online");
+    assertThat(status().at("/erasure/0/fragments").asLong()).isEqualTo(9);
+    SIZES.forEach(size -> send("DELETE", "/AUTH_test/c/" + size, ""));
+    awaitWhole(2, 0);
+    Waiting.await(
+        "all fragments are swept", () -> status().at("/erasure/0/fragments").asLong() == 0);
+  }
+
+  private JsonNode status() {
+    StringWriter json = new StringWriter();
+    new CommandLine(new StatusCommand())
+        .setOut(new PrintWriter(json))
+        .execute("--json", "--cluster", root.resolve("cluster.toml").toString());
+    return JsonMapper.shared().readTree(json.toString());
   }
 
   private void writeRing(String name, long version, int devices, int... primaries)
