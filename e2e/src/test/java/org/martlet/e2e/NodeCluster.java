@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// Node n has the address 127.0.0.n, so that the rings see servers apart; they have the address or
 /// a name, which each process looks up in the file `hosts` of its directory.
 final class NodeCluster implements AutoCloseable {
+  private static final String ERASURE = "erasure = \"2+1\"";
   private static final Pattern READY = Pattern.compile("ready");
   private static final Pattern SECRETS_READ =
       Pattern.compile("cluster.toml was read again: .*secret");
@@ -41,7 +42,10 @@ final class NodeCluster implements AutoCloseable {
   private Path release = MartletProcess.home();
 
   private int format = 3;
-  private boolean coded;
+
+  /// The tables of `cluster.toml`, and the rings that they need beside `object`.
+  private String policies = "";
+  private List<String> policyRings = List.of();
 
   private NodeCluster(Path root, int nodes, boolean named, Map<String, String> environment)
       throws IOException {
@@ -73,8 +77,25 @@ final class NodeCluster implements AutoCloseable {
   static NodeCluster startCoded(Path root, int nodes, Map<String, String> environment)
       throws IOException {
     NodeCluster cluster = new NodeCluster(root, nodes, false, environment);
-    cluster.coded = true;
+    cluster.policies = policy(0, "coded", "default = true", ERASURE);
+    cluster.policyRings = List.of("fragments");
     return start(cluster, nodes);
+  }
+
+  /// The same with erasure coding only for the storage class `STANDARD_IA`.
+  static NodeCluster startWithCodedClass(Path root, int nodes, Map<String, String> environment)
+      throws IOException {
+    NodeCluster cluster = new NodeCluster(root, nodes, false, environment);
+    cluster.policies =
+        policy(0, "replicated", "default = true")
+            + policy(1, "coded", "storage_class = \"STANDARD_IA\"", ERASURE);
+    cluster.policyRings = List.of("object-1", "fragments-1");
+    return start(cluster, nodes);
+  }
+
+  private static String policy(int index, String name, String... lines) {
+    return "\n[[storage_policy]]\nindex = %d\nname = \"%s\"\n%s\n"
+        .formatted(index, name, String.join("\n", lines));
   }
 
   /// The same from the checkout of an earlier release, with its disk format.
@@ -138,9 +159,7 @@ final class NodeCluster implements AutoCloseable {
     Map<String, Integer> ports =
         new HashMap<>(
             Map.of("object", objectPort, "container", containerPort, "account", accountPort));
-    if (coded) {
-      ports.put("fragments", objectPort);
-    }
+    policyRings.forEach(ring -> ports.put(ring, objectPort));
     for (Map.Entry<String, Integer> ring : ports.entrySet()) {
       String builder = rings.resolve(ring.getKey() + ".builder").toString();
       ringBuilder(builder, "create", "8", "3", "1");
@@ -181,10 +200,7 @@ final class NodeCluster implements AutoCloseable {
     cluster = set(cluster, "secret", "\"a secret of the test that is long\"");
     cluster = set(cluster, "format", "" + format);
     cluster = set(cluster, "ring_directory", "\"" + root.resolve("rings") + "\"");
-    if (coded) {
-      cluster +=
-          "\n[[storage_policy]]\nindex = 0\nname = \"coded\"\ndefault = true\nerasure = \"2+1\"\n";
-    }
+    cluster += policies;
     // Nothing is ever sent there: it is for what servers tell of receivers.
     cluster += "\n[[event_receiver]]\nname = \"unused\"\nurl = \"http://127.0.0.1/\"\n";
     Files.writeString(directory.resolve("cluster.toml"), cluster);

@@ -3,11 +3,16 @@ package org.martlet.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.common.tls.TestAuthority;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.common.tls.Trust;
@@ -55,7 +61,7 @@ class TlsIT {
     }
     environment.put("MARTLET_CLUSTER__TLS__BETWEEN_SERVERS", "true");
     environment.put("MARTLET_CLUSTER__TLS__CA", authority.certificates().toString());
-    cluster = NodeCluster.start(work.resolve("cluster"), NODES, environment);
+    cluster = NodeCluster.startWithCodedClass(work.resolve("cluster"), NODES, environment);
   }
 
   @AfterAll
@@ -92,6 +98,45 @@ class TlsIT {
       }
       assertThat(s3.listObjectsV2(request -> request.bucket("sdk")).keyCount()).isEqualTo(4);
     }
+  }
+
+  @Test
+  void aDamagedFragmentIsDecodedAndRebuilt() throws Exception {
+    byte[] content = new byte[3_000_001];
+    new Random(content.length).nextBytes(content);
+    try (S3Client s3 = client(authority.certificates())) {
+      s3.createBucket(request -> request.bucket("coded"));
+      s3.putObject(
+          request -> request.bucket("coded").key("o").storageClass("STANDARD_IA"),
+          RequestBody.fromBytes(content));
+      Path first = Iterables.getOnlyElement(blobsThatBeginWith(Arrays.copyOf(content, 100)));
+      byte[] fragment = Files.readAllBytes(first);
+      fragment[0] ^= 1;
+      Files.write(first, fragment);
+
+      assertThat(s3.getObjectAsBytes(request -> request.bucket("coded").key("o")).asByteArray())
+          .isEqualTo(content);
+      fragment[0] ^= 1;
+      Waiting.await(
+          "the fragment is rebuilt",
+          () -> !blobsThatBeginWith(Arrays.copyOf(fragment, content.length / 2)).isEmpty());
+    }
+  }
+
+  private List<Path> blobsThatBeginWith(byte[] bytes) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (File file : com.google.common.io.Files.fileTraverser().breadthFirst(work.toFile())) {
+      if (file.isFile() && file.getPath().contains("/blobs/")) {
+        try (InputStream blob = Files.newInputStream(file.toPath())) {
+          if (Arrays.equals(blob.readNBytes(bytes.length), bytes)) {
+            found.add(file.toPath());
+          }
+        } catch (NoSuchFileException e) {
+          // It has just gone to quarantine.
+        }
+      }
+    }
+    return found;
   }
 
   @Test
