@@ -37,6 +37,6 @@ public interface Chunk {
   static Chunk of(byte[] bytes, int offset, int length) {
     return length == 0
         ? END
-        : new ArrayChunk(ByteBuffer.wrap(bytes, offset, length).slice().asReadOnlyBuffer());
+        : new ChunkPiece(END, ByteBuffer.wrap(bytes, offset, length).slice().asReadOnlyBuffer());
   }
 }

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 
 /// A part of a larger chunk. The larger one is released with its last part.
 ///
-/// @param whole the larger chunk, which this part owns a share of
+/// @param whole the larger chunk, which this part owns a share of; [Chunk#END] for a part of an
+///     array, which the garbage collector frees
 /// @param view the part, read-only
 record ChunkPiece(Chunk whole, ByteBuffer view) implements Chunk {
   /// @param whole stays the caller's
