@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.LastPass;
@@ -43,7 +42,6 @@ import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.index.PolicyCounts;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
-import org.martlet.objectserver.store.Admission;
 import org.martlet.objectserver.store.AuditReport;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.CompactionReport;
@@ -55,24 +53,20 @@ import org.martlet.objectserver.store.DeviceTimes;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.FaultCounts;
 import org.martlet.objectserver.store.IndexedObject;
-import org.martlet.objectserver.store.InlineBody;
 import org.martlet.objectserver.store.LeafDigest;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NamedBodies;
-import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.ObjectFacts;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.PolicyStatistics;
 import org.martlet.objectserver.store.QuarantineReport;
 import org.martlet.objectserver.store.RecoveryReport;
-import org.martlet.objectserver.store.StagedBlob;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
 import org.martlet.objectserver.store.VolumesReport;
 import org.martlet.objectserver.store.WrittenReport;
-import org.martlet.objectserver.volume.Envelope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,7 +79,6 @@ public final class LogDeviceStore implements DeviceStore {
   private static final Logger LOG = LoggerFactory.getLogger(LogDeviceStore.class);
   static final String LOCK = "object.lock";
   private static final String SERVICE = "object";
-  private static final long NOT_SEEN = -1;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
   private final DeviceStoreConfig config;
@@ -100,6 +93,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final IndexFlusher flusher;
   private final BlobRemover remover;
   private final ObjectReads reads;
+  private final Submissions submissions;
   private final Compactor compactor;
   private final FullCompactor fullCompactor;
   private final Auditor auditor;
@@ -135,6 +129,7 @@ public final class LogDeviceStore implements DeviceStore {
         new IndexFlusher("flush-" + name, parts.index(), parts.health(), background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
+    this.submissions = new Submissions(parts, format, reads, queue, inlineLimit());
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config);
     this.auditor =
@@ -385,29 +380,7 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public CompletableFuture<MutationOutcome> submit(Mutation mutation) {
-    NewBody body = Request.Change.body(mutation);
-    if (body instanceof InlineBody inline && inline.size() > inlineLimit()) {
-      throw new IllegalArgumentException("body is too large to be inline: " + inline.size());
-    }
-    if (body instanceof StagedBlob blob && !blob.claim()) {
-      throw new IllegalArgumentException("the body was submitted or given up before");
-    }
-    Admission.checkSize(mutation);
-    CompletableFuture<MutationOutcome> answer = new CompletableFuture<>();
-    MutationOutcome.Refusal refusal =
-        format.version() >= Admission.formatNeeded(mutation)
-            ? parts.health().refusal(Admission.stillToBeWritten(body))
-            : new MutationOutcome.OldFormat();
-    if (refusal == null) {
-      refusal = enqueue(mutation, answer);
-    }
-    if (refusal != null) {
-      dropBlob(body);
-      answer.complete(refusal);
-    }
-    return body instanceof StagedBlob blob
-        ? answer.whenComplete((outcome, failure) -> parts.blobs().settle(blob.id()))
-        : answer;
+    return submissions.submit(mutation);
   }
 
   @Override
@@ -419,48 +392,6 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public int queued() {
     return queue.depth();
-  }
-
-  private MutationOutcome.@Nullable Refusal enqueue(
-      Mutation mutation, CompletableFuture<MutationOutcome> answer) {
-    try {
-      long changes = parts.index().changes();
-      Current seen = look(mutation);
-      long seenAt = seen == null ? NOT_SEEN : changes;
-      Current known = seen == null ? new Current(null, null) : seen;
-      return queue.add(new Request.Change(mutation, known, seenAt, answer));
-    } catch (StoreFault e) {
-      LOG.warn("refused a mutation of {}", mutation.key().hash(), e);
-      return e.refusal().orElseGet(() -> new MutationOutcome.Unavailable(status()));
-    }
-  }
-
-  /// Reads the record that the committer will need, so that it finds it in memory.
-  ///
-  /// @return null if the record is damaged, or has moved
-  private @Nullable Current look(Mutation mutation) throws StoreFault {
-    IndexEntry entry = reads.anyEntry(mutation.key());
-    Current current = new Current(entry, null);
-    if (entry != null
-        && (entry.codedBody() != null
-            || Planner.plan(mutation, current) instanceof Plan.NeedsRecord)) {
-      Envelope envelope = reads.envelope(mutation.key(), entry);
-      return envelope == null ? null : new Current(entry, envelope);
-    }
-    return current;
-  }
-
-  private void dropBlob(@Nullable NewBody body) {
-    if (body instanceof StagedBlob blob && !parts.health().isOver()) {
-      DeviceHealth.Watch watch = parts.health().watch();
-      try {
-        parts.blobs().delete(blob.id());
-      } catch (DiskFault e) {
-        LOG.warn("blob {} stays until the next audit", blob.id(), e);
-      } finally {
-        watch.end();
-      }
-    }
   }
 
   private void quarantine(ObjectKey key, IndexEntry found, IOException reason) {
