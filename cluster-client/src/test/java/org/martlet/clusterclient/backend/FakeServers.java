@@ -177,13 +177,11 @@ public final class FakeServers implements HttpClient {
   @Override
   public void close() {}
 
-  private final class Exchange implements Upload {
+  private final class Exchange extends FakeExchange {
     private final FakeDevice device;
     private final Request request;
     private final boolean asks;
     private final Trick trick;
-    private final CompletableFuture<Response> response = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> consent = new CompletableFuture<>();
     private final CompletableFuture<Void> go = new CompletableFuture<>();
 
     Exchange(FakeDevice device, Request request, boolean asks) {
@@ -196,7 +194,7 @@ public final class FakeServers implements HttpClient {
     void run() {
       try {
         if (trick instanceof Trick.Answer answer) {
-          answer(Response.empty(answer.status(), answer.headers()));
+          respond(Response.empty(answer.status(), answer.headers()));
         } else if (trick instanceof Trick.Fail failure) {
           fail(new HttpFault(failure.kind(), "a trick"));
         } else if (trick instanceof Trick.Hang) {
@@ -218,13 +216,13 @@ public final class FakeServers implements HttpClient {
         idleUntil(delay.until());
       }
       if (!request.method().equals("PUT")) {
-        answer(device.answer(request, trick));
+        respond(device.answer(request, trick));
         return;
       }
       if (asks) {
         Optional<Response> refusal = device.beforeBody(request);
         if (refusal.isPresent()) {
-          answer(refusal.get());
+          respond(refusal.get());
           return;
         }
         consent.complete(true);
@@ -232,9 +230,9 @@ public final class FakeServers implements HttpClient {
       }
       byte[] body = readBody();
       if (trick instanceof Trick.AnswerAtEnd late) {
-        answer(Response.empty(late.status(), late.headers()));
+        respond(Response.empty(late.status(), late.headers()));
       } else if (!response.isDone()) {
-        answer(device.put(request, body, request.body().trailers()));
+        respond(device.put(request, body, request.body().trailers()));
       }
     }
 
@@ -261,34 +259,9 @@ public final class FakeServers implements HttpClient {
       }
     }
 
-    private void answer(Response with) {
-      consent.complete(false);
-      response.complete(with);
-    }
-
-    private void fail(HttpFault fault) {
-      consent.completeExceptionally(fault);
-      response.completeExceptionally(fault);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> consent() {
-      return consent;
-    }
-
-    @Override
-    public Headers continueHeaders() {
-      return new Headers();
-    }
-
     @Override
     public void proceed() {
       go.complete(null);
-    }
-
-    @Override
-    public CompletableFuture<Response> response() {
-      return response;
     }
 
     @Override

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -30,6 +30,8 @@ public final class SimulatedNetwork {
   public interface Answers {
     Response of(String device, Request request, byte[] body);
   }
+
+  public static final PathHasher HASHER = RegisterDevice.HASHER;
 
   private static final int MAX_BODY = 1 << 16;
 
@@ -77,19 +79,35 @@ public final class SimulatedNetwork {
     return Duration.ofNanos(1000L * random.nextInt(100, longest));
   }
 
+  /// A proxy's view of any simulated devices, with the default timeouts and strong consistency.
+  public static StorageCluster cluster(
+      HttpClient transport,
+      Timeline time,
+      Random random,
+      RingHolder rings,
+      InstantSource clock,
+      MissedCopies missed) {
+    BackendConfig config = BackendConfig.defaults();
+    ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
+    return RegisterDevices.cluster(
+        new BackendClient(transport, BackendSignature.none(clock), limiter, config, time),
+        rings,
+        new WithoutMajority(StoragePolicies.single(Consistency.STRONG), clock),
+        new ReadOrder(time, () -> random),
+        missed);
+  }
+
   /// A proxy's connections.
   public final class Link implements HttpClient {
     private int messagesLeft = Integer.MAX_VALUE;
 
-    /// The proxy's view of the devices, with the default timeouts and strong consistency.
     public StorageCluster cluster(RingHolder rings, InstantSource clock) {
-      BackendConfig config = BackendConfig.defaults();
-      ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
-      return RegisterDevices.cluster(
-          new BackendClient(this, BackendSignature.none(clock), limiter, config, time),
+      return SimulatedNetwork.cluster(
+          this,
+          time,
+          random,
           rings,
-          new WithoutMajority(StoragePolicies.single(Consistency.STRONG), clock),
-          new ReadOrder(time, () -> random),
+          clock,
           (witness, policy, hash) -> hint(witness.device().device()));
     }
 
@@ -131,13 +149,11 @@ public final class SimulatedNetwork {
     public void close() {}
   }
 
-  private final class Exchange implements HttpClient.Upload {
+  private final class Exchange extends FakeExchange {
     private final Link link;
     private final Request request;
     private final Timeouts timeouts;
     private final String device;
-    private final CompletableFuture<Boolean> consent = new CompletableFuture<>();
-    private final CompletableFuture<Response> response = new CompletableFuture<>();
 
     Exchange(Link link, Request request, Timeouts timeouts) {
       this.link = link;
@@ -193,8 +209,7 @@ public final class SimulatedNetwork {
             if (down.contains(device)) {
               fail(HttpFault.Kind.CLOSED);
             }
-            consent.complete(false);
-            response.complete(answer);
+            respond(answer);
           });
     }
 
@@ -207,34 +222,6 @@ public final class SimulatedNetwork {
         if (random.nextBoolean()) {
           time.after(latency().multipliedBy(20), arrival);
         }
-      }
-    }
-
-    private void fail(HttpFault.Kind kind) {
-      HttpFault fault = new HttpFault(kind, "simulated");
-      consent.completeExceptionally(fault);
-      response.completeExceptionally(fault);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> consent() {
-      return consent;
-    }
-
-    @Override
-    public Headers continueHeaders() {
-      return new Headers();
-    }
-
-    @Override
-    public CompletableFuture<Response> response() {
-      return response;
-    }
-
-    @Override
-    public void abort() {
-      if (!response.isDone()) {
-        fail(HttpFault.Kind.ABORTED);
       }
     }
   }

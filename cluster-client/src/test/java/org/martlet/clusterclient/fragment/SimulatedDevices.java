@@ -24,16 +24,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.martlet.clusterclient.backend.BackendClient;
 import org.martlet.clusterclient.backend.BackendConfig;
-import org.martlet.clusterclient.backend.ClusterRings;
-import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.FakeExchange;
 import org.martlet.clusterclient.backend.Hedging;
-import org.martlet.clusterclient.backend.ReadOrder;
-import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.SimulatedNetwork;
 import org.martlet.clusterclient.backend.Timeline;
 import org.martlet.clusterclient.backend.UploadFanout.UploadLimits;
-import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
@@ -54,14 +50,9 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
-import org.martlet.common.model.PathHasher;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.BlockSums;
-import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ErasureTimes;
-import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -135,17 +126,8 @@ final class SimulatedDevices implements HttpClient {
     all = Stream.generate(Device::new).limit(devices).toList();
     rings = new RingHolder(ring(0));
     InstantSource clock = () -> Instant.EPOCH.plusNanos(time.nanos());
-    var limiter = new ErrorLimiter(10, Duration.ofMinutes(1), clock);
     var cluster =
-        new StorageCluster(
-            new ClusterRings(rings, rings, Map.of(0, rings)),
-            new PathHasher("", "test"),
-            new BackendClient(
-                this, BackendSignature.none(clock), limiter, BackendConfig.defaults(), time),
-            new WithoutMajority(StoragePolicies.single(Consistency.STRONG), clock),
-            new ReadOrder(time, () -> random),
-            (witness, policy, hash) -> {},
-            () -> Timestamp.ZERO);
+        SimulatedNetwork.cluster(this, time, random, rings, clock, (witness, policy, hash) -> {});
     var tools = new FragmentTools(Codecs.scalar(), new Buffers(), ErasureTimes.DEFAULT, counts);
     writer = new FragmentWriter(cluster, tools, clock, random);
     reader =
@@ -172,7 +154,7 @@ final class SimulatedDevices implements HttpClient {
     int[][] rows = new int[scheme.fragments()][32];
     int own =
         Ring.of(5, devices, new int[1][32], 0)
-            .partition(new PathHasher("", "test").hash(OWNER))
+            .partition(SimulatedNetwork.HASHER.hash(OWNER))
             .value();
     for (int row = 0; row < rows.length; row++) {
       int shift = first + row - own;
@@ -244,7 +226,7 @@ final class SimulatedDevices implements HttpClient {
   /// An object of another account, with the same primaries.
   ObjectPath neighbour() {
     Function<ObjectPath, PartitionId> partition =
-        path -> rings.current().partition(new PathHasher("", "test").hash(path));
+        path -> rings.current().partition(SimulatedNetwork.HASHER.hash(path));
     return Stream.iterate(0, n -> n + 1)
         .map(n -> ObjectPath.object("b", "c", "o" + n))
         .filter(path -> partition.apply(path).equals(partition.apply(OWNER)))
@@ -320,12 +302,10 @@ final class SimulatedDevices implements HttpClient {
     return areLocal;
   }
 
-  private final class Exchange implements Upload {
+  private final class Exchange extends FakeExchange {
     private final Request request;
     private final Device device;
     private final String kind;
-    private final CompletableFuture<Boolean> consent = new CompletableFuture<>();
-    private final CompletableFuture<Response> response = new CompletableFuture<>();
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
 
     Exchange(Request request) {
@@ -342,13 +322,13 @@ final class SimulatedDevices implements HttpClient {
       }
       switch (device.fault) {
         case DOWN -> fail(HttpFault.Kind.CONNECT);
-        case BUSY -> response.complete(Response.empty(503));
+        case BUSY -> respond(Response.empty(503));
         case HUNG -> time.after(TIMEOUT, () -> fail(HttpFault.Kind.TIMEOUT));
         default -> {
           if (kind.equals("PUT fragment")) {
             consent.complete(true);
           } else {
-            response.complete(answer());
+            respond(answer());
           }
         }
       }
@@ -429,32 +409,8 @@ final class SimulatedDevices implements HttpClient {
           device.fragments.put(index(), bytes);
           described = Optional.of(new FragmentsHere.Described(OWNER, body));
         }
-        response.complete(Response.empty(fits ? 201 : 422));
+        respond(Response.empty(fits ? 201 : 422));
       }
-    }
-
-    private void fail(HttpFault.Kind why) {
-      response.completeExceptionally(new HttpFault(why, "simulated"));
-    }
-
-    @Override
-    public CompletableFuture<Boolean> consent() {
-      return consent;
-    }
-
-    @Override
-    public Headers continueHeaders() {
-      return new Headers();
-    }
-
-    @Override
-    public CompletableFuture<Response> response() {
-      return response;
-    }
-
-    @Override
-    public void abort() {
-      fail(HttpFault.Kind.ABORTED);
     }
   }
 
