@@ -44,6 +44,11 @@ public interface DeviceFragments {
   /// @return false if the length or the CRC of the bytes is not that of the description
   boolean write(ObjectPath owner, CodedBody body, int index, Body bytes) throws ReplicaFault;
 
+  /// Keeps bodies from being dropped as garbage for a while, because their records are merged.
+  ///
+  /// @return for each body, the fragments that stay; see [FragmentLists#INDEXES]
+  List<Integer> pin(int policy, List<BodyName> bodies) throws ReplicaFault;
+
   /// Drops all fragments of bodies that no record names. The device keeps those that are held or
   /// being read, and everything within the time of grace after its start.
   ///

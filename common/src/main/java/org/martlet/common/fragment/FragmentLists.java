@@ -32,6 +32,10 @@ public final class FragmentLists {
   public static final ItemList<DropResult> DROPS =
       new ItemList<>("FDR", 1, FragmentLists::write, from -> read(DropResult.values(), from));
 
+  /// Bit i stands for fragment i of a body.
+  public static final ItemList<Integer> INDEXES =
+      new ItemList<>("FIN", Integer.BYTES, (bits, to) -> to.putInt(bits), ByteBuffer::getInt);
+
   private FragmentLists() {}
 
   @SuppressWarnings("EnumOrdinal") // a test holds the bytes

@@ -122,21 +122,26 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   @Override
   public List<DropResult> dropGarbage(int policy, List<BodyName> bodies) throws ReplicaFault {
-    return drop(policy, "garbage", FragmentLists.BODIES, bodies);
+    return each(policy, "garbage", FragmentLists.BODIES, bodies, FragmentLists.DROPS);
+  }
+
+  @Override
+  public List<Integer> pin(int policy, List<BodyName> bodies) throws ReplicaFault {
+    return each(policy, "pin", FragmentLists.BODIES, bodies, FragmentLists.INDEXES);
   }
 
   @Override
   public List<DropResult> dropHandedOver(int policy, List<FragmentName> names) throws ReplicaFault {
-    return drop(policy, "handed-over", FragmentLists.NAMES, names);
+    return each(policy, "handed-over", FragmentLists.NAMES, names, FragmentLists.DROPS);
   }
 
-  private <T> List<DropResult> drop(int policy, String why, ItemList<T> form, List<T> all)
+  private <T, R> List<R> each(
+      int policy, String what, ItemList<T> form, List<T> all, ItemList<R> result)
       throws ReplicaFault {
-    List<DropResult> results = new ArrayList<>();
+    List<R> results = new ArrayList<>();
     for (List<T> some : Lists.partition(all, MAX_ITEMS)) {
-      List<DropResult> told =
-          items(to(policy).post(why, "", form.encode(some)), FragmentLists.DROPS, some.size());
-      check(told.size() == some.size(), "it has no result for some items to drop");
+      List<R> told = items(to(policy).post(what, "", form.encode(some)), result, some.size());
+      check(told.size() == some.size(), "it has no result for some items");
       results.addAll(told);
     }
     return results;

@@ -58,6 +58,11 @@ public final class Budget {
     this.sleeper = sleeper;
   }
 
+  /// A budget that never makes anybody wait.
+  public static Budget unlimited() {
+    return new Budget(0, 0, () -> 1, InstantSource.system(), Thread::sleep);
+  }
+
   /// Waits until one request may be sent.
   ///
   /// @throws ReplicaFault of kind STOPPED

@@ -34,6 +34,14 @@ public final class DeviceCalls {
     this.device = device;
   }
 
+  /// The same device, for requests that neither the budget nor a pause may delay.
+  public DeviceCalls unpaced() {
+    return new DeviceCalls(
+        new CallEnvironment(wire.client(), wire.signature(), wire.timeouts(), Budget.unlimited()),
+        endpoint,
+        device);
+  }
+
   /// A whole answer of status 2xx.
   public static final class Answer {
     private final Headers headers;

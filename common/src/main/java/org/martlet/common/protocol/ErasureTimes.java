@@ -17,6 +17,17 @@ public record ErasureTimes(Duration commitWindow, Duration grace, Duration sweep
     check("sweep_interval", sweepInterval);
   }
 
+  /// How long a denial justifies an order to drop, from the start of its round.
+  public Duration denialLife() {
+    return grace.multipliedBy(3);
+  }
+
+  /// How long a device keeps a pinned body. It outlasts the check that has pinned it, which has one
+  /// `grace`, and then every denial from before the merge, with one `grace` to spare.
+  public Duration pinLife() {
+    return denialLife().plus(grace.multipliedBy(2));
+  }
+
   private static void check(String key, Duration time) {
     if (!time.isPositive() || time.compareTo(Duration.ofDays(365)) > 0) {
       throw new IllegalArgumentException(key + " must be more than 0, and at most 365 d");

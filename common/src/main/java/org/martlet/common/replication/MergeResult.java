@@ -23,7 +23,14 @@ public record MergeResult(Outcome outcome, @Nullable RecordClocks now) {
     TRY_LATER(3),
     /// The record does not fit its description, or can never be stored: it is no use to send it
     /// again.
-    REFUSED(4);
+    REFUSED(4),
+    /// Too few devices answer to show that the coded body of the record exists.
+    BODY_AWAY(5),
+    /// Its coded body does not exist. The sender keeps the record, since disks may come back, and
+    /// nobody waits for it.
+    BODY_MISSING(6),
+    /// Its coded body does not exist, and the sender should forget the record.
+    BODY_GONE(7);
 
     private final int code;
 

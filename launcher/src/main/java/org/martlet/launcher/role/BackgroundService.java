@@ -139,8 +139,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     SealedEtags etags = encryption.isPresent() ? reports::etag : (object, etag) -> Optional.empty();
     List<Service> made = wiring.services(config, services, runtime, reports, etags);
     if (services.objects() != null) {
-      var sweeper =
-          new SweepService(cluster, wire, wiring::peer, replication.reclaimAge(), runtime.clock());
+      var sweeper = new SweepService(cluster, wire, replication.reclaimAge(), runtime.clock());
       made.add(sweeper);
       wiring.followObjects(services.objects(), sweeper, runtime.codecs());
     }

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
@@ -71,7 +72,7 @@ final class ObjectService implements AutoCloseable {
             config.requests(),
             config.outbox(),
             config.devices().rejoin(),
-            knowledge(cluster, here, runtime),
+            knowledge(cluster, here, runtime, config.devices().rejoin()),
             new ObjectServerEnvironment(
                 runtime.client(),
                 config.memory().budget(config.requests().queueWait()),
@@ -127,7 +128,7 @@ final class ObjectService implements AutoCloseable {
   }
 
   private static org.martlet.objectserver.server.ObjectClusterView knowledge(
-      Cluster cluster, LocalDevices local, SharedRuntime runtime) {
+      Cluster cluster, LocalDevices local, SharedRuntime runtime, RejoinRule rejoin) {
     PathHasher hasher = cluster.hasher();
     return new org.martlet.objectserver.server.ObjectClusterView(
         hasher,
@@ -135,7 +136,8 @@ final class ObjectService implements AutoCloseable {
         cluster.signature(runtime.clock()),
         container -> containerReplicas(cluster.containerRing().current(), hasher, container),
         new LocalRings(cluster, local),
-        cluster.erasureTimes());
+        cluster.erasureTimes(),
+        SweepService.orphanCheck(cluster, runtime, rejoin.reclaimAge()));
   }
 
   /// The roles of the local devices, by the cluster's rings.

@@ -8,8 +8,13 @@ import java.util.Random;
 import java.util.function.Function;
 import org.martlet.background.Service;
 import org.martlet.background.ServiceStatus;
+import org.martlet.common.fragment.BodyCheck;
+import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.HttpBodyReferences;
 import org.martlet.common.fragment.HttpDeviceFragments;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Timeouts;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicies;
@@ -18,12 +23,14 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceWork;
 import org.martlet.replicator.sweep.HttpHandoverReports;
+import org.martlet.replicator.sweep.OrphanCheck;
 import org.martlet.replicator.sweep.Sweeper;
 import org.martlet.replicator.sweep.SweptCluster;
 
 /// Runs the [Sweeper] among the background services. Each of its steps is a pass.
 final class SweepService implements Service {
   private static final String NAME = "sweeper";
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
   private final StoragePolicies policies;
   private final InstantSource clock;
@@ -33,30 +40,49 @@ final class SweepService implements Service {
       new ServiceStatus(
           NAME, 0, 0, 0, false, Optional.empty(), Optional.empty(), 0, Optional.empty());
 
-  SweepService(
-      Cluster cluster,
-      CallEnvironment wire,
-      Function<RingDevice, DeviceCalls> peers,
-      Duration reclaimAge,
-      InstantSource clock) {
+  SweepService(Cluster cluster, CallEnvironment wire, Duration reclaimAge, InstantSource clock) {
+
     this.policies = cluster.policies();
     this.clock = clock;
-    SweptCluster swept =
-        new SweptCluster(
-            policy -> cluster.policies().find(policy).map(cluster::objectRing),
-            policy -> cluster.policies().find(policy).map(cluster::bodyRing),
-            peers.andThen(HttpBodyReferences::new),
-            peers.andThen(HttpDeviceFragments::new),
-            new HttpHandoverReports(wire),
-            cluster.erasureTimes(),
-            reclaimAge);
     this.sweeper =
         new Sweeper(
-            swept,
+            swept(cluster, wire, reclaimAge),
             clock,
             System::nanoTime,
             new Random(),
             task -> Thread.ofVirtual().name(NAME).start(task));
+  }
+
+  /// The sweeper's counterpart in an object server. The sender of a record has paid for its check.
+  static BodyCheck orphanCheck(Cluster cluster, SharedRuntime runtime, Duration reclaimAge) {
+    var wire =
+        new CallEnvironment(
+            runtime.client(),
+            cluster.signature(runtime.clock()),
+            new Timeouts(CHECK_TIMEOUT, CHECK_TIMEOUT, CHECK_TIMEOUT),
+            Budget.unlimited());
+    return new OrphanCheck(
+        swept(cluster, wire, reclaimAge), System::nanoTime, Thread::startVirtualThread);
+  }
+
+  private static SweptCluster swept(Cluster cluster, CallEnvironment wire, Duration reclaimAge) {
+    Function<RingDevice, DeviceCalls> peers =
+        peer ->
+            new DeviceCalls(
+                wire, new Endpoint(peer.replicationIp(), peer.replicationPort()), peer.device());
+    return new SweptCluster(
+        policy -> cluster.policies().find(policy).map(cluster::objectRing),
+        policy -> cluster.policies().find(policy).map(cluster::bodyRing),
+        peers.andThen(HttpBodyReferences::new),
+        peers.andThen(SweepService::fragments),
+        new HttpHandoverReports(wire),
+        cluster.erasureTimes(),
+        reclaimAge);
+  }
+
+  /// An order to drop must not wait in the budget while its denials get old.
+  private static DeviceFragments fragments(DeviceCalls device) {
+    return new HttpDeviceFragments(device.unpaced());
   }
 
   /// Adds sweeping to the work on local devices.
@@ -79,7 +105,7 @@ final class SweepService implements Service {
     }
     return sweeper.add(
         new HttpBodyReferences(device),
-        new HttpDeviceFragments(device),
+        fragments(device),
         all.stream().map(StoragePolicy::index).toList());
   }
 

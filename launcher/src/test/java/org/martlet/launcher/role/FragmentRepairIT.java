@@ -12,17 +12,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.martlet.common.model.DeviceId;
-import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.runtime.Waiting;
@@ -110,19 +106,6 @@ class FragmentRepairIT extends NodeCase {
         .setOut(new PrintWriter(json))
         .execute("--json", "--cluster", root.resolve("cluster.toml").toString());
     return JsonMapper.shared().readTree(json.toString());
-  }
-
-  private void writeRing(String name, long version, int devices, int... primaries)
-      throws IOException {
-    List<RingDevice> all =
-        IntStream.range(0, devices)
-            .mapToObj(
-                id ->
-                    RingDevice.of(new DeviceId(id), 1, id, server.ip(), server.port(), "d" + id, 1))
-            .toList();
-    int[][] rows =
-        Arrays.stream(primaries).mapToObj(id -> new int[] {id, id}).toArray(int[][]::new);
-    RingFile.write(root.resolve(name + ".ring.gz"), Ring.of(1, all, rows, version));
   }
 
   private static String content(int size) {

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -217,6 +219,20 @@ abstract class NodeCase {
       writeRing("account", accounts);
     }
     KeyFile.create(root.resolve("keys"));
+  }
+
+  /// A ring of the object server whose partitions all have the same primaries.
+  void writeRing(String name, long version, int devices, int... primaries) throws IOException {
+    RingDevice server = RingFile.read(root.resolve("object.ring.gz")).devices().getFirst();
+    List<RingDevice> all =
+        IntStream.range(0, devices)
+            .mapToObj(
+                id ->
+                    RingDevice.of(new DeviceId(id), 1, id, server.ip(), server.port(), "d" + id, 1))
+            .toList();
+    int[][] rows =
+        Arrays.stream(primaries).mapToObj(id -> new int[] {id, id}).toArray(int[][]::new);
+    RingFile.write(root.resolve(name + ".ring.gz"), Ring.of(1, all, rows, version));
   }
 
   /// One replica, and one handoff.

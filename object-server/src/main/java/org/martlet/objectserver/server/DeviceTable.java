@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
@@ -37,7 +38,7 @@ public final class DeviceTable {
   private final Outbox outbox;
   private final InspectionHandler inspections;
   private final DeviceMeters meters;
-  private final Duration grace;
+  private final ErasureTimes times;
   private final Map<String, Device> devices = new ConcurrentSkipListMap<>();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
 
@@ -47,13 +48,13 @@ public final class DeviceTable {
       Outbox outbox,
       InspectionHandler inspections,
       DeviceMeters meters,
-      Duration grace) {
+      ErasureTimes times) {
     this.limits = limits;
     this.surroundings = surroundings;
     this.outbox = outbox;
     this.inspections = inspections;
     this.meters = meters;
-    this.grace = grace;
+    this.times = times;
   }
 
   /// Serves an open store, which the table owns from now on. An earlier device of this name must
@@ -112,7 +113,7 @@ public final class DeviceTable {
     RepairQueue repairs = new RepairQueue(surroundings.clock().millis());
     QuarantineCounts quarantined = new QuarantineCounts();
     Gaps gaps = new Gaps();
-    Device.Fragments fragments = new Device.Fragments(surroundings.ticker(), grace);
+    Device.Fragments fragments = new Device.Fragments(surroundings.ticker(), times);
     store.whenQuarantined(
         key -> {
           if (key.isFragment()) {

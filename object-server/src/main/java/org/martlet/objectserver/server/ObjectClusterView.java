@@ -1,5 +1,7 @@
 package org.martlet.objectserver.server;
 
+import java.util.Map;
+import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.ErasureTimes;
@@ -16,14 +18,16 @@ public record ObjectClusterView(
     BackendSignature signature,
     ContainerRing containers,
     ObjectRings objects,
-    ErasureTimes erasureTimes) {
-  /// With the default times for erasure coding.
+    ErasureTimes erasureTimes,
+    BodyCheck bodies) {
+  /// For a server without a sweeper: it has the default times, and trusts that bodies exist.
   public ObjectClusterView(
       PathHasher hasher,
       StoragePolicies policies,
       BackendSignature signature,
       ContainerRing containers,
       ObjectRings objects) {
-    this(hasher, policies, signature, containers, objects, ErasureTimes.DEFAULT);
+    this(
+        hasher, policies, signature, containers, objects, ErasureTimes.DEFAULT, offers -> Map.of());
   }
 }

@@ -39,6 +39,7 @@ import org.martlet.objectserver.server.peer.DigestExchange;
 import org.martlet.objectserver.server.peer.ExpiringHandler;
 import org.martlet.objectserver.server.peer.ForgetHandler;
 import org.martlet.objectserver.server.peer.FormatHandler;
+import org.martlet.objectserver.server.peer.LateRecords;
 import org.martlet.objectserver.server.peer.PassHandler;
 import org.martlet.objectserver.server.peer.QueueHandler;
 import org.martlet.objectserver.server.peer.RecordMerger;
@@ -122,8 +123,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
     DeviceMeters meters = new DeviceMeters(surroundings.metrics(), cluster.policies());
     this.devices =
-        new DeviceTable(
-            limits, surroundings, outbox, inspections, meters, cluster.erasureTimes().grace());
+        new DeviceTable(limits, surroundings, outbox, inspections, meters, cluster.erasureTimes());
     this.recon =
         new ReconHandler(
             version(), devices.opened(), devices.refused(), outbox, surroundings.metrics());
@@ -149,7 +149,12 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     return new ReplicationHandler(
         new DigestExchange(primaries, whole),
         new RecordReads(primaries, whole, buffers, readChunk, surroundings.ticker()::read),
-        new RecordMerger(cluster.hasher(), primaries, listings, surroundings.clock()),
+        new RecordMerger(
+            cluster.hasher(),
+            primaries,
+            listings,
+            surroundings.clock(),
+            new LateRecords(cluster.bodies(), surroundings.clock())),
         new ForgetHandler(primaries, whole),
         new ReplicationHandler.DeviceQueries(
             new RepairHandler(whole),

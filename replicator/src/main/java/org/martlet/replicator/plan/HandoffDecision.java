@@ -34,6 +34,9 @@ public sealed interface HandoffDecision {
   /// push could bring back a deleted object.
   record Hold(RecordName name) implements HandoffDecision {}
 
+  /// Keep it, but do not wait for it: its coded body is missing.
+  record SetAside(RecordName name) implements HandoffDecision {}
+
   /// It has changed or disappeared since it was listed, so the reports of the primaries are of no
   /// use.
   record ListAgain(RecordName name) implements HandoffDecision {}

@@ -71,6 +71,9 @@ public final class HandoffRule {
       // matters.
       findings.behind.clear();
     }
+    if (findings.bodyMissing) {
+      return new HandoffDecision.SetAside(listed.name());
+    }
     if (nobodyKnows && findings.reasons.isEmpty()) {
       return new HandoffDecision.Hold(listed.name());
     }
@@ -95,6 +98,7 @@ public final class HandoffRule {
     private final Map<DeviceId, PushContent> behind = new TreeMap<>();
     private final List<HandoffDecision.Reason> reasons = new ArrayList<>();
     private boolean known;
+    private boolean bodyMissing;
     private boolean deletedSince;
 
     Findings(RecordEntry ours) {
@@ -110,6 +114,7 @@ public final class HandoffRule {
         case PrimaryReport.NotPrimary notPrimary ->
             reasons.add(new HandoffDecision.Reason.RingsDiffer(primary));
         case PrimaryReport.Lacks lacks -> behind.put(primary, PushContent.toNothing(ours.clocks()));
+        case PrimaryReport.BodyMissing missing -> bodyMissing = true;
         case PrimaryReport.Holds holds -> addHolder(primary, holds.clocks(), false);
         case PrimaryReport.Merged merged ->
             addHolder(primary, merged.now(), merged.sequence() == ours.sequence());

@@ -20,6 +20,9 @@ public sealed interface PrimaryReport {
   /// It does not have the record.
   record Lacks() implements PrimaryReport {}
 
+  /// It has refused our record, whose coded body does not exist.
+  record BodyMissing() implements PrimaryReport {}
+
   /// It has the record with these clocks.
   record Holds(RecordClocks clocks) implements PrimaryReport {}
 

@@ -160,8 +160,11 @@ public final class ObjectExchange implements SpaceExchange {
     return wanted.stream().allMatch(push -> hasCome(results.get(push.ours().name())));
   }
 
+  /// A device is whole without the records that have no body.
   private static boolean hasCome(Pusher.@Nullable Pushed pushed) {
-    return pushed != null && pushed.result().outcome() == MergeResult.Outcome.MERGED;
+    return pushed != null
+        && (pushed.result().outcome() == MergeResult.Outcome.MERGED
+            || pushed.result().outcome() == MergeResult.Outcome.BODY_MISSING);
   }
 
   @Override
@@ -278,11 +281,13 @@ public final class ObjectExchange implements SpaceExchange {
       push();
       List<ForgetItem> drops = new ArrayList<>();
       long held = 0;
+      long aside = 0;
       long silent = 0;
       for (RecordEntry copy : copies) {
         switch (decide(copy)) {
           case HandoffDecision.Drop drop -> drops.add(new ForgetItem(drop.name(), drop.sequence()));
           case HandoffDecision.Hold hold -> held++;
+          case HandoffDecision.SetAside orphan -> aside++;
           case HandoffDecision.Push push -> staying.add(copy.name());
           case HandoffDecision.Wait wait -> {
             staying.add(copy.name());
@@ -297,7 +302,8 @@ public final class ObjectExchange implements SpaceExchange {
       } else {
         drops.forEach(drop -> staying.add(drop.name()));
       }
-      return new Handover(copies.size() - staying.size() - held, staying.size(), silent, held);
+      return new Handover(
+          copies.size() - staying.size() - held - aside, staying.size(), silent, held);
     }
 
     private boolean isForSilentOnly(HandoffDecision.Wait wait) {
@@ -426,7 +432,8 @@ public final class ObjectExchange implements SpaceExchange {
           pass.progress().ringsDiffer(primary);
           answers.put(name, new PrimaryReport.NotPrimary());
         }
-        case BODY_NEEDED, TRY_LATER, REFUSED -> {}
+        case BODY_MISSING -> answers.put(name, new PrimaryReport.BodyMissing());
+        case BODY_NEEDED, TRY_LATER, REFUSED, BODY_AWAY, BODY_GONE -> {}
       }
     }
   }

@@ -70,6 +70,8 @@ public interface ObjectReplica extends Replica {
     /// A handoff copy that all primaries have.
     DROPPED,
     /// A tombstone past its time.
-    PURGED
+    PURGED,
+    /// A coded record for which a peer has answered [MergeResult.Outcome#BODY_GONE].
+    BODY_GONE
   }
 }

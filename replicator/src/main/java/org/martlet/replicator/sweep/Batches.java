@@ -4,6 +4,7 @@ import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Table;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// Sends items to many devices at once, in few requests, and leaves a failing device alone for a
 /// while.
 ///
-/// - Threads: one caller at a time.
+/// - Threads: any that may block.
 final class Batches {
   private static final Logger LOG = LoggerFactory.getLogger(Batches.class);
   private static final int DEVICES_AT_ONCE = 32;
@@ -36,13 +37,14 @@ final class Batches {
 
   private final Executor executor;
   private final LongSupplier nanos;
-  private final SweepPace pace;
+  private final Duration retry;
   private final Map<String, Silence> silent = new ConcurrentHashMap<>();
 
-  Batches(Executor executor, LongSupplier nanos, SweepPace pace) {
+  /// @param retry how long a failing device is left alone
+  Batches(Executor executor, LongSupplier nanos, Duration retry) {
     this.executor = executor;
     this.nanos = nanos;
-    this.pace = pace;
+    this.retry = retry;
   }
 
   /// @return lacks the items that got no response
@@ -83,12 +85,12 @@ final class Batches {
 
   private boolean mayAsk(RingDevice device) {
     Silence silence = silent.get(device.label());
-    return silence == null || nanos.getAsLong() - silence.last >= pace.retry().toNanos();
+    return silence == null || nanos.getAsLong() - silence.last >= retry.toNanos();
   }
 
   /// Whether a device has been failing for so long that nobody should wait for it.
-  boolean isLongAway(RingDevice device) {
+  boolean isLongAway(RingDevice device, Duration patience) {
     Silence silence = silent.get(device.label());
-    return silence != null && silence.last - silence.first >= pace.patience().toNanos();
+    return silence != null && silence.last - silence.first >= patience.toNanos();
   }
 }

@@ -1,7 +1,9 @@
 package org.martlet.replicator.sweep;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,8 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
@@ -37,12 +42,27 @@ final class Inquiry {
   private final LongSupplier nanos;
   private final Map<Integer, HandoverProof> handovers = new HashMap<>();
 
+  /// By policy: the last ring by which all records were in place, or else the oldest that is known.
+  private final Map<Integer, Ring> settled = new ConcurrentHashMap<>();
+
   Inquiry(SweptCluster cluster, Batches batches, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
     this.batches = batches;
     this.clock = clock;
     this.nanos = nanos;
     this.rule = new RemovalRule(cluster.reclaimAge());
+  }
+
+  /// Notes where the records of a policy are at the start. Any thread.
+  void begin(int policy) {
+    cluster
+        .recordRings()
+        .apply(policy)
+        .ifPresent(
+            rings -> {
+              Ring current = rings.current();
+              settled.putIfAbsent(policy, Iterables.getLast(rings.previous(), current));
+            });
   }
 
   /// Does one round of questions.
@@ -56,7 +76,9 @@ final class Inquiry {
       } else {
         restingRing(suspect)
             .filter(
-                ring -> suspect.note().isPresent() || isHandedOver(suspect.recordPolicy(), ring))
+                ring ->
+                    (suspect.note().isPresent() && keepsItsVoters(suspect, ring))
+                        || isHandedOver(suspect.recordPolicy(), ring))
             .ifPresent(ring -> hearings.add(hearing(suspect, ring)));
       }
     }
@@ -87,6 +109,22 @@ final class Inquiry {
         .map(RingHolder::current);
   }
 
+  /// Whether every majority of the name's earlier primaries has a device that is still a primary.
+  private boolean keepsItsVoters(Suspect suspect, Ring ring) {
+    Ring earlier = settled.get(suspect.recordPolicy());
+    if (earlier == null) {
+      return false;
+    }
+    Set<String> before = voters(suspect, earlier);
+    return Sets.difference(before, voters(suspect, ring)).size() <= before.size() / 2;
+  }
+
+  private static Set<String> voters(Suspect suspect, Ring ring) {
+    return ring.primaries(ring.partition(suspect.name().hash())).stream()
+        .map(RingDevice::label)
+        .collect(Collectors.toSet());
+  }
+
   private boolean isHandedOver(int policy, Ring ring) {
     HandoverProof handover = handovers.get(policy);
     if (handover == null || !handover.isOf(ring)) {
@@ -95,7 +133,11 @@ final class Inquiry {
               ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
       handovers.put(policy, handover);
     }
-    return handover.isComplete(nanos);
+    boolean isComplete = handover.isComplete(nanos);
+    if (isComplete) {
+      settled.put(policy, ring);
+    }
+    return isComplete;
   }
 
   private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Note;
@@ -76,8 +77,8 @@ final class Notes {
     }
 
     @Override
-    public int remove(List<Suspect> garbage) throws ReplicaFault {
-      return take(drops.everywhere(garbage));
+    public int remove(List<Suspect> garbage, BooleanSupplier isValid) throws ReplicaFault {
+      return take(drops.everywhere(garbage, isValid));
     }
   }
 
@@ -125,8 +126,8 @@ final class Notes {
     }
 
     @Override
-    public int remove(List<Suspect> garbage) throws ReplicaFault {
-      return take(drops.everywhere(garbage));
+    public int remove(List<Suspect> garbage, BooleanSupplier isValid) throws ReplicaFault {
+      return take(drops.everywhere(garbage, isValid));
     }
   }
 }

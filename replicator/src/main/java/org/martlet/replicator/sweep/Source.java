@@ -2,6 +2,7 @@ package org.martlet.replicator.sweep;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.peer.ReplicaFault;
@@ -35,6 +36,7 @@ interface Source {
 
   /// Removes suspects of a page that were denied twice.
   ///
+  /// @param isValid whether the denials still justify a request; true at the call
   /// @return how many are gone
-  int remove(List<Suspect> garbage) throws ReplicaFault;
+  int remove(List<Suspect> garbage, BooleanSupplier isValid) throws ReplicaFault;
 }

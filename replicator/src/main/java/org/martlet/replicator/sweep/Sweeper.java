@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -82,8 +83,8 @@ public final class Sweeper {
     this.nanos = nanos;
     this.random = random;
     this.pace = new SweepPace(cluster.times());
-    this.inquiry = new Inquiry(cluster, new Batches(executor, nanos, pace), clock, nanos);
-    this.drops = new Drops(cluster, new Batches(executor, nanos, pace));
+    this.inquiry = new Inquiry(cluster, new Batches(executor, nanos, pace.retry()), clock, nanos);
+    this.drops = new Drops(cluster, new Batches(executor, nanos, pace.retry()));
   }
 
   /// Begins to sweep for a local device.
@@ -94,6 +95,7 @@ public final class Sweeper {
       BodyReferences references, DeviceFragments fragments, List<Integer> policies) {
     List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
     for (int policy : policies) {
+      inquiry.begin(policy);
       sources.add(new Walk(fragments, policy, pace, new ObjectHash(random.nextLong(), 0)));
     }
     List<Cursor> added =
@@ -190,16 +192,26 @@ public final class Sweeper {
         attempt(due.cursor(), () -> pages.put(due, due.page().read()));
       }
     }
+    long began = nanos.getAsLong();
+    BooleanSupplier isValid = () -> nanos.getAsLong() - began < pace.times().denialLife().toNanos();
     Function<Suspect, Finding> found =
         inquiry.about(pages.values().stream().flatMap(List::stream).toList());
-    pages.forEach((due, suspects) -> attempt(due.cursor(), () -> remove(due, suspects, found)));
+    pages.forEach(
+        (due, suspects) -> attempt(due.cursor(), () -> remove(due, suspects, found, isValid)));
   }
 
-  private void remove(Waiting due, List<Suspect> suspects, Function<Suspect, Finding> found)
+  private void remove(
+      Waiting due,
+      List<Suspect> suspects,
+      Function<Suspect, Finding> found,
+      BooleanSupplier isValid)
       throws ReplicaFault {
     List<Suspect> garbage =
         suspects.stream().filter(each -> due.isConfirmedBy(found.apply(each))).toList();
-    int gone = garbage.isEmpty() ? 0 : due.cursor().source().remove(garbage);
+    int gone =
+        garbage.isEmpty() || !isValid.getAsBoolean()
+            ? 0
+            : due.cursor().source().remove(garbage, isValid);
     removed += gone;
     // What others have removed meanwhile is not on the page any more.
     long stillSuspect =

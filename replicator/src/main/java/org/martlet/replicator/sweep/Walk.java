@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.DropResult;
 import org.martlet.common.fragment.FragmentName;
@@ -56,7 +57,7 @@ final class Walk implements Source {
   }
 
   @Override
-  public int remove(List<Suspect> garbage) throws ReplicaFault {
+  public int remove(List<Suspect> garbage, BooleanSupplier isValid) throws ReplicaFault {
     return Collections.frequency(
         device.dropGarbage(policy, garbage.stream().map(Suspect::name).toList()), DropResult.GONE);
   }

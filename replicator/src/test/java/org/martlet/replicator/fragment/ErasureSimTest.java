@@ -9,7 +9,8 @@ import org.martlet.common.erasure.Scheme;
 import org.martlet.common.runtime.Seeds;
 
 /// The real repair and sweeper on simulated machines: writers that die or commit late, overwrites,
-/// rewrites, long reads, lost disks, rot, full disks, cuts, changes of both rings, skewed clocks.
+/// rewrites, long reads, lost disks that may return, rot, full disks, cuts, changes of both rings,
+/// skewed clocks.
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
 @Tag("seeded")
@@ -23,6 +24,7 @@ class ErasureSimTest {
     long first = one == null ? 1 : one;
     long count = one == null ? Long.getLong("sim.seeds", Seeds.count(2, 13)) : 1;
     long swept = 0;
+    long orphans = 0;
     long rebuilt = 0;
     long handedOver = 0;
     for (long seed = first; seed < first + count; seed++) {
@@ -30,7 +32,7 @@ class ErasureSimTest {
       SimCluster cluster = new SimCluster(scheme, scheme.fragments() + 2, seed);
       SimStory story = new SimStory(cluster);
       try {
-        story.tell(400, 330);
+        story.tell(400, 440);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError(
             "replay with -Dsim.seed="
@@ -44,11 +46,12 @@ class ErasureSimTest {
             e);
       }
       swept += story.swept;
+      orphans += cluster.nodes.stream().mapToLong(node -> node.records.orphans).sum();
       rebuilt += cluster.sum(status -> status.done().rebuilt());
       handedOver += cluster.sum(status -> status.done().handedOver());
     }
     if (one == null) {
-      assertThat(List.of(swept, rebuilt, handedOver)).doesNotContain(0L);
+      assertThat(List.of(swept, orphans, rebuilt, handedOver)).doesNotContain(0L);
     }
   }
 }

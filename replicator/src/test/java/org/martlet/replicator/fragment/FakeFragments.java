@@ -62,6 +62,7 @@ final class FakeFragments implements DeviceFragments {
 
   private final Deque<FragmentHint> hints = new ArrayDeque<>();
   private final Map<BodyName, Instant> holds = new HashMap<>();
+  private final Map<BodyName, Instant> pinnedUntil = new HashMap<>();
   private final SimNode node;
   private Instant started = Instant.EPOCH;
 
@@ -72,6 +73,7 @@ final class FakeFragments implements DeviceFragments {
   void restart() {
     hints.clear();
     holds.clear();
+    pinnedUntil.clear();
     started = node.now();
   }
 
@@ -200,10 +202,23 @@ final class FakeFragments implements DeviceFragments {
   }
 
   @Override
+  public List<Integer> pin(int policy, List<BodyName> bodies) {
+    bodies.forEach(body -> pinnedUntil.put(body, node.now().plus(SimCluster.TIMES.pinLife())));
+    return bodies.stream()
+        .map(body -> of(body).keySet().stream().mapToInt(name -> 1 << name.index()).sum())
+        .toList();
+  }
+
+  @Override
   public List<DropResult> dropGarbage(int policy, List<BodyName> bodies) {
     Instant lately = node.now().minus(SimCluster.TIMES.grace());
     return bodies.stream()
-        .map(body -> drop(of(body).keySet(), holds.getOrDefault(body, started).isAfter(lately)))
+        .map(
+            body ->
+                drop(
+                    of(body).keySet(),
+                    holds.getOrDefault(body, started).isAfter(lately)
+                        || pinnedUntil.getOrDefault(body, started).isAfter(node.now())))
         .toList();
   }
 

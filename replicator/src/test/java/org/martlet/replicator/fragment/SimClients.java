@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -33,6 +34,7 @@ final class SimClients {
   private final Map<ObjectHash, Entry> acknowledged = new TreeMap<>();
   private final List<Writer> writers = new ArrayList<>();
   private final List<Reader> readers = new ArrayList<>();
+  private final Set<ObjectHash> resting = new HashSet<>();
   private long time;
   private long commits;
 
@@ -46,7 +48,8 @@ final class SimClients {
     Set<SimBody> live = Collections.newSetFromMap(new IdentityHashMap<>());
     for (SimNode node : cluster.nodes) {
       for (Entry entry : node.records.entries.values()) {
-        if (!acknowledged.getOrDefault(entry.hash(), entry).isAfter(entry)) {
+        if (entry.equals(acknowledged.get(entry.hash()))
+            || (isUnacknowledged(entry) && !node.records.returned.contains(entry))) {
           entry.body().ifPresent(live::add);
         }
       }
@@ -54,12 +57,17 @@ final class SimClients {
     return live.stream().sorted(Comparator.comparing(SimBody::name)).toList();
   }
 
+  boolean isUnacknowledged(Entry entry) {
+    return entry.isAfter(acknowledged.get(entry.hash()));
+  }
+
   /// A failed write that replication has brought to a majority is as final as any other.
   void noteReplicated(SimNode node) {
     for (Entry entry : node.records.entries.values()) {
-      if (entry.isAfter(acknowledged.get(entry.hash()))
+      if (isUnacknowledged(entry)
+          && !node.records.returned.contains(entry)
           && node.records.primaries(entry.hash()).stream()
-                  .filter(primary -> !entry.isAfter(primary.records.entries.get(entry.hash())))
+                  .filter(primary -> primary.records.covers(entry))
                   .count()
               >= 2) {
         acknowledged.put(entry.hash(), entry);
@@ -84,15 +92,25 @@ final class SimClients {
             .anyMatch(
                 entry ->
                     cluster.nodes.stream()
-                        .allMatch(
-                            other ->
-                                other == node
-                                    || entry.isAfter(other.records.entries.get(entry.hash()))));
+                        .allMatch(other -> other == node || !other.records.covers(entry)));
   }
 
   /// The bodies whose readers have been able to renew all holds.
   List<SimBody> held() {
     return readers.stream().map(reader -> reader.body).toList();
+  }
+
+  /// Leaves some names alone whose newest record only this device has, so that it stays the newest.
+  void abandon(SimNode node) {
+    for (Entry entry : node.records.entries.values()) {
+      if (resting.size() < NAMES / 3
+          && isUnacknowledged(entry)
+          && entry.body().isPresent()
+          && cluster.nodes.stream()
+              .noneMatch(other -> other != node && other.records.covers(entry))) {
+        resting.add(entry.hash());
+      }
+    }
   }
 
   /// Begins a deletion, an upload, a rewrite or a read.
@@ -106,6 +124,9 @@ final class SimClients {
             proxy.now(),
             random);
     ObjectHash hash = body.name().hash();
+    if (resting.contains(hash)) {
+      return;
+    }
     Optional<Entry> current =
         Optional.ofNullable(acknowledged.get(hash))
             .filter(entry -> entry.body().filter(live()::contains).isPresent());

@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.DeviceFragments;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.peer.Budget;
@@ -33,6 +36,7 @@ import org.martlet.replicator.run.Prober;
 import org.martlet.replicator.run.ReplicationStatus;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.sweep.HandoverReports;
+import org.martlet.replicator.sweep.OrphanCheck;
 import org.martlet.replicator.sweep.Sweeper;
 import org.martlet.replicator.sweep.SweptCluster;
 
@@ -69,6 +73,7 @@ final class SimNode {
   RingHolder recordRings;
   RingHolder bodyRings;
   FragmentRepair repair;
+  BodyCheck orphans;
   Duration skew = Duration.ZERO;
   boolean up;
   long paid;
@@ -114,22 +119,26 @@ final class SimNode {
             new FragmentWork.Node(
                 SimCluster.INTERVAL, this::now, NodeWorkers.inline(), this::health, () -> false));
     repair.loops().forEach((name, step) -> loops.put(name, new Loop(step)));
-    Sweeper sweeper =
-        new Sweeper(
-            new SweptCluster(
-                policy -> Optional.of(recordRings),
-                policy -> Optional.of(bodyRings),
-                toRecords,
-                toFragments,
-                (server, policy) -> report(server),
-                SimCluster.TIMES,
-                SimCluster.RECLAIM_AGE),
-            this::now,
-            cluster.clock,
-            cluster.random,
-            Runnable::run);
+    SweptCluster swept =
+        new SweptCluster(
+            policy -> Optional.of(recordRings),
+            policy -> Optional.of(bodyRings),
+            toRecords,
+            toFragments,
+            (server, policy) -> report(server),
+            SimCluster.TIMES,
+            SimCluster.RECLAIM_AGE);
+    orphans = new OrphanCheck(swept, cluster.clock, Runnable::run);
+    Sweeper sweeper = new Sweeper(swept, this::now, cluster.clock, cluster.random, Runnable::run);
     sweeper.add(toRecords.apply(device), toFragments.apply(device), List.of(SimCluster.POLICY));
     loops.put("sweep", new Loop(sweeper::step));
+  }
+
+  /// A disk outside its machine.
+  record Disk(List<SimRecords.Entry> records, Map<FragmentName, FakeFragments.Stored> fragments) {}
+
+  Disk snapshot() {
+    return new Disk(List.copyOf(records.entries.values()), new TreeMap<>(fragments.stored));
   }
 
   /// Starts with an empty disk.

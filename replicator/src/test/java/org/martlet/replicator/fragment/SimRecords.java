@@ -1,6 +1,7 @@
 package org.martlet.replicator.fragment;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -8,9 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.martlet.common.fragment.BodyCheck.Offer;
+import org.martlet.common.fragment.BodyCheck.Replaces;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.replication.MergeResult.Outcome;
 
 /// A model of the records on one device, and of their replication.
 final class SimRecords implements BodyReferences {
@@ -28,7 +32,14 @@ final class SimRecords implements BodyReferences {
   /// Bodies of older versions, which stay.
   final Set<BodyName> versions = new HashSet<>();
 
+  /// Records that have come back with a disk, and need not have a body.
+  final Set<Entry> returned = new HashSet<>();
+
+  /// How many records it has forgotten because their bodies were gone.
+  long orphans;
+
   boolean filling;
+  private final Set<Entry> held = new HashSet<>();
 
   private final NavigableMap<Long, Note> notes = new TreeMap<>();
   private final SimNode node;
@@ -42,6 +53,8 @@ final class SimRecords implements BodyReferences {
   void wipe() {
     entries.clear();
     versions.clear();
+    returned.clear();
+    held.clear();
     notes.clear();
     filling = true;
     since = node.now();
@@ -56,7 +69,32 @@ final class SimRecords implements BodyReferences {
   }
 
   boolean isSettled() {
-    return entries.keySet().stream().allMatch(this::isPrimary);
+    return entries.values().stream().allMatch(one -> isPrimary(one.hash()) || held.contains(one));
+  }
+
+  /// Whether it has a record, or a later one that must have its body.
+  boolean covers(Entry entry) {
+    Entry here = entries.get(entry.hash());
+    return !entry.isAfter(here) && (entry.equals(here) || !returned.contains(here));
+  }
+
+  /// A replica's push.
+  private Outcome receive(Entry entry) {
+    Entry here = entries.get(entry.hash());
+    SimBody body = entry.body().orElse(null);
+    if (body != null && entry.isAfter(here) && isPast(body.coded().commitBy())) {
+      Replaces replaces =
+          here == null || here.body().isEmpty()
+              ? Replaces.NO_OBJECT
+              : here.time() == entry.time() ? Replaces.ANOTHER_FORM : Replaces.ANOTHER_WRITE;
+      Offer offer = new Offer(body.owner(), entry.hash(), body.coded(), replaces);
+      Outcome refusal = node.orphans.refusals(List.of(offer)).get(offer);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    merge(entry);
+    return Outcome.MERGED;
   }
 
   /// A proxy's write.
@@ -89,18 +127,24 @@ final class SimRecords implements BodyReferences {
           all.stream()
               .filter(peer -> node.reaches(peer) && peer.records.isPrimary(entry.hash()))
               .toList();
-      taking.forEach(peer -> peer.records.merge(entry));
-      if (taking.equals(all) && !all.contains(node)) {
-        entries.remove(entry.hash());
+      List<Outcome> outcomes = taking.stream().map(peer -> peer.records.receive(entry)).toList();
+      if (outcomes.contains(Outcome.BODY_GONE)) {
+        entries.remove(entry.hash(), entry);
+        orphans++;
+      } else if (outcomes.contains(Outcome.BODY_MISSING)) {
+        held.add(entry);
+      } else if (Collections.frequency(outcomes, Outcome.MERGED) == all.size()
+          && !isPrimary(entry.hash())) {
+        entries.remove(entry.hash(), entry);
       }
     }
     if (filling && node.cluster.nodes.stream().allMatch(node::reaches)) {
-      node.cluster.nodes.stream()
-          .flatMap(peer -> peer.records.entries.values().stream())
-          .filter(entry -> isPrimary(entry.hash()))
-          .toList()
-          .forEach(this::merge);
-      filling = false;
+      List<Entry> wanted =
+          node.cluster.nodes.stream()
+              .flatMap(peer -> peer.records.entries.values().stream())
+              .filter(entry -> isPrimary(entry.hash()))
+              .toList();
+      filling = wanted.stream().map(this::receive).toList().contains(Outcome.BODY_AWAY);
     }
   }
 

@@ -3,6 +3,7 @@ package org.martlet.replicator.fragment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,13 @@ import org.martlet.common.fragment.FragmentName;
 final class SimStory {
   private static final int MAX_DEPTH = 3;
 
+  /// Disks still return for so long after the other faults.
+  private static final int RETURN_SECONDS = 40;
+
   private final SimCluster cluster;
   private final SimClients clients;
   private final Random random;
+  private final Map<SimNode, SimNode.Disk> shelf = new HashMap<>();
   private int depth;
   private boolean changed;
   long swept;
@@ -45,7 +50,13 @@ final class SimStory {
     cluster.loss = 0;
     cluster.nodes.forEach(this::heal);
     for (int second = 0; second < quietSeconds; second++) {
+      if (second < RETURN_SECONDS) {
+        returnDisk(cluster.any(cluster.nodes));
+      }
       tick();
+    }
+    for (SimNode node : cluster.nodes) {
+      assertThat(node.records.entries.values()).noneMatch(clients::isUnacknowledged);
     }
     cluster.assertHasExactly(clients.live());
     assertThat(cluster.counted())
@@ -106,6 +117,9 @@ final class SimStory {
       case 4 -> cluster.bodyRing = cluster.changed(cluster.bodyRing);
       case 5 -> changeRecordRing();
       case 6, 7 -> loseDisk(node);
+      case 14, 15, 16 -> returnDisk(node);
+      case 17, 18, 19, 20, 21, 22 ->
+          cluster.nodes.stream().filter(this::hasFailedWrite).findFirst().ifPresent(this::loseDisk);
       case 8, 9, 10, 11, 12, 13 -> rot(node);
       default -> {
         if (random.nextInt(3) == 0) {
@@ -131,10 +145,33 @@ final class SimStory {
     }
   }
 
+  private boolean hasFailedWrite(SimNode node) {
+    return !shelf.containsKey(node)
+        && node.records.entries.values().stream().anyMatch(clients::isUnacknowledged);
+  }
+
+  private boolean canLose(SimNode node) {
+    return !clients.relyOn(node)
+        && clients.inUse().stream().allMatch(body -> survives(body.name(), node));
+  }
+
   private void loseDisk(SimNode node) {
-    if (!clients.relyOn(node)
-        && clients.inUse().stream().allMatch(body -> survives(body.name(), node))) {
+    if (canLose(node)) {
+      if (shelf.putIfAbsent(node, node.snapshot()) == null) {
+        clients.abandon(node);
+      }
       node.replaceDisk();
+    }
+  }
+
+  /// By now, the rings may place its records elsewhere.
+  private void returnDisk(SimNode node) {
+    if (shelf.containsKey(node) && canLose(node)) {
+      SimNode.Disk old = shelf.remove(node);
+      node.replaceDisk();
+      node.fragments.stored.putAll(old.fragments());
+      old.records().forEach(entry -> node.records.entries.put(entry.hash(), entry));
+      node.records.returned.addAll(old.records());
     }
   }
 

@@ -264,6 +264,7 @@ final class SimDevice {
     boolean allowed =
         switch (reason) {
           case DROPPED -> !isPrimaryOf(item.name());
+          case BODY_GONE -> false;
           case PURGED -> held.state().data().deleted();
         };
     if (!allowed || held.sequence() != item.sequence()) {

@@ -5,127 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
-import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
-import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.BodyReferences.Verdict;
-import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.model.DeviceId;
-import org.martlet.common.model.ObjectHash;
-import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.ErasureTimes;
-import org.martlet.common.ring.Ring;
-import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingHolder;
-import org.martlet.common.runtime.ManualClock;
 import org.martlet.replicator.sweep.HandoverReports.Report;
 
-/// Records are on devices 0 to 2, fragments on 0, 3 and 4. The sweeper works for device 0.
-class SweeperTest {
-  private static final int MINUTE = 60;
-  private static final int HOUR = 3600;
-  private static final Set<String> ALL = Set.of("d0", "d1", "d2", "d3", "d4");
-
-  private final ManualClock wall = new ManualClock(Instant.parse("2027-01-01T00:00:00Z"));
-  private final ManualClock nanos = new ManualClock();
-  private final Random random = new Random(1);
-  private final List<SweptDevice> devices = Stream.generate(SweptDevice::new).limit(5).toList();
-  private final SweptDevice local = devices.getFirst();
-  private final RingHolder records = new RingHolder(ring(1, 0, 1, 2));
-  private final RingHolder bodies = new RingHolder(ring(1, 0, 3, 4));
-  private final Map<Integer, Report> reports =
-      new HashMap<>(Map.of(6200, new Report(1, ALL, Set.of(), Set.of())));
-  private final Sweeper sweeper =
-      new Sweeper(
-          new SweptCluster(
-              policy -> policy == 0 ? Optional.of(records) : Optional.empty(),
-              policy -> Optional.of(bodies),
-              device -> devices.get(device.id().value()),
-              device -> devices.get(device.id().value()),
-              (server, policy) ->
-                  Optional.ofNullable(reports.get(server.port()))
-                      .orElseThrow(() -> new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "away")),
-              new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1)),
-              Duration.ofHours(3)),
-          wall,
-          nanos,
-          random,
-          Runnable::run);
-  private final Runnable close = sweeper.add(local, local, List.of(0));
-  private long sequence;
-
-  private static Ring ring(long version, int... primaries) {
-    return Ring.of(
-        1,
-        IntStream.range(0, 5)
-            .mapToObj(id -> RingDevice.of(new DeviceId(id), 1, id, "127.0.0.1", 6200, "d" + id, 1))
-            .toList(),
-        Arrays.stream(primaries).mapToObj(id -> new int[] {id, id}).toArray(int[][]::new),
-        version);
-  }
-
-  private BodyName store(boolean noted, int recordPolicy, int secondsToCommit) {
-    var body =
-        new CodedBody(
-            BodyId.create(wall.instant(), random),
-            0,
-            recordPolicy,
-            new Scheme(2, 1),
-            10,
-            0,
-            List.of(0, 0, 0),
-            wall.instant().plusSeconds(secondsToCommit));
-    var hash = new ObjectHash(random.nextLong(), random.nextLong());
-    int index = 0;
-    for (int device : List.of(0, 3, 4)) {
-      ListedFragment fragment = ListedFragment.of(hash, body, index++);
-      devices.get(device).fragments.put(fragment.name(), fragment);
-    }
-    if (noted) {
-      sequence++;
-      local.notes.put(sequence, new Note(sequence, hash, body));
-    }
-    return new BodyName(hash, body.id());
-  }
-
-  private BodyName deleted() {
-    return store(true, 0, -1);
-  }
-
-  private BodyName withoutNote() {
-    return store(false, 0, -1);
-  }
-
-  /// The fragments that are left then.
-  private int after(int seconds) {
-    long left = Duration.ofSeconds(seconds).toNanos();
-    for (int steps = 0; left > 0; steps++) {
-      if (steps > 100 + seconds) {
-        throw new AssertionError("the sweeper does not rest");
-      }
-      Duration pause = Duration.ofNanos(Math.min(left, sweeper.step().toNanos()));
-      wall.advance(pause);
-      nanos.advance(pause);
-      left -= pause.toNanos();
-    }
-    return devices.stream().mapToInt(device -> device.fragments.size()).sum();
-  }
-
+class SweeperTest extends SweepCase {
   @Test
   void aDeletedBodyGoesEverywhereAfterTheGrace() {
     deleted();
@@ -232,6 +124,30 @@ class SweeperTest {
     assertThat(HttpHandoverReports.read(json.getBytes(StandardCharsets.UTF_8), "object"))
         .isEqualTo(
             new Report(2, Set.of("a"), Set.of("b", "c"), Set.of(new Endpoint("127.0.0.1", 7))));
+  }
+
+  @Test
+  void aDenialFromBeforeALongPauseDropsNothing() {
+    BodyName body = deleted();
+    after(30);
+    devices.get(2).whenAsked =
+        () -> {
+          nanos.advance(Duration.ofMinutes(3));
+          devices.get(1).verdicts.put(body, Verdict.NAMED);
+        };
+
+    assertThat(after(HOUR)).isEqualTo(3);
+  }
+
+  @Test
+  void aNoteIsNotEnoughIfAMajorityOfThePrimariesHasLeft() {
+    devices.get(1).verdicts.put(deleted(), Verdict.NAMED);
+    records.replace(ring(2, 0, 3, 4));
+    records.settled(records.previous());
+    assertThat(after(HOUR)).isEqualTo(3);
+
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
+    assertThat(after(5 * MINUTE)).isZero();
   }
 
   @Test

@@ -87,6 +87,20 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
   }
 
   @Override
+  public List<Integer> pin(int policy, List<BodyName> bodies) throws ReplicaFault {
+    request();
+    whenAsked.run();
+    held.addAll(bodies);
+    return bodies.stream()
+        .map(
+            body ->
+                fragments.subMap(body.fragment(0), body.fragment(9)).keySet().stream()
+                    .mapToInt(name -> 1 << name.index())
+                    .sum())
+        .toList();
+  }
+
+  @Override
   public List<DropResult> dropGarbage(int policy, List<BodyName> bodies) throws ReplicaFault {
     request();
     bodies.stream()

@@ -1,9 +1,9 @@
 package org.martlet.objectserver.server.device;
 
 import com.google.common.base.Ticker;
-import java.time.Duration;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
@@ -31,10 +31,13 @@ public record Device(
     Fragments fragments) {
   private static final Logger LOG = LoggerFactory.getLogger(Device.class);
 
-  /// Both are lost when the device is closed.
-  public record Fragments(BodyHolds holds, FragmentHints hints) {
-    public Fragments(Ticker ticker, Duration grace) {
-      this(new BodyHolds(ticker, grace), new FragmentHints());
+  /// All are lost when the device is closed.
+  public record Fragments(BodyHolds holds, BodyPins pins, FragmentHints hints) {
+    public Fragments(Ticker ticker, ErasureTimes times) {
+      this(
+          new BodyHolds(ticker, times.grace()),
+          new BodyPins(ticker, times.pinLife()),
+          new FragmentHints());
     }
   }
 

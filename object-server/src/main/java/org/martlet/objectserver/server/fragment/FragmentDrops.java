@@ -31,12 +31,30 @@ record FragmentDrops(FragmentHomes homes, InstantSource clock) {
             call.holds().isHeld(body) || !clock.instant().isAfter(fragment.commitBy());
         all =
             all.thenCombine(
-                drop(call, fragment.name(), isNeeded),
+                call.device()
+                    .fragments()
+                    .pins()
+                    .unlessPinned(body, () -> drop(call, fragment.name(), isNeeded)),
                 (before, one) -> one == DropResult.KEPT ? one : before);
       }
       results.add(all);
     }
     return answer(results);
+  }
+
+  Response pin(FragmentCall call, List<BodyName> bodies) throws StoreFault {
+    call.device().checkAnswers();
+    List<Integer> staying = new ArrayList<>();
+    for (BodyName body : bodies) {
+      int indexes = 0;
+      if (call.device().fragments().pins().pin(body)) {
+        for (ListedFragment fragment : call.store().fragments(call.policy(), body)) {
+          indexes |= 1 << fragment.name().index();
+        }
+      }
+      staying.add(indexes);
+    }
+    return PeerAnswers.of(FragmentLists.INDEXES.encode(staying));
   }
 
   CompletableFuture<Response> handedOver(FragmentCall call, List<FragmentName> names)

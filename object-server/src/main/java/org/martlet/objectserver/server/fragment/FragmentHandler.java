@@ -91,6 +91,8 @@ public final class FragmentHandler {
           with(call, FragmentLists.PARTITIONS, some -> lane.call(() -> reads.digests(call, some)));
       case "POST garbage" ->
           with(call, FragmentLists.BODIES, some -> lane.callAsync(() -> drops.garbage(call, some)));
+      case "POST pin" ->
+          with(call, FragmentLists.BODIES, some -> lane.call(() -> drops.pin(call, some)));
       case "POST handed-over" ->
           with(
               call,

@@ -20,6 +20,7 @@ import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.GatheredBody;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.peer.RecordMerger.Decided;
+import org.martlet.objectserver.server.peer.RecordMerger.Verdict;
 import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.NewBody;
@@ -86,9 +87,21 @@ final class BatchMerge {
   }
 
   private CompletableFuture<Response> merge(Device device, int policy, GatheredBody gathered) {
+    List<FrameReader.Frame> frames = frames(gathered.views());
+    List<Verdict> verdicts =
+        frames.stream()
+            .map(frame -> merger.judge(device, policy, frame.head(), frame.record(), false))
+            .toList();
+    return merger
+        .screen(device, verdicts)
+        .thenCompose(screened -> device.lane().resumeAsync(() -> merge(device, screened, frames)));
+  }
+
+  private CompletableFuture<Response> merge(
+      Device device, List<Verdict> verdicts, List<FrameReader.Frame> frames) {
     List<CompletableFuture<MergeResult>> results = new ArrayList<>();
-    for (FrameReader.Frame frame : frames(gathered.views())) {
-      results.add(merge(device, policy, frame));
+    for (int i = 0; i < frames.size(); i++) {
+      results.add(merge(device, verdicts.get(i), frames.get(i)));
     }
     return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
         .thenApply(
@@ -113,8 +126,9 @@ final class BatchMerge {
     return frames;
   }
 
-  private CompletableFuture<MergeResult> merge(Device device, int policy, FrameReader.Frame frame) {
-    return switch (merger.judge(device, policy, frame.head(), frame.record(), false)) {
+  private CompletableFuture<MergeResult> merge(
+      Device device, Verdict verdict, FrameReader.Frame frame) {
+    return switch (verdict) {
       case Decided decided -> CompletableFuture.completedFuture(decided.result());
       case Welcome welcome -> {
         try {

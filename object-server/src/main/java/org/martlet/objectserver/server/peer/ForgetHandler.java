@@ -14,7 +14,6 @@ import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
-import org.martlet.objectserver.store.Mutation.Forget.Reason;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -22,8 +21,14 @@ import org.martlet.objectserver.store.StoreFault;
 /// their time.
 ///
 /// Whatever a peer says, the device drops nothing for which it is a primary by its own ring, and
-/// purges only tombstones.
+/// purges only tombstones. The exception is a coded record whose body is gone.
 public final class ForgetHandler {
+  private enum Reason {
+    DROPPED,
+    PURGED,
+    BODY_GONE
+  }
+
   private final Primaries primaries;
   private final WholeBody bodies;
 
@@ -48,7 +53,8 @@ public final class ForgetHandler {
     return switch (query.required("reason")) {
       case "dropped" -> Reason.DROPPED;
       case "purged" -> Reason.PURGED;
-      default -> throw new Refused(400, "The reason is neither dropped nor purged");
+      case "body-gone" -> Reason.BODY_GONE;
+      default -> throw new Refused(400, "The reason must be dropped, purged or body-gone");
     };
   }
 
@@ -77,13 +83,21 @@ public final class ForgetHandler {
         switch (reason) {
           case DROPPED -> primaries.isPrimary(policy, item.hash(), device);
           case PURGED -> isToStay(device, key);
+          case BODY_GONE ->
+              device
+                  .store()
+                  .read(key)
+                  .filter(found -> !found.record().state().data().isCoded())
+                  .isPresent();
         };
     if (isToStay) {
       return CompletableFuture.completedFuture(Outcome.CHANGED);
     }
+    Mutation.Forget.Reason logged =
+        reason == Reason.PURGED ? Mutation.Forget.Reason.PURGED : Mutation.Forget.Reason.DROPPED;
     return device
         .store()
-        .submit(new Mutation.Forget(key, reason, item.sequence()))
+        .submit(new Mutation.Forget(key, logged, item.sequence()))
         .thenCompose(outcome -> outcome(device, key, item, outcome));
   }
 

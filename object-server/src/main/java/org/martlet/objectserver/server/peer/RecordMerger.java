@@ -3,6 +3,7 @@ package org.martlet.objectserver.server.peer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
@@ -51,13 +52,19 @@ public final class RecordMerger {
   private final Primaries primaries;
   private final ListingUpdates listings;
   private final InstantSource clock;
+  private final LateRecords late;
 
   public RecordMerger(
-      PathHasher hasher, Primaries primaries, ListingUpdates listings, InstantSource clock) {
+      PathHasher hasher,
+      Primaries primaries,
+      ListingUpdates listings,
+      InstantSource clock,
+      LateRecords late) {
     this.hasher = hasher;
     this.primaries = primaries;
     this.listings = listings;
     this.clock = clock;
+    this.late = late;
   }
 
   /// What to do about a frame, as far as its head and record show.
@@ -104,6 +111,11 @@ public final class RecordMerger {
     DataVersion data = decoded.record().state().data();
     boolean bodyComes = !data.deleted() && !data.isCoded();
     return new Welcome(decoded, due, bodyComes ? head.bodyBytes() : FrameHead.OMITTED);
+  }
+
+  /// Comes between [#judge] and [#merge]; see [LateRecords#screen].
+  CompletableFuture<List<Verdict>> screen(Device device, List<Verdict> verdicts) {
+    return late.screen(device, verdicts);
   }
 
   private boolean isYoung(ObjectClocks clocks) {

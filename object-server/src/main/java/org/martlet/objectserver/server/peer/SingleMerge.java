@@ -215,7 +215,15 @@ final class SingleMerge {
 
   private CompletableFuture<MergeResult> commit(Welcome taken) {
     if (taken.bodyBytes() == FrameHead.OMITTED) {
-      return merger.merge(device, taken, Optional.empty());
+      return merger
+          .screen(device, List.of(taken))
+          .thenCompose(
+              screened ->
+                  screened.getFirst() instanceof Decided decided
+                      ? CompletableFuture.completedFuture(decided.result())
+                      : device
+                          .lane()
+                          .resumeAsync(() -> merger.merge(device, taken, Optional.empty())));
     }
     FrameReader reader = new FrameReader(gathered.views());
     FrameReader.Frame frame = reader.next();

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.server.ObjectNode;
 import org.martlet.objectserver.store.NewBody;
@@ -81,7 +82,7 @@ class BlobSinkIT {
             new QuarantineCounts(),
             new Gaps(),
             new MergedChanges(Ticker.systemTicker()),
-            new Device.Fragments(Ticker.systemTicker(), Duration.ZERO));
+            new Device.Fragments(Ticker.systemTicker(), ErasureTimes.DEFAULT));
   }
 
   @AfterEach

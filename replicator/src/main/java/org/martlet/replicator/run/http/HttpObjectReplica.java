@@ -189,6 +189,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
         switch (reason) {
           case DROPPED -> "dropped";
           case PURGED -> "purged";
+          case BODY_GONE -> "body-gone";
         };
     return calls()
         .post(

@@ -1,0 +1,127 @@
+package org.martlet.launcher.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.MoreFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.martlet.background.backend.Place;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.Waiting;
+
+/// Records are on `d0` to `d2`, and bodies of the class `COLD` in 2+1 on `d3` to `d5`. All disks
+/// but `d0` go back in time, which leaves `d0` as the only one that has seen some writes.
+@Tag("long")
+class ReturningDiskIT extends NodeCase {
+  private static final String LARGE = BODY.repeat(50_000);
+  private static final String C = "/AUTH_test/c/";
+
+  ReturningDiskIT() {
+    super("");
+  }
+
+  @Override
+  void adapt() throws Exception {
+    Path file = root.resolve("cluster.toml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("default = true", "default = true\nconsistency = \"strong\""));
+    Files.writeString(
+        file,
+        """
+        erasure = "2+1"
+        [erasure]
+        commit_window = "3 s"
+        """,
+        StandardOpenOption.APPEND);
+    writeRing("object", 1, 4, 0, 1, 2);
+    writeRing("object-1", 1, 3, 0, 1, 2);
+    writeRing("fragments-1", 1, 6, 3, 4, 5);
+    for (String name : List.of("d2", "d3", "d4", "d5")) {
+      createDevice(name);
+    }
+  }
+
+  @Test
+  void aRecordFromOneDiskSpreadsOnlyIfItsBodyExists() throws Exception {
+    Place moved = store("AUTH_test");
+    send("PUT", moved.path(), LARGE);
+    send("PUT", C + "overwritten", BODY);
+    send("PUT", C + "whole", BODY);
+    snapshot("d1", "d2");
+    putCold("whole");
+    snapshot("d3", "d4", "d5");
+    putCold("overwritten");
+    putCold("new");
+    set("AUTH_test", ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&to=COLD.from.1");
+    Waiting.await("the rewrite", () -> body(0, "o").isPresent());
+    Instant commitBy = body(0, "o").orElseThrow().commitBy();
+    set("AUTH_test", ListingAttributes.LIFECYCLE, "");
+    stopServers();
+    for (String name : List.of("d1", "d2", "d3", "d4", "d5")) {
+      MoreFiles.deleteRecursively(root.resolve("devices/" + name));
+      Files.move(root.resolve(name), root.resolve("devices/" + name));
+    }
+    Waiting.await("the end of the commit window", () -> Instant.now().isAfter(commitBy));
+    startServers();
+
+    Waiting.await(
+        "replication", () -> body(1, "whole").isPresent() && body(2, "whole").isPresent());
+    assertAcknowledgedObjects();
+    Waiting.await("the good form on d0", () -> body(0, "o").isEmpty() && head(moved).isLive());
+
+    writeRing("object", 2, 4, 3, 1, 2);
+    cluster.checkRings();
+    RingHolder rings = cluster.objectRing(cluster.policies().byDefault());
+    Waiting.await(
+        "the end of the handover",
+        () -> rings.current().version() == 2 && rings.previous().isEmpty());
+    assertAcknowledgedObjects();
+    assertThat(body(0, "new")).as("kept, as its disks may return").isPresent();
+    assertThat(body(3, "new")).isEmpty();
+  }
+
+  private void assertAcknowledgedObjects() {
+    assertThat(get(C + "o")).isEqualTo(LARGE);
+    assertThat(get(C + "whole")).isEqualTo(LARGE);
+    assertThat(get(C + "overwritten")).isEqualTo(BODY);
+    assertThat(request("GET", "/v1" + C + "new", "").statusCode()).isEqualTo(404);
+  }
+
+  private void putCold(String object) throws Exception {
+    send("PUT", C + object, LARGE, "X-Object-Storage-Class", "COLD");
+    Waiting.await("its record on d0", () -> body(0, object).isPresent());
+  }
+
+  private Optional<CodedBody> body(int device, String object) throws ReplicaFault {
+    Ring ring = cluster.objectRing(cluster.policies().byDefault()).current();
+    Place place = devices.place(ObjectPath.object("AUTH_test", "c", object), 0);
+    return CodedBody.in(devices.head(ring.devices().get(device), place).attributes());
+  }
+
+  private void snapshot(String... names) throws Exception {
+    stopServers();
+    Path all = root.resolve("devices");
+    for (String name : names) {
+      try (Stream<Path> files = Files.walk(all.resolve(name))) {
+        for (Path file : files.toList()) {
+          Files.copy(file, root.resolve(all.relativize(file)));
+        }
+      }
+    }
+    startServers();
+  }
+}

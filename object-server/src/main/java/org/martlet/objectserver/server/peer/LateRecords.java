@@ -1,0 +1,86 @@
+package org.martlet.objectserver.server.peer;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.fragment.BodyCheck;
+import org.martlet.common.fragment.BodyCheck.Offer;
+import org.martlet.common.fragment.BodyCheck.Replaces;
+import org.martlet.common.replication.DataClock;
+import org.martlet.common.replication.MergeResult;
+import org.martlet.common.replication.MergeResult.Outcome;
+import org.martlet.objectserver.server.device.Device;
+import org.martlet.objectserver.server.peer.RecordMerger.Decided;
+import org.martlet.objectserver.server.peer.RecordMerger.Verdict;
+import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
+import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.Forms;
+import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.StoreFault;
+
+/// Puts before a [BodyCheck] the records that would give a device a coded body after its commit
+/// window.
+public record LateRecords(BodyCheck bodies, InstantSource clock) {
+  /// Blocks on the device, but not on others.
+  ///
+  /// @return the same verdicts, except for refused records; done at once if none is late
+  CompletableFuture<List<Verdict>> screen(Device device, List<Verdict> verdicts) {
+    List<Verdict> screened = new ArrayList<>(verdicts);
+    Map<Integer, Offer> offers = new HashMap<>();
+    for (int i = 0; i < verdicts.size(); i++) {
+      int place = i;
+      try {
+        if (verdicts.get(i) instanceof Welcome welcome) {
+          offer(device, welcome.record().record()).ifPresent(late -> offers.put(place, late));
+        }
+      } catch (StoreFault e) {
+        screened.set(i, new Decided(new MergeResult(Outcome.TRY_LATER, null)));
+      }
+    }
+    if (offers.isEmpty()) {
+      return CompletableFuture.completedFuture(screened);
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Map<Offer, Outcome> refusals = bodies.refusals(List.copyOf(offers.values()));
+          offers.forEach(
+              (place, offer) -> {
+                Outcome refusal = refusals.get(offer);
+                if (refusal != null) {
+                  screened.set(place, new Decided(new MergeResult(refusal, null)));
+                }
+              });
+          return screened;
+        },
+        Thread::startVirtualThread);
+  }
+
+  private Optional<Offer> offer(Device device, ObjectRecord record) throws StoreFault {
+    DataVersion data = record.state().data();
+    Optional<CodedBody> late =
+        data.coded().filter(body -> clock.instant().isAfter(body.commitBy()));
+    if (late.isEmpty() || record.key().facet().isQueued()) {
+      return Optional.empty();
+    }
+    DataClock pushed = PeerClocks.of(record.state().clocks()).data();
+    Optional<DataClock> here =
+        device.store().lookup(record.key()).map(found -> PeerClocks.of(found.clocks()).data());
+    if (here.filter(ours -> ours.compareTo(pushed) >= 0).isPresent()) {
+      return Optional.empty();
+    }
+    Replaces replaces =
+        here.filter(ours -> !ours.deleted())
+            .map(
+                ours ->
+                    Forms.isRewriteOf(data, ours.timestamp())
+                        ? Replaces.ANOTHER_FORM
+                        : Replaces.ANOTHER_WRITE)
+            .orElse(Replaces.NO_OBJECT);
+    return Optional.of(new Offer(record.path(), record.key().hash(), late.get(), replaces));
+  }
+}
