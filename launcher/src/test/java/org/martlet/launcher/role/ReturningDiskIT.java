@@ -34,13 +34,8 @@ class ReturningDiskIT extends NodeCase {
 
   @Override
   void adapt() throws Exception {
-    Path file = root.resolve("cluster.toml");
     Files.writeString(
-        file,
-        Files.readString(file)
-            .replace("default = true", "default = true\nconsistency = \"strong\""));
-    Files.writeString(
-        file,
+        root.resolve("cluster.toml"),
         """
         erasure = "2+1"
         [erasure]
@@ -66,6 +61,7 @@ class ReturningDiskIT extends NodeCase {
     snapshot("d3", "d4", "d5");
     putCold("overwritten");
     putCold("new");
+    putCold("retried");
     set("AUTH_test", ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&to=COLD.from.1");
     Waiting.await("the rewrite", () -> body(0, "o").isPresent());
     Instant commitBy = body(0, "o").orElseThrow().commitBy();
@@ -82,6 +78,9 @@ class ReturningDiskIT extends NodeCase {
         "replication", () -> body(1, "whole").isPresent() && body(2, "whole").isPresent());
     assertAcknowledgedObjects();
     Waiting.await("the good form on d0", () -> body(0, "o").isEmpty() && head(moved).isLive());
+    send("POST", C + "overwritten", "", "X-Object-Meta-Color", "blue");
+    send("PUT", C + "retried", BODY);
+    assertThat(get(C + "retried")).isEqualTo(BODY);
 
     writeRing("object", 2, 4, 3, 1, 2);
     cluster.checkRings();
@@ -94,11 +93,13 @@ class ReturningDiskIT extends NodeCase {
     assertThat(body(3, "new")).isEmpty();
   }
 
-  private void assertAcknowledgedObjects() {
+  private void assertAcknowledgedObjects() throws ReplicaFault {
     assertThat(get(C + "o")).isEqualTo(LARGE);
     assertThat(get(C + "whole")).isEqualTo(LARGE);
     assertThat(get(C + "overwritten")).isEqualTo(BODY);
-    assertThat(request("GET", "/v1" + C + "new", "").statusCode()).isEqualTo(404);
+    // The policy is `available`, so this read tries a write-back from d0.
+    assertThat(request("GET", "/v1" + C + "new", "").statusCode()).isIn(404, 503);
+    assertThat(body(1, "new")).isEmpty();
   }
 
   private void putCold(String object) throws Exception {
