@@ -9,18 +9,12 @@ import org.martlet.proxyserver.front.RequestContext;
 
 /// Removes `X-Object-Storage-Class` in a cluster without storage classes. Clients may send any name
 /// there, as to Swift.
-
-public final class StorageClassHeader implements Filter {
-  private final boolean hasClasses;
-
-  public StorageClassHeader(StoragePolicies policies) {
-    this.hasClasses = policies.all().stream().anyMatch(policy -> policy.storageClass().isPresent());
-  }
-
+public record StorageClassHeader(StoragePolicies policies) implements Filter {
   @Override
   public Response handle(RequestContext request, Next next)
       throws IOException, InterruptedException {
-    if (!hasClasses) {
+    if (request.headers().contains(Attributes.ASKED_CLASS)
+        && policies.all().stream().allMatch(policy -> policy.storageClass().isEmpty())) {
       request.headers().remove(Attributes.ASKED_CLASS);
     }
     return next.handle(request);
