@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
@@ -139,18 +140,20 @@ public final class ObjectExchange implements SpaceExchange {
 
   /// @return whether everything has come
   private boolean fetch(Pass pass, RingDevice from, List<RecordDifference.Push> wanted) {
-    long bytes =
-        wanted.stream()
-            .filter(push -> push.content() == PushContent.STATE_AND_BODY)
-            .mapToLong(push -> push.ours().clocks().data().size())
-            .sum();
-    if (bytes > MOST_FETCHED) {
+    if (bodySizes(wanted).filter(size -> size <= ObjectReplica.MAX_BATCHED_BODY).sum()
+        > MOST_FETCHED) {
       return false;
     }
     Map<RecordName, Pusher.Pushed> results = new HashMap<>();
     try {
       // The peer is the source here, and the local device is where the records go.
-      new Pusher(peer(from)).push(pass, local, wanted, results);
+      Pusher source = new Pusher(peer(from));
+      if (bodySizes(wanted).sum() > MOST_FETCHED) {
+        // Those with coded bodies are complete without them.
+        source.pushBatches(pass, local, wanted, results);
+      } else {
+        source.push(pass, local, wanted, results);
+      }
     } catch (LocalFault e) {
       pass.failed(from, e.fault());
     } catch (ReplicaFault e) {
@@ -158,6 +161,12 @@ public final class ObjectExchange implements SpaceExchange {
       return false;
     }
     return wanted.stream().allMatch(push -> hasCome(results.get(push.ours().name())));
+  }
+
+  private static LongStream bodySizes(List<RecordDifference.Push> pushes) {
+    return pushes.stream()
+        .filter(push -> push.content() == PushContent.STATE_AND_BODY)
+        .mapToLong(push -> push.ours().clocks().data().size());
   }
 
   /// A device is whole without the records that have no body.

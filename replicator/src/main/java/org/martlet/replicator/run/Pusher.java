@@ -46,6 +46,20 @@ final class Pusher {
       List<RecordDifference.Push> pushes,
       Map<RecordName, Pushed> results)
       throws ReplicaFault, LocalFault {
+    for (RecordName name : pushBatches(pass, to, pushes, results)) {
+      copy(pass, to, name, results);
+    }
+  }
+
+  /// The same without large bodies.
+  ///
+  /// @return the records that need theirs
+  List<RecordName> pushBatches(
+      Pass pass,
+      ObjectReplica to,
+      List<RecordDifference.Push> pushes,
+      Map<RecordName, Pushed> results)
+      throws ReplicaFault, LocalFault {
     List<RecordName> alone = new ArrayList<>();
     List<RecordDifference.Push> batch = new ArrayList<>();
     long bytes = 0;
@@ -63,9 +77,7 @@ final class Pusher {
       bytes += cost;
     }
     alone.addAll(pushBatch(pass, to, batch, results));
-    for (RecordName name : alone) {
-      copy(pass, to, name, results);
-    }
+    return alone;
   }
 
   /// @return the records that need a body that was not sent

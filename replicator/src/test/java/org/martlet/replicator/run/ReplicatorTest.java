@@ -226,6 +226,15 @@ class ReplicatorTest {
     assertThat(status(primary(2)).ring().complete()).isTrue();
   }
 
+  @Test
+  void aLargeRecordWithoutABodyKeepsNoDeviceFromVoting() {
+    primary(0).device.write(HASH, ModelState.put(world.now() * 100, 1 << 30, 1));
+    replace(primary(2));
+    primary(2).device.orphans.add(HASH);
+    step(primary(2), "pass-");
+    assertThat(primary(2).device.knowsAll).isTrue();
+  }
+
   /// As in a new cluster, whose nodes start one after the other.
   @Test
   void newDevicesVoteAsSoonAsTheLastOneIsThereAndNotBefore() {

@@ -2,9 +2,11 @@ package org.martlet.replicator.run;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.martlet.common.model.DeviceId;
@@ -44,6 +46,10 @@ final class SimDevice {
   private long repairIds;
   Ring ring;
   boolean full;
+
+  /// Records that it refuses, because their coded bodies are missing.
+  final Set<RecordName> orphans = new HashSet<>();
+
   int inTouch;
   boolean knowsAll;
 
@@ -242,6 +248,9 @@ final class SimDevice {
     }
     if (full) {
       return new MergeResult(MergeResult.Outcome.TRY_LATER, null);
+    }
+    if (orphans.contains(hash)) {
+      return new MergeResult(MergeResult.Outcome.BODY_MISSING, null);
     }
     Held held = records.get(hash);
     ModelState merged = held == null ? state : held.state().merge(state);
