@@ -2,6 +2,7 @@ package org.martlet.common.fragment;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
@@ -17,11 +18,17 @@ public interface BodyCheck {
   enum Replaces {
     NO_OBJECT,
     ANOTHER_WRITE,
-    /// An earlier form of the same write, so the same content.
+    /// An earlier form of the same write, with the same content, and no older metadata or locks.
     ANOTHER_FORM
   }
 
-  record Offer(ObjectPath owner, ObjectHash hash, CodedBody body, Replaces replaces) {
+  /// @param replaced the body of what it replaces, if that is coded
+  record Offer(
+      ObjectPath owner,
+      ObjectHash hash,
+      CodedBody body,
+      Replaces replaces,
+      Optional<CodedBody> replaced) {
     public BodyName name() {
       return new BodyName(hash, body.id());
     }

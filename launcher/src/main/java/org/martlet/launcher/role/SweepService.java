@@ -41,7 +41,6 @@ final class SweepService implements Service {
           NAME, 0, 0, 0, false, Optional.empty(), Optional.empty(), 0, Optional.empty());
 
   SweepService(Cluster cluster, CallEnvironment wire, Duration reclaimAge, InstantSource clock) {
-
     this.policies = cluster.policies();
     this.clock = clock;
     this.sweeper =

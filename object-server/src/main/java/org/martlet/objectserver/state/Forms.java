@@ -67,7 +67,17 @@ public final class Forms {
     return body.timestamp().equals(written) && isRewritten(body);
   }
 
-  private static boolean isRewritten(DataVersion body) {
+  /// Whether a state is a rewrite of an earlier one, and has no change that the earlier one lacks.
+  public static boolean addsOnlyItsForm(ObjectState later, ObjectState earlier) {
+    Timestamp written = earlier.data().timestamp();
+    Registers known = earlier.registers();
+    return isRewriteOf(later.data(), written)
+        && !later.metadata().timestamp().isAfter(earlier.metadata().timestamp())
+        && !later.contentType().timestamp().isAfter(earlier.contentType().timestamp())
+        && known.merge(later.registers().changedSince(written)).equals(known);
+  }
+
+  public static boolean isRewritten(DataVersion body) {
     return Long.compareUnsigned(body.etag().high(), ORIGINAL) > 0;
   }
 }

@@ -52,6 +52,7 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.runtime.Waiting;
@@ -181,6 +182,22 @@ class CodedRecordsIT {
     Files.move(root.resolve("sda/index"), root.resolve("lost"));
     node.start();
     node.store().caughtUp(0, node.clock.instant());
+  }
+
+  @Test
+  void aDeviceThatForgetsARewriteHasNoVoteUntilTheObjectIsBack() throws Exception {
+    CodedBody first = body(0);
+    put(first);
+    rewrite(body(0));
+    passDeadline();
+    long sequence = node.store().lookup(ObjectKey.whole(0, HASH)).orElseThrow().sequence();
+    byte[] item = ForgetItem.encode(List.of(new ForgetItem(RecordName.of(HASH), sequence)));
+    peer("POST", "forget?policy=0&reason=body-gone", item);
+
+    assertThat(get().status()).isEqualTo(404);
+    assertThat(ask(first)).containsExactly(Verdict.UNSURE);
+    put(body(0));
+    assertThat(ask(first)).containsExactly(Verdict.DENIED);
   }
 
   @Test

@@ -64,6 +64,18 @@ class FormsTest {
     return Forms.next(old, form).orElseThrow();
   }
 
+  @Test
+  void anEarlierFormStandsInOnlyIfItHasAllChanges() {
+    ObjectState first = put(1, new Etag(1, 1));
+    for (int seed = 0; seed < 100; seed++) {
+      ObjectState changed = change(new Random(seed * 7919L), 1).apply(first);
+      if (changed.isLive()) {
+        assertThat(Forms.addsOnlyItsForm(rewritten(changed, 5), changed)).isTrue();
+        assertThat(Forms.addsOnlyItsForm(rewritten(changed, 5), first)).isFalse();
+      }
+    }
+  }
+
   /// A client's change, as a function of the state that it meets.
   private static UnaryOperator<ObjectState> change(Random random, int step) {
     long tick = (step + random.nextInt(8)) * 100L + step + 2;

@@ -15,7 +15,6 @@ record MoveTask(Mover mover, StoragePolicies policies) implements Task {
 
   @Override
   public boolean rewrite(Catalog.Entry entry, int pass, Budget budget) throws InterruptedException {
-
     Mover.Result result = mover.settle(entry.path(), entry.version(), budget);
     if (result == Mover.Result.DEVICES_AWAY) {
       throw new Run.Pause(

@@ -12,17 +12,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.replication.MergeResult.Outcome;
+import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingHolder;
 import org.martlet.replicator.sweep.Pinning.Presence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,9 +73,9 @@ public final class OrphanCheck implements BodyCheck {
 
   @Override
   public Map<Offer, Outcome> refusals(List<Offer> offers) {
-    Map<Offer, Votes> votes = votes(offers);
-    Map<Offer, Presence> bodies =
-        search(Maps.filterValues(votes, its -> !its.hasMajority()).keySet());
+    Map<Offer, Votes> votes = votes(offers, 0);
+    addFormerMajorities(votes);
+    Map<Offer, Presence> bodies = search(withoutMajority(votes));
     Map<Offer, Outcome> refusals = new HashMap<>();
     votes.forEach(
         (offer, its) ->
@@ -110,13 +110,35 @@ public final class OrphanCheck implements BodyCheck {
     }
     boolean isOld =
         since != null && Duration.ofNanos(now - since).compareTo(cluster.reclaimAge()) > 0;
-    return isOld || offer.replaces() == Replaces.ANOTHER_FORM
-        ? Outcome.BODY_GONE
-        : Outcome.BODY_MISSING;
+    return isOld || hasAnotherForm(offer) ? Outcome.BODY_GONE : Outcome.BODY_MISSING;
   }
 
-  private Map<Offer, Votes> votes(List<Offer> offers) {
-    Map<Offer, List<RingDevice>> voters = Maps.toMap(offers, this::primaries);
+  /// The earlier form may come from a snapshot, and have lost its own body long ago.
+  private boolean hasAnotherForm(Offer offer) {
+    return offer.replaces() == Replaces.ANOTHER_FORM
+        && offer.replaced().stream()
+            .map(
+                body ->
+                    new Offer(
+                        offer.owner(), offer.hash(), body, Replaces.NO_OBJECT, Optional.empty()))
+            .allMatch(earlier -> search(List.of(earlier)).get(earlier) == Presence.WHOLE);
+  }
+
+  /// While a record moves, its majority may still be on the primaries of a previous ring.
+  private void addFormerMajorities(Map<Offer, Votes> votes) {
+    int rings = votes.keySet().stream().mapToInt(offer -> rings(offer).size()).max().orElse(0);
+    for (int age = 1; age < rings; age++) {
+      votes.putAll(Maps.filterValues(votes(withoutMajority(votes), age), Votes::hasMajority));
+    }
+  }
+
+  private static List<Offer> withoutMajority(Map<Offer, Votes> votes) {
+    return List.copyOf(Maps.filterValues(votes, its -> !its.hasMajority()).keySet());
+  }
+
+  /// @param age 0 for the current ring, 1 for the one before it
+  private Map<Offer, Votes> votes(List<Offer> offers, int age) {
+    Map<Offer, List<RingDevice>> voters = Maps.toMap(offers, offer -> primaries(offer, age));
     SetMultimap<RingDevice, Question> questions = LinkedHashMultimap.create();
     voters.forEach((offer, all) -> all.forEach(one -> questions.put(one, question(offer, all))));
     Table<RingDevice, Question, Verdict> said =
@@ -135,17 +157,22 @@ public final class OrphanCheck implements BodyCheck {
     return new Question(offer.hash(), offer.body(), primaries.size());
   }
 
-  private List<RingDevice> primaries(Offer offer) {
-    return cluster
-        .recordRings()
-        .apply(offer.body().recordPolicy())
-        .map(RingHolder::current)
+  private List<RingDevice> primaries(Offer offer, int age) {
+    return rings(offer).stream()
+        .skip(age)
+        .findFirst()
         .map(ring -> ring.primaries(ring.partition(offer.hash())))
         .orElse(List.of());
   }
 
+  private List<Ring> rings(Offer offer) {
+    return cluster.recordRings().apply(offer.body().recordPolicy()).stream()
+        .flatMap(rings -> Stream.concat(Stream.of(rings.current()), rings.previous().stream()))
+        .toList();
+  }
+
   /// @return lacks the bodies of unknown policies, and those whose pins may end too early
-  private Map<Offer, Presence> search(Set<Offer> offers) {
+  private Map<Offer, Presence> search(List<Offer> offers) {
     long began = nanos.getAsLong();
     Map<Offer, Presence> found = new HashMap<>();
     offers.stream()

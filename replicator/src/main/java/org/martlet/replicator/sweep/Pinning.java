@@ -19,13 +19,12 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 
 /// One search for the fragments of some bodies of a policy. It pins what it finds.
-
 final class Pinning {
   enum Presence {
     /// k fragments are pinned.
     WHOLE,
     IN_DOUBT,
-    /// Fewer than k exist, even if each silent device of the ring has one.
+    /// Fewer than k exist, even if each silent device has one.
     MISSING
   }
 
@@ -75,7 +74,7 @@ final class Pinning {
           Integer there = found.get(device, offer);
           if (there != null) {
             indexes.merge(offer, there, (some, more) -> some | more);
-          } else if (ring.devices().contains(device)) {
+          } else {
             silent.put(offer, device);
           }
         });

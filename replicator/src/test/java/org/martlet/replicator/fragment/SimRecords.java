@@ -87,7 +87,8 @@ final class SimRecords implements BodyReferences {
           here == null || here.body().isEmpty()
               ? Replaces.NO_OBJECT
               : here.time() == entry.time() ? Replaces.ANOTHER_FORM : Replaces.ANOTHER_WRITE;
-      Offer offer = new Offer(body.owner(), entry.hash(), body.coded(), replaces);
+      var replaced = Optional.ofNullable(here).flatMap(Entry::body).map(SimBody::coded);
+      Offer offer = new Offer(body.owner(), entry.hash(), body.coded(), replaces, replaced);
       Outcome refusal = node.orphans.refusals(List.of(offer)).get(offer);
       if (refusal != null) {
         return refusal;

@@ -8,7 +8,6 @@ import org.martlet.common.protocol.LockableVersion;
 /// row of a later rewrite of that record takes over this clock, or it would lose the merge.
 ///
 /// It applies only to rows from object servers, so the merge between replicas stays a join.
-
 public final class ReconciledRows {
   private ReconciledRows() {}
 

@@ -11,6 +11,8 @@ import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.ForgetItem.Outcome;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Primaries;
+import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
@@ -79,16 +81,15 @@ public final class ForgetHandler {
   private CompletableFuture<Outcome> forget(
       Device device, int policy, Reason reason, ForgetItem item) throws StoreFault {
     ObjectKey key = ObjectKey.whole(policy, item.name());
+    Optional<DataVersion> orphan =
+        reason == Reason.BODY_GONE
+            ? device.store().read(key).map(found -> found.record().state().data())
+            : Optional.empty();
     boolean isToStay =
         switch (reason) {
           case DROPPED -> primaries.isPrimary(policy, item.hash(), device);
           case PURGED -> isToStay(device, key);
-          case BODY_GONE ->
-              device
-                  .store()
-                  .read(key)
-                  .filter(found -> !found.record().state().data().isCoded())
-                  .isPresent();
+          case BODY_GONE -> orphan.filter(data -> !data.isCoded()).isPresent();
         };
     if (isToStay) {
       return CompletableFuture.completedFuture(Outcome.CHANGED);
@@ -98,7 +99,14 @@ public final class ForgetHandler {
     return device
         .store()
         .submit(new Mutation.Forget(key, logged, item.sequence()))
-        .thenCompose(outcome -> outcome(device, key, item, outcome));
+        .thenCompose(
+            outcome -> {
+              if (orphan.filter(Forms::isRewritten).isPresent()) {
+                // It was also a replica of its object: no vote until the earlier form is back.
+                device.gaps().add(key);
+              }
+              return outcome(device, key, item, outcome);
+            });
   }
 
   /// If the object changes between this check and the removal, it gets another sequence.

@@ -11,7 +11,6 @@ import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyCheck.Offer;
 import org.martlet.common.fragment.BodyCheck.Replaces;
-import org.martlet.common.replication.DataClock;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.objectserver.server.device.Device;
@@ -21,6 +20,7 @@ import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
 import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.StoreFault;
 
 /// Puts before a [BodyCheck] the records that would give a device a coded body after its commit
@@ -67,20 +67,21 @@ public record LateRecords(BodyCheck bodies, InstantSource clock) {
     if (late.isEmpty() || record.key().facet().isQueued()) {
       return Optional.empty();
     }
-    DataClock pushed = PeerClocks.of(record.state().clocks()).data();
-    Optional<DataClock> here =
-        device.store().lookup(record.key()).map(found -> PeerClocks.of(found.clocks()).data());
-    if (here.filter(ours -> ours.compareTo(pushed) >= 0).isPresent()) {
+    Optional<ObjectState> here =
+        device.store().read(record.key()).map(found -> found.record().state());
+    if (here.filter(ours -> ours.data().compareTo(data) >= 0).isPresent()) {
       return Optional.empty();
     }
     Replaces replaces =
-        here.filter(ours -> !ours.deleted())
+        here.filter(ObjectState::isLive)
             .map(
                 ours ->
-                    Forms.isRewriteOf(data, ours.timestamp())
+                    Forms.addsOnlyItsForm(record.state(), ours)
                         ? Replaces.ANOTHER_FORM
                         : Replaces.ANOTHER_WRITE)
             .orElse(Replaces.NO_OBJECT);
-    return Optional.of(new Offer(record.path(), record.key().hash(), late.get(), replaces));
+    Optional<CodedBody> replaced = here.flatMap(ours -> ours.data().coded());
+    return Optional.of(
+        new Offer(record.path(), record.key().hash(), late.get(), replaces, replaced));
   }
 }
