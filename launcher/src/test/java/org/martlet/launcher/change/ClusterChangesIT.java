@@ -41,6 +41,7 @@ import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.ring.RingCommand;
 import org.martlet.launcher.ring.RingPlans;
 import org.martlet.launcher.status.ReplicationCommand;
+import org.martlet.launcher.status.StatusCommand;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine;
@@ -127,6 +128,27 @@ class ClusterChangesIT {
     TestMachine second = started(first.invite(root, 2));
     assertThat(second.cluster().policies()).isEqualTo(policies);
     assertThat(second.run(new ApplyCommand(), "--yes")).contains("loss of one machine");
+  }
+
+  @Test
+  void statusSaysWhatEachFurtherMachineWouldCostCodedBodies() throws Exception {
+    machines.addAll(TestMachine.coded(root, new Scheme(2, 1)));
+    machines.forEach(TestMachine::awaitVotes);
+
+    assertThat(status())
+        .contains("Erasure coding 2+1 (policy ec-2-1)")
+        .containsPattern("1 machine +readable, no fragment to spare +2 replicas, a majority")
+        .containsPattern("2 machines +lost +1 replica, no majority");
+    kill(machines.getLast());
+    assertThat(status()).containsPattern("1 machine +lost +1 replica, no majority");
+  }
+
+  private String status() {
+    StringWriter out = new StringWriter();
+    new CommandLine(new StatusCommand())
+        .setOut(new PrintWriter(out))
+        .execute("--cluster", machines.getFirst().home.clusterFile().toString());
+    return out.toString();
   }
 
   @Test

@@ -9,12 +9,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.runtime.Waiting;
@@ -24,6 +26,7 @@ import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.disk.MachineDisks;
+import org.martlet.launcher.layout.ErasureWish;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.Member;
@@ -69,23 +72,52 @@ public final class TestMachine implements AutoCloseable {
   /// @param proxy changes the proxy's settings
   public static TestMachine first(Path root, int disks, Consumer<ManagedToml> proxy)
       throws IOException {
-    TestMachine machine = new TestMachine(new Home(root.resolve("1/home")));
-    Setup.found(machine.home, network(1), Optional.empty(), disks(root, 1, disks));
+    TestMachine machine = founding(root, disks);
     machine.home.edit(ConfigRole.PROXY_SERVER, proxy);
     return machine.start();
   }
 
   /// A machine with one disk that joins the cluster of this one.
   TestMachine invite(Path root, int number) throws IOException {
+    TestMachine other = joining(root, number);
+    Member member = other.member();
+    new LayoutFile(other.home.rings()).install(store().change(layout -> layout.with(member)));
+    return other.start();
+  }
+
+  /// A new cluster with a machine for each fragment, in which no data has to move.
+  static List<TestMachine> coded(Path root, Scheme scheme) throws IOException {
+    TestMachine first = founding(root, 1);
+    List<TestMachine> all = new ArrayList<>(List.of(first));
+    Layout layout = Layout.first(first.member());
+    while (all.size() < scheme.fragments()) {
+      all.add(first.joining(root, all.size() + 1));
+      layout = layout.with(all.getLast().member());
+    }
+    layout = ErasureWish.founding(layout, scheme, Instant.now()).withRevision(2);
+    for (TestMachine machine : all) {
+      new LayoutFile(machine.home.rings()).install(layout);
+      machine.start();
+    }
+    return all;
+  }
+
+  private static TestMachine founding(Path root, int disks) throws IOException {
+    TestMachine first = new TestMachine(new Home(root.resolve("1/home")));
+    Setup.found(first.home, network(1), Optional.empty(), disks(root, 1, disks));
+    return first;
+  }
+
+  private TestMachine joining(Path root, int number) throws IOException {
     TestMachine other = new TestMachine(new Home(root.resolve(number + "/home")));
     other.home.makeDirectories();
     other.home.write(other.home.clusterFile(), Files.readString(home.clusterFile()));
-    Member member =
-        Setup.member(
-            other.home,
-            Setup.join(other.home, network(number), Optional.empty(), disks(root, number, 1)));
-    new LayoutFile(other.home.rings()).install(store().change(layout -> layout.with(member)));
-    return other.start();
+    Setup.join(other.home, network(number), Optional.empty(), disks(root, number, 1));
+    return other;
+  }
+
+  private Member member() throws IOException {
+    return Setup.member(home, home.machine());
   }
 
   private static List<Path> disks(Path root, int number, int count) throws IOException {
@@ -212,7 +244,11 @@ public final class TestMachine implements AutoCloseable {
                     .findValues(kind == RingKind.OBJECT ? "votes_in" : "filling");
             return disks.size() == home.machine().disks().size()
                 && disks.stream()
-                    .noneMatch(disk -> disk.isArray() ? disk.isEmpty() : disk.asBoolean());
+                    .noneMatch(
+                        disk ->
+                            disk.isArray()
+                                ? disk.size() < cluster.policies().all().size()
+                                : disk.asBoolean());
           });
     }
   }
