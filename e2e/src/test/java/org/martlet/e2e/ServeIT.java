@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet serve`, at a loopback address that no other test uses.
 @Tag("long")
@@ -114,6 +118,50 @@ class ServeIT {
     }
     assertThat(run("object-server", "rebuild-index", disk).output())
         .contains("the index was rebuilt");
+  }
+
+  @Test
+  void theFirstStartSetsUpErasureCodingWhoseFragmentsCanBeCheckedOffline() throws IOException {
+    assertThat(refusalOf("2+2")).contains("needs 4 disks");
+    assertThat(work).isEmptyDirectory();
+
+    String disk = work.resolve("d2").toString();
+    String name = "/AUTH_main/photos/cat";
+    byte[] cat = new byte[600_000];
+    new Random(1).nextBytes(cat);
+    String secret = "a secret of the app";
+    var variables =
+        Map.of(
+            "MARTLET_ACCESS_KEY", "app", "MARTLET_SECRET_KEY", secret, "MARTLET_BUCKETS", "photos");
+    JsonNode body;
+    try (MartletProcess server = start(variables, "serve", "--erasure", "2+1")) {
+      server.await(READY);
+      assertThat(server.output()).containsPattern("erasure +2\\+1 has room for");
+      SwiftClient client = SwiftClient.login(URL, "main:admin", secret);
+      assertThat(client.put("/photos/cat", cat).statusCode()).isEqualTo(201);
+      assertThat(client.get("/photos/cat").body()).isEqualTo(cat);
+      body =
+          JsonMapper.shared()
+              .readTree(run("where", "--json", "--home", disk, name).output())
+              .path("body");
+      assertThat(server.stop()).as(server.output()).isZero();
+    }
+    assertThat(refusalOf("2+2")).contains("only applies to the first start");
+
+    String fragment = body.path("id").asString() + "-" + body.at("/fragments/0/index").asInt();
+    String holder = work.resolve(body.at("/fragments/0/place/device").asString()).toString();
+
+    MartletProcess.Finished found =
+        run("object-info", holder, name, "--policy=1", "--fragment", fragment);
+    assertThat(found.exitCode()).as(found.output()).isZero();
+    assertThat(found.output())
+        .contains("which no server has open", "here, and sound", "300000 bytes");
+  }
+
+  private String refusalOf(String scheme) {
+    try (MartletProcess refused = start(Map.of(), "serve", "--erasure", scheme)) {
+      return refused.await(Pattern.compile("^martlet: .*")).group();
+    }
   }
 
   private static MartletProcess.Finished run(String... arguments) {

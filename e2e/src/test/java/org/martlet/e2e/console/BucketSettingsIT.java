@@ -112,10 +112,26 @@ class BucketSettingsIT extends BucketCase {
     client.put("/settings-storage/a", new byte[300_000]);
     client.put("/settings-storage/b", new byte[1], "X-Object-Storage-Class", "STANDARD_IA");
     visit();
+    // The real move is over too soon to be seen.
+    browser.run(
+        """
+        const real = window.fetch, state = 'x-storage-policy-change';
+        window.fetch = async (url, options) => {
+          const response = await real(url, options);
+          if (!response.headers.has(state) || window.hasMoved) return response;
+          return new Response(response.status === 204 ? null : response.body, { headers: {
+            ...Object.fromEntries(response.headers),
+            [state]: 'moving', [state + '-done']: 1, [state + '-left']: 3, [state + '-failed']: 2 } });
+        };""");
     Keyboard storage = unfold("Storage policy");
     storage.choose("Policy", "erasure");
     saveDespite(storage, "earlier versions to erasure");
     assertThat(header("X-Storage-Policy")).isEqualTo("erasure");
+    awaitIn(
+        storage, "Files are moving: 1 version done, 3 versions left. 2 versions could not move");
+    browser.await("document.querySelector('.setting .meter b').style.width === '25%'");
+    look("bucket-moving");
+    browser.run("window.hasMoved = true");
 
     Keyboard rules = unfold("Lifecycle rules");
     rules.press("Add rule");
