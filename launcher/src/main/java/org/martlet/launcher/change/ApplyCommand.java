@@ -105,7 +105,9 @@ public final class ApplyCommand extends LayoutCommand {
         progress.println("All data is in its place.");
         if (policy.isPresent()) {
           progress.println(
-              "New buckets get the policy " + cluster.policies().byDefault().name() + ".");
+              "New buckets get the policy "
+                  + cluster.policies().byDefault().name()
+                  + ". Existing ones keep theirs: martlet storage-policy changes it.");
         }
       }
       if (json) {

@@ -74,7 +74,15 @@ record CopyWords(List<PolicyCopies> policies) {
       return "If a machine stops, every object still has " + copies(worst.copies()) + " or more.";
     }
     if (worst.copies() == 0 && worst.share() == 1) {
-      return "All replicas" + which(worst) + " that are online are on one machine.";
+      boolean all =
+          policies.stream()
+              .map(policy -> Fewest.of(policy, policy.afterStop()))
+              .allMatch(
+                  one ->
+                      one.copies() == 0
+                          && one.share() == 1
+                          && machine.equals(one.policy().machine()));
+      return "All replicas" + (all ? "" : which(worst)) + " that are online are on one machine.";
     }
     String objects = objects(worst);
     return "If %s stops, %s %s."

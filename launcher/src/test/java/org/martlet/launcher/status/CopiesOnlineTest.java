@@ -86,6 +86,8 @@ final class CopiesOnlineTest {
 
   @Test
   void copiesOnOneMachineAreNoSafety() {
+    assertThat(of(Map.of(GOLD, ring(THREE, 1, 1, 1, 1), CHEAP, ring(THREE, 1, 1, 1, 1))).later())
+        .isEqualTo("All replicas that are online are on one machine.");
     assertThat(of(Map.of(GOLD, ring(THREE, 1, 1, 1, 1))).later())
         .isEqualTo("All replicas that are online are on one machine.");
     assertThat(of(Map.of(GOLD, ring(new int[][] {{0, 0}, {1, 1}}, 1, 2))).later())
