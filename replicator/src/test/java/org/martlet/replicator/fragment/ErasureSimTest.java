@@ -18,10 +18,13 @@ class ErasureSimTest {
   private static final List<Scheme> SCHEMES =
       List.of(new Scheme(2, 1), new Scheme(2, 2), new Scheme(4, 2), Scheme.copies(3));
 
+  /// About one story in three has a record that returns without its body. The first two must.
+  private static final long FIRST_SEED = 4;
+
   @Test
   void noBodyIsLostAndNoneIsLeftBehind() {
     Long one = Long.getLong("sim.seed");
-    long first = one == null ? 1 : one;
+    long first = one == null ? FIRST_SEED : one;
     long count = one == null ? Long.getLong("sim.seeds", Seeds.count(2, 13)) : 1;
     long swept = 0;
     long orphans = 0;
