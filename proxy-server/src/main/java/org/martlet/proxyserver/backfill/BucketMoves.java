@@ -22,7 +22,6 @@ import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.PolicyChanges;
 import org.martlet.proxyserver.service.object.Mover;
-import org.rocksdb.Status;
 
 /// The jobs that move bodies between storage policies: one record for each bucket that has work.
 /// Any process can ask for them; only proxies [#resume] to do the work.
