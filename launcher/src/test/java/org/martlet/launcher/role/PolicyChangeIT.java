@@ -152,6 +152,21 @@ class PolicyChangeIT extends NodeCase {
   }
 
   @Test
+  void anArchiveTakesNoBodyOutOfTheCountOfItsPolicysQuota() throws Exception {
+    String counted = "/AUTH_archived/counted";
+    store("AUTH_archived");
+    send("POST", "/AUTH_archived", "", "X-Account-Quota-Bytes-Policy-silver", "9000000");
+    send("PUT", counted, "", "X-Storage-Policy", "silver", "X-Versions-Location", "c");
+    send("PUT", counted + "/o", LARGE, "X-Object-Storage-Class", "COLD");
+    send("PUT", counted + "/o", BODY);
+
+    Waiting.await("the version's row", () -> get("/AUTH_archived/c").contains("001o/"));
+    assertThat(get("/AUTH_archived/c?format=json")).doesNotContain("COLD");
+    send("DELETE", counted + "/o", "");
+    assertThat(get(counted + "/o")).isEqualTo(LARGE);
+  }
+
+  @Test
   void aBucketThatIsMadeAgainHasItsFirstPolicyAndChangesOverTheExpiredJob() throws Exception {
     String c = "/AUTH_again/c";
     send("PUT", c, "");

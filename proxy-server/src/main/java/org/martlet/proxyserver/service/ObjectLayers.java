@@ -128,7 +128,7 @@ public record ObjectLayers(
     RacingWrites racing = new RacingWrites(access, cluster, store, writer, locks);
     PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
     Objects linked = new SymlinkObjects(plain);
-    Objects archiving = new VersionedWrites(linked, pages, access);
+    Objects archiving = new VersionedWrites(linked, pages, access, classes(coding));
     Objects dynamic =
         new DynamicLargeObjects(
             archiving, new StaticLargeObjects(archiving, heap), pages, access, listingLimit, heap);
@@ -155,6 +155,10 @@ public record ObjectLayers(
 
   /// The storage classes that users may choose.
   public StorageClasses classes() {
+    return classes(coding);
+  }
+
+  private static StorageClasses classes(Coding coding) {
     BodyPolicies bodies = coding.policies();
     return new StorageClasses(
         bodies.policies(), bodies.access(), coding::refusal, coding::isFinalized);

@@ -6,7 +6,9 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.service.ArchivedVersions.Version;
+import org.martlet.proxyserver.service.classes.StorageClasses;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.CustomerKeyFailure;
@@ -36,11 +38,13 @@ final class VersionedWrites extends ObjectLayer {
 
   private final ListingPages pages;
   private final ObjectAccess access;
+  private final StorageClasses classes;
 
-  VersionedWrites(Objects below, ListingPages pages, ObjectAccess access) {
+  VersionedWrites(Objects below, ListingPages pages, ObjectAccess access, StorageClasses classes) {
     super(below);
     this.pages = pages;
     this.access = access;
+    this.classes = classes;
   }
 
   @Override
@@ -197,10 +201,9 @@ final class VersionedWrites extends ObjectLayer {
     }
   }
 
-  private static void store(ObjectCopy copy, ObjectPath to, NewObject object)
-      throws InterruptedException {
+  private void store(ObjectCopy copy, ObjectPath to, NewObject object) throws InterruptedException {
     try {
-      copy.store(to, object);
+      copy.store(to, classes.fitted(UploadNames.bucketOf(to), object));
     } catch (Failure failure) {
       throw unkept(failure);
     }

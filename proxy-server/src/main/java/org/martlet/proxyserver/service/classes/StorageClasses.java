@@ -5,13 +5,16 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.Quotas;
 import org.martlet.proxyserver.service.container.StorageClassFailure;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.object.Objects.NewObject;
 
 /// Decides which storage classes and policies can take the bodies of a bucket.
 ///
@@ -77,6 +80,16 @@ public final class StorageClasses {
     policies.ofClass(name).ifPresent(policy -> mustTake(bucket, policy));
   }
 
+  /// A copy that no client has asked for, without its class if this bucket cannot take that.
+  public NewObject fitted(ObjectPath bucket, NewObject copy) {
+    Headers attributes = copy.attributes();
+    return Optional.ofNullable(attributes.get(Attributes.STORAGE_CLASS))
+        .flatMap(policies::ofClass)
+        .flatMap(policy -> refusal(bucket, policy))
+        .map(any -> copy.with(attributes.copy().remove(Attributes.STORAGE_CLASS), copy.etag()))
+        .orElse(copy);
+  }
+
   /// Returns if lifecycle rules can move objects of this bucket to that class.
   public void mustAdmitTransition(ObjectPath bucket, String name) {
     mustBeFinalized();
@@ -106,24 +119,34 @@ public final class StorageClasses {
 
   /// Returns if a policy can take bodies of this bucket. That of its records always can.
   void mustTake(ObjectPath bucket, StoragePolicy policy) {
+    Optional<Failure> refusal = refusal(bucket, policy);
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+  }
+
+  private Optional<Failure> refusal(ObjectPath bucket, StoragePolicy policy) {
     int records = access.containerOf(bucket).policy();
     if (policy.index() == records) {
-      return;
+      return Optional.empty();
     }
     if (policy.deprecated()) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "The storage policy " + policy.name() + " is deprecated. Choose another one.");
+      return Optional.of(
+          new Failure(
+              Failure.Kind.INVALID,
+              "The storage policy " + policy.name() + " is deprecated. Choose another one."));
     }
     Optional<String> tooWeak = weakness.apply(records, policy);
     if (tooWeak.isPresent()) {
-      throw new Failure(Failure.Kind.INVALID, tooWeak.get());
+      return Optional.of(new Failure(Failure.Kind.INVALID, tooWeak.get()));
     }
     if (Quotas.limits(access.accountOf(bucket), policy)) {
-      throw new Failure(
-          Failure.Kind.DENIED,
-          "The account has a quota for the storage policy %s, which counts only buckets that were created with it. Copy the objects into such a bucket."
-              .formatted(policy.name()));
+      return Optional.of(
+          new Failure(
+              Failure.Kind.DENIED,
+              "The account has a quota for the storage policy %s, which counts only buckets that were created with it. Copy the objects into such a bucket."
+                  .formatted(policy.name())));
     }
+    return Optional.empty();
   }
 }

@@ -18,6 +18,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.service.FixedInfo;
 import org.martlet.proxyserver.service.object.BodyPolicies;
 import org.martlet.proxyserver.service.object.ObjectAccess;
+import org.martlet.proxyserver.service.object.Objects.NewObject;
 
 class StorageClassesTest {
   private static final ObjectPath BUCKET = ObjectPath.container("a", "c");
@@ -59,6 +60,15 @@ class StorageClassesTest {
 
     info.account("a", quota + 1, "5");
     assertThatThrownBy(() -> classes.admit(BUCKET, "COLD")).hasMessageContaining("has a quota");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OWN, OWN", "COLD, COLD", "OLD,", "WIDE,"})
+  void anArchivedCopyKeepsOnlyAClassThatItsBucketTakes(String name, String kept) {
+    var copy = new NewObject(Headers.of(Attributes.STORAGE_CLASS, name), Optional.empty(), false);
+
+    assertThat(classes.fitted(BUCKET, copy).attributes().get(Attributes.STORAGE_CLASS))
+        .isEqualTo(kept);
   }
 
   @Test
