@@ -76,14 +76,15 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
 
     <!-- The short tier; the profiles below change these. See CONTRIBUTING.md. -->
     <test.tier>short</test.tier>
     <test.tags>!long | short</test.tags>
     <test.seeds>-Dsim.few=true</test.seeds>
-    <!-- These tests end before the JVM's second compiler (4) has paid for itself. -->
-    <test.compiler>1</test.compiler>
+    <!-- These tests end before the JVM's second compiler has paid for itself. The first one pays early. -->
+    <test.first.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3</test.first.compiler>
+    <test.compiler>${test.first.compiler}</test.compiler>
     <!-- For modules that all later ones wait for: tests with @Execution(CONCURRENT) use the core that would be idle. -->
     <test.two.threads>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2 -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=2</test.two.threads>
     <test.parallel/>
@@ -462,6 +463,8 @@
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:CompileThresholdScaling=0.3</arg>
+              <arg>-J-XX:MetaspaceSize=256m</arg>
               <arg>-J-Xms1g</arg>
               <arg>-J-Xmx1g</arg>
               <arg>-J-Xmn600m</arg>
@@ -489,6 +492,8 @@
                   <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:CompileThresholdScaling=0.3</arg>
+                  <arg>-J-XX:MetaspaceSize=256m</arg>
                   <arg>-J-Xms1g</arg>
                   <arg>-J-Xmx1g</arg>
                   <arg>-J-Xmn600m</arg>
@@ -605,7 +610,7 @@
         <test.tier>long</test.tier>
         <test.tags>(long &amp; !short) | seeded</test.tags>
         <test.seeds/>
-        <test.compiler>4</test.compiler>
+        <test.compiler/>
         <test.jvm.seconds>3600</test.jvm.seconds>
       </properties>
     </profile>
@@ -627,7 +632,7 @@
       <properties>
         <test.tags/>
         <test.seeds/>
-        <test.compiler>4</test.compiler>
+        <test.compiler/>
         <test.jvm.seconds>0</test.jvm.seconds>
       </properties>
     </profile>

@@ -14,7 +14,7 @@
   <properties>
     <!-- What these tests do themselves is little, and each thing once: compiling it well would take the processors from
          the servers that they start. -->
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.awt.headless=true</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC ${test.first.compiler} -Djava.awt.headless=true</test.jvm.flags>
     <test.seconds>600</test.seconds>
     <skipTests>false</skipTests>
   </properties>

@@ -18,7 +18,7 @@
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
     <!-- Also in the long tier: these tests start servers, and have no hot loops. -->
-    <test.compiler>1</test.compiler>
+    <test.compiler>${test.first.compiler}</test.compiler>
   </properties>
 
   <dependencies>

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class MartletProcess implements AutoCloseable {
   /// For the JVM of processes that live for seconds. The second compiler, G1's threads, and
   /// compiling all that the start archive knows would take the processors from the tests, and never
-  /// pay.
+  /// pay. Compiling earlier, and huge pages, which only Linux has, save another sixth.
   public static final String QUICK_START =
-      "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+      "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2 -XX:+UseSerialGC"
+          + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
   /// For servers whose clients go on with what they have just stored: a change is acknowledged when
