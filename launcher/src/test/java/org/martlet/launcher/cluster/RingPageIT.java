@@ -3,6 +3,7 @@ package org.martlet.launcher.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -359,11 +360,11 @@ class RingPageIT {
     }
   }
 
-  @SuppressWarnings("resource") // the sockets stay open until the test ends
+  /// Holds the sockets until the test ends: the garbage collector would close them.
   private static void stall(ServerSocket server) {
-    try {
+    try (Closer open = Closer.create()) {
       while (true) {
-        Socket client = server.accept();
+        Socket client = open.register(server.accept());
         client
             .getOutputStream()
             .write("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nmartlet".getBytes(US_ASCII));
