@@ -19,6 +19,7 @@
     <maven.compiler.target>25</maven.compiler.target>
     <!-- Also in the long tier: these tests start servers, and have no hot loops. -->
     <test.compiler>${test.first.compiler}</test.compiler>
+    <test.parallel>${test.two.threads}</test.parallel>
   </properties>
 
   <dependencies>

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
@@ -50,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The commands about the cluster's record, with real servers in this process.
 @Tag("long")
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterChangesIT {
   private static final String DONE = "All data is in its place.\n";
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.martlet.common.config.ConfigRole;
@@ -53,6 +54,9 @@ public final class TestMachine implements AutoCloseable {
   private static final KeyValueConfig MEMORY =
       new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
   private static final int PORTS = 6;
+
+  /// No port is given twice, because tests run at the same time.
+  private static final AtomicInteger NEXT_PORT = new AtomicInteger(21_000);
 
   public final Home home;
   private final Running running = new Running();
@@ -131,9 +135,9 @@ public final class TestMachine implements AutoCloseable {
   /// The ports lie below those that the system gives out.
   private static Network network(int number) {
     String address = "127.0.3." + (100 + number);
-    int first = 21_000;
+    int first = NEXT_PORT.getAndAdd(PORTS);
     while (!areFree(address, first)) {
-      first += PORTS;
+      first = NEXT_PORT.getAndAdd(PORTS);
     }
     return new Network(
         address, address, new Network.Ports(first + 4, first + 5, first), Network.Https.OFF);
