@@ -28,8 +28,14 @@ public interface BodyReferences {
     NAMED,
     /// None does, and the device will accept none from a proxy. A replica may still bring one.
     DENIED,
+    /// Like [#DENIED], from a device that had a record of the body and has seen it replaced.
+    REPLACED,
     /// Ask again later.
-    UNSURE
+    UNSURE;
+
+    public boolean denies() {
+      return this == DENIED || this == REPLACED;
+    }
   }
 
   /// @param verdicts in the order of the questions

@@ -37,7 +37,7 @@ class ReferenceLinesTest {
     fuzz(
         new Answer(List.of(Verdict.values()), now),
         ReferenceLines::encodeAnswer,
-        bytes -> ReferenceLines.decodeAnswer(bytes, 3));
+        bytes -> ReferenceLines.decodeAnswer(bytes, Verdict.values().length));
   }
 
   @Test

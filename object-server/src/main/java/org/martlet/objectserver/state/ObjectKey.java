@@ -1,6 +1,7 @@
 package org.martlet.objectserver.state;
 
 import java.nio.ByteBuffer;
+import org.martlet.common.erasure.BodyId;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
@@ -60,6 +61,11 @@ public record ObjectKey(int policy, ObjectHash hash, int variant, Facet facet, T
   /// Another record of the same name.
   public ObjectKey with(Facet other, Timestamp at) {
     return new ObjectKey(policy, hash, WHOLE, other, at);
+  }
+
+  /// The key of the note that a record of this name has stopped naming a body.
+  public ObjectKey noteOf(BodyId body) {
+    return with(Facet.REPLACED, body.moment());
   }
 
   /// The same name's own record.

@@ -19,6 +19,10 @@ public interface NamedBodies {
   /// gone: the index has the ids.
   Search search(ObjectKey own, Set<BodyId> wanted) throws StoreFault;
 
+  /// Whether the device has written a note of this body. It forgets that with the compaction of a
+  /// note that was taken.
+  boolean hasNoted(ObjectKey own, BodyId body) throws StoreFault;
+
   /// The oldest notes of replaced bodies after a sequence.
   List<Note> notes(long after, int limit) throws StoreFault;
 

@@ -3,6 +3,7 @@ package org.martlet.objectserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.common.fragment.BodyReferences.Verdict.DENIED;
 import static org.martlet.common.fragment.BodyReferences.Verdict.NAMED;
+import static org.martlet.common.fragment.BodyReferences.Verdict.REPLACED;
 import static org.martlet.common.fragment.BodyReferences.Verdict.UNSURE;
 
 import java.nio.file.Files;
@@ -197,7 +198,21 @@ class CodedRecordsIT {
     assertThat(get().status()).isEqualTo(404);
     assertThat(ask(first)).containsExactly(Verdict.UNSURE);
     put(body(0));
-    assertThat(ask(first)).containsExactly(Verdict.DENIED);
+    assertThat(ask(first)).containsExactly(REPLACED);
+  }
+
+  @Test
+  void aDeviceKnowsWhichBodiesItHasSeenReplacedAlsoAfterTheirNotesAreTaken() throws Exception {
+    CodedBody[] bodies = {body(0), body(0), body(0)};
+    put(bodies[0]);
+    put(bodies[1]);
+    assertThat(ask(bodies)).containsExactly(UNSURE, NAMED, UNSURE);
+    passDeadline();
+    assertThat(ask(bodies)).containsExactly(REPLACED, NAMED, DENIED);
+    references().take(references().notes(0, 9));
+    assertThat(ask(bodies)).containsExactly(REPLACED, NAMED, DENIED);
+    rebuildIndex();
+    assertThat(ask(bodies)).containsExactly(REPLACED, NAMED, DENIED);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.martlet.replicator.fragment;
 
-import java.util.Collections;
 import java.util.List;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 
@@ -19,7 +18,7 @@ enum Liveness {
     if (verdicts.contains(Verdict.NAMED)) {
       return NAMED;
     }
-    if (Collections.frequency(verdicts, Verdict.DENIED) > primaries / 2) {
+    if (verdicts.stream().filter(Verdict::denies).count() > primaries / 2) {
       return GARBAGE;
     }
     return mayCommit && verdicts.size() > primaries / 2 ? PENDING : UNKNOWN;

@@ -1,9 +1,7 @@
 package org.martlet.replicator.sweep;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,11 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
@@ -24,17 +19,10 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
-import org.martlet.replicator.sweep.RemovalRule.Testimony;
+import org.martlet.replicator.sweep.Hearing.Testimony;
 
 /// Asks the primaries of records whether they name bodies.
 final class Inquiry {
-  private record Hearing(
-      Suspect suspect, Ring ring, List<RingDevice> primaries, Map<RingDevice, Testimony> heard) {
-    Question question() {
-      return suspect.question(primaries.size());
-    }
-  }
-
   private final SweptCluster cluster;
   private final Batches batches;
   private final InstantSource clock;
@@ -42,27 +30,12 @@ final class Inquiry {
   private final LongSupplier nanos;
   private final Map<Integer, HandoverProof> handovers = new HashMap<>();
 
-  /// By policy: the last ring by which all records were in place, or else the oldest that is known.
-  private final Map<Integer, Ring> settled = new ConcurrentHashMap<>();
-
   Inquiry(SweptCluster cluster, Batches batches, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
     this.batches = batches;
     this.clock = clock;
     this.nanos = nanos;
     this.rule = new RemovalRule(cluster.reclaimAge());
-  }
-
-  /// Notes where the records of a policy are at the start. Any thread.
-  void begin(int policy) {
-    cluster
-        .recordRings()
-        .apply(policy)
-        .ifPresent(
-            rings -> {
-              Ring current = rings.current();
-              settled.putIfAbsent(policy, Iterables.getLast(rings.previous(), current));
-            });
   }
 
   /// Does one round of questions.
@@ -74,30 +47,24 @@ final class Inquiry {
       if (suspect.isYoung(now)) {
         found.put(suspect, Finding.Kept.YOUNG);
       } else {
-        restingRing(suspect)
-            .filter(
-                ring ->
-                    (suspect.note().isPresent() && keepsItsVoters(suspect, ring))
-                        || isHandedOver(suspect.recordPolicy(), ring))
-            .ifPresent(ring -> hearings.add(hearing(suspect, ring)));
+        restingRing(suspect).ifPresent(ring -> hearings.add(hearing(suspect, ring)));
       }
     }
     // Most bodies are named, and one primary is enough to learn that.
     ask(hearings, primaries -> primaries.stream().limit(1));
     ask(
-        hearings.stream().filter(each -> !RemovalRule.isNamed(each.heard)).toList(),
+        hearings.stream().filter(each -> !each.isNamed()).toList(),
         primaries -> primaries.stream().skip(1));
     for (Hearing each : hearings) {
-      if (restingRing(each.suspect).equals(Optional.of(each.ring))) {
-        found.put(each.suspect, rule.judge(each.suspect, each.ring, each.heard, now));
+      if (restingRing(each.suspect()).equals(Optional.of(each.ring()))) {
+        found.put(each.suspect(), rule.judge(each, now));
       }
     }
     return suspect -> found.getOrDefault(suspect, Finding.Kept.IN_DOUBT);
   }
 
-  private static Hearing hearing(Suspect suspect, Ring ring) {
-    return new Hearing(
-        suspect, ring, ring.primaries(ring.partition(suspect.name().hash())), new HashMap<>());
+  private Hearing hearing(Suspect suspect, Ring ring) {
+    return new Hearing(suspect, ring, isHandedOver(suspect.recordPolicy(), ring), new HashMap<>());
   }
 
   /// Empty if the record's policy is unknown, or its data moves.
@@ -109,22 +76,6 @@ final class Inquiry {
         .map(RingHolder::current);
   }
 
-  /// Whether every majority of the name's earlier primaries has a device that is still a primary.
-  private boolean keepsItsVoters(Suspect suspect, Ring ring) {
-    Ring earlier = settled.get(suspect.recordPolicy());
-    if (earlier == null) {
-      return false;
-    }
-    Set<String> before = voters(suspect, earlier);
-    return Sets.difference(before, voters(suspect, ring)).size() <= before.size() / 2;
-  }
-
-  private static Set<String> voters(Suspect suspect, Ring ring) {
-    return ring.primaries(ring.partition(suspect.name().hash())).stream()
-        .map(RingDevice::label)
-        .collect(Collectors.toSet());
-  }
-
   private boolean isHandedOver(int policy, Ring ring) {
     HandoverProof handover = handovers.get(policy);
     if (handover == null || !handover.isOf(ring)) {
@@ -133,24 +84,20 @@ final class Inquiry {
               ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
       handovers.put(policy, handover);
     }
-    boolean isComplete = handover.isComplete(nanos);
-    if (isComplete) {
-      settled.put(policy, ring);
-    }
-    return isComplete;
+    return handover.isComplete(nanos);
   }
 
   private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {
     SetMultimap<RingDevice, Question> questions = LinkedHashMultimap.create();
     for (Hearing each : hearings) {
-      whom.apply(each.primaries).forEach(device -> questions.put(device, each.question()));
+      whom.apply(each.primaries()).forEach(device -> questions.put(device, each.question()));
     }
     Table<RingDevice, Question, Testimony> said = batches.send(questions, this::testimonies);
     for (Hearing each : hearings) {
-      for (RingDevice primary : each.primaries) {
+      for (RingDevice primary : each.primaries()) {
         Testimony testimony = said.get(primary, each.question());
         if (testimony != null) {
-          each.heard.put(primary, testimony);
+          each.heard().put(primary, testimony);
         }
       }
     }

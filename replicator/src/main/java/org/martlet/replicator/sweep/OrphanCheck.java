@@ -52,7 +52,7 @@ public final class OrphanCheck implements BodyCheck {
     boolean isUnopposed() {
       return heard.size() == primaries
           && named() == primaries - 1
-          && !heard.contains(Verdict.DENIED);
+          && heard.stream().noneMatch(Verdict::denies);
     }
   }
 

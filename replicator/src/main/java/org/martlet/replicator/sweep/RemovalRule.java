@@ -4,45 +4,36 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import org.martlet.common.fragment.BodyReferences.Verdict;
-import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.sweep.Hearing.Testimony;
 
 /// Decides what the responses of a record's primaries mean for a body. Pure.
 ///
 /// - Source: `docs/internals/erasure-removal.md`.
 record RemovalRule(Duration reclaimAge) {
-  /// What one primary has said.
-  ///
-  /// @param since when its disk became a device
-  record Testimony(Verdict verdict, Instant since) {}
-
-  /// @param ring of the record, with no data moving
-  /// @param heard lacks the devices that have not responded
-  Finding judge(Suspect suspect, Ring ring, Map<RingDevice, Testimony> heard, Instant now) {
-    if (isNamed(heard)) {
+  Finding judge(Hearing hearing, Instant now) {
+    if (hearing.isNamed()) {
       return Finding.Kept.NAMED;
     }
+    if (!hearing.isHandedOver() && !hearing.isReplaced()) {
+      return Finding.Kept.IN_DOUBT;
+    }
+    Suspect suspect = hearing.suspect();
     Hasher fingerprint =
         Hashing.sipHash24()
             .newHasher()
             .putUnencodedChars(suspect.name().toString())
-            .putLong(ring.version());
+            .putLong(hearing.ring().version());
     boolean witnessed = false;
-    for (RingDevice primary : ring.primaries(ring.partition(suspect.name().hash()))) {
-      Testimony said = heard.get(primary);
-      if (said == null || said.verdict() != Verdict.DENIED) {
+    for (RingDevice primary : hearing.primaries()) {
+      Testimony said = hearing.heard().get(primary);
+      if (said == null || !said.verdict().denies()) {
         return Finding.Kept.IN_DOUBT;
       }
       witnessed |= suspect.note().isPresent() || isWitness(said, suspect, now);
       fingerprint.putInt(primary.id().value()).putLong(said.since().toEpochMilli());
     }
     return witnessed ? new Finding.Denied(fingerprint.hash().asLong()) : Finding.Kept.IN_DOUBT;
-  }
-
-  static boolean isNamed(Map<RingDevice, Testimony> heard) {
-    return heard.values().stream().anyMatch(said -> said.verdict() == Verdict.NAMED);
   }
 
   /// Empty disks in the place of all primaries deny everything. So one disk must be older than the

@@ -95,7 +95,6 @@ public final class Sweeper {
       BodyReferences references, DeviceFragments fragments, List<Integer> policies) {
     List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
     for (int policy : policies) {
-      inquiry.begin(policy);
       sources.add(new Walk(fragments, policy, pace, new ObjectHash(random.nextLong(), 0)));
     }
     List<Cursor> added =

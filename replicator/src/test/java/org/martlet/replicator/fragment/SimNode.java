@@ -219,6 +219,17 @@ final class SimNode {
     recordRings.replace(cluster.recordRing);
   }
 
+  /// A storage node forgets previous rings as soon as its own part of the move is done.
+  void followRings() {
+    learnRings();
+    if (ringState().settled() && ringState().version() == cluster.bodyRing.version()) {
+      bodyRings.settled(bodyRings.previous());
+    }
+    if (records.isSettled()) {
+      recordRings.settled(recordRings.previous());
+    }
+  }
+
   FragmentStatus status() {
     return repair.status().getFirst();
   }

@@ -42,6 +42,7 @@ final class SimRecords implements BodyReferences {
   private final Set<Entry> held = new HashSet<>();
 
   private final NavigableMap<Long, Note> notes = new TreeMap<>();
+  private final Set<BodyName> noted = new HashSet<>();
   private final SimNode node;
   private Instant since = Instant.EPOCH;
   private long sequence;
@@ -56,6 +57,7 @@ final class SimRecords implements BodyReferences {
     returned.clear();
     held.clear();
     notes.clear();
+    noted.clear();
     filling = true;
     since = node.now();
   }
@@ -116,8 +118,13 @@ final class SimRecords implements BodyReferences {
     if (entry.isAfter(entries.get(entry.hash()))) {
       Optional.ofNullable(entries.put(entry.hash(), entry))
           .flatMap(Entry::body)
-          .ifPresent(old -> notes.put(++sequence, new Note(sequence, entry.hash(), old.coded())));
+          .ifPresent(this::note);
     }
+  }
+
+  private void note(SimBody old) {
+    notes.put(++sequence, new Note(sequence, old.name().hash(), old.coded()));
+    noted.add(old.name());
   }
 
   /// Sends all records to their primaries, and forgets those that belong elsewhere.
@@ -162,7 +169,10 @@ final class SimRecords implements BodyReferences {
       return Verdict.NAMED;
     }
     boolean votes = isPrimary(body.hash()) && !filling && node.recordRings.previous().isEmpty();
-    return votes && isPast(question.commitBy()) ? Verdict.DENIED : Verdict.UNSURE;
+    if (!votes || !isPast(question.commitBy())) {
+      return Verdict.UNSURE;
+    }
+    return noted.contains(body) ? Verdict.REPLACED : Verdict.DENIED;
   }
 
   @Override

@@ -72,23 +72,12 @@ final class SimStory {
         cluster.nodes.forEach(clients::noteReplicated);
       }
       if (node.up && random.nextInt(8) == 0) {
-        followRings(node);
+        node.followRings();
       }
     }
     changed = true;
     check();
     cluster.run(1);
-  }
-
-  /// A storage node forgets previous rings as soon as its own part of the move is done.
-  private void followRings(SimNode node) {
-    node.learnRings();
-    if (node.ringState().settled() && node.ringState().version() == cluster.bodyRing.version()) {
-      node.bodyRings.settled(node.bodyRings.previous());
-    }
-    if (node.records.isSettled()) {
-      node.recordRings.settled(node.recordRings.previous());
-    }
   }
 
   /// Between two requests of one loop, other loops and writers go on, and rings arrive.
@@ -138,10 +127,10 @@ final class SimStory {
     }
   }
 
-  /// As `cluster apply` does: only after the last change has settled.
+  /// Only after the last change has settled, as `cluster apply` does. Up to two replicas move.
   private void changeRecordRing() {
     if (cluster.haveSettled(cluster.recordRing)) {
-      cluster.recordRing = cluster.changed(cluster.recordRing);
+      cluster.recordRing = cluster.changed(cluster.changed(cluster.recordRing));
     }
   }
 

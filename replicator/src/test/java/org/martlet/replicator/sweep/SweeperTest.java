@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Verdict;
@@ -65,6 +66,7 @@ class SweeperTest extends SweepCase {
     devices.get(2).whenAsked = () -> records.replace(ring(2, 0, 1, 3));
     assertThat(after(HOUR)).isEqualTo(3);
     records.settled(records.previous());
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
     assertThat(after(2 * MINUTE)).isZero();
   }
 
@@ -148,6 +150,24 @@ class SweeperTest extends SweepCase {
 
     reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
     assertThat(after(5 * MINUTE)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REPLACED, REPLACED, DENIED, 0",
+    "DENIED, REPLACED, REPLACED, 0",
+    "REPLACED, DENIED, DENIED, 3",
+    "REPLACED, REPLACED, UNSURE, 3",
+    "REPLACED, REPLACED, NAMED, 3"
+  })
+  void withoutReportsAllMustDenyAndMostMustHaveSeenTheRecordReplaced(
+      Verdict first, Verdict second, Verdict third, int left) {
+    reports.clear();
+    BodyName body = deleted();
+    devices.get(0).verdicts.put(body, first);
+    devices.get(1).verdicts.put(body, second);
+    devices.get(2).verdicts.put(body, third);
+    assertThat(after(HOUR)).isEqualTo(left);
   }
 
   @Test

@@ -15,7 +15,6 @@ import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.fragment.ReferenceLines;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Response;
-import org.martlet.common.model.Facet;
 import org.martlet.objectserver.server.device.CommitGate;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Primaries;
@@ -69,7 +68,8 @@ public record ReferenceHandler(Primaries primaries, CommitGate gate, WholeBody b
       if (found.named().contains(one.body().id())) {
         verdicts.put(one, Verdict.NAMED);
       } else if (found.isComplete() && deniable.contains(one) && hasVote(device, own, one)) {
-        verdicts.put(one, Verdict.DENIED);
+        boolean isNoted = device.store().bodies().hasNoted(own, one.body().id());
+        verdicts.put(one, isNoted ? Verdict.REPLACED : Verdict.DENIED);
       }
     }
     return verdicts;
@@ -105,7 +105,7 @@ public record ReferenceHandler(Primaries primaries, CommitGate gate, WholeBody b
 
   private static Mutation.Forget forget(Note note) {
     ObjectKey own = ObjectKey.whole(note.body().recordPolicy(), note.hash());
-    ObjectKey key = own.with(Facet.REPLACED, note.body().id().moment());
+    ObjectKey key = own.noteOf(note.body().id());
     return new Mutation.Forget(key, Mutation.Forget.Reason.DROPPED, note.sequence());
   }
 

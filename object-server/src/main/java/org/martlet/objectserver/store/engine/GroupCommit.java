@@ -339,7 +339,7 @@ final class GroupCommit {
     if (body.isPresent() && !body.equals(by.state().data().coded())) {
       HeaderMap named = HeaderMap.of(Map.of(Attributes.CODED, body.get().text()));
       put(
-          key.with(Facet.REPLACED, body.get().id().moment()),
+          key.noteOf(body.get().id()),
           by.path(),
           ObjectState.put(data, Etag.NONE, 0, named, "", HeaderMap.EMPTY),
           BodyLocation.IN_FRAGMENTS);

@@ -55,6 +55,11 @@ record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
   }
 
   @Override
+  public boolean hasNoted(ObjectKey own, BodyId body) throws StoreFault {
+    return read(() -> parts.index().get(own.noteOf(body)) != null);
+  }
+
+  @Override
   public List<Note> notes(long after, int limit) throws StoreFault {
     List<Note> notes = new ArrayList<>();
     for (ObjectIndex.KeyedEntry found : read(() -> parts.index().notes(after, limit))) {
