@@ -215,6 +215,33 @@ class StorageClassesIT {
   }
 
   @Test
+  void anArchiveDropsAClassThatItCannotTake() throws IOException {
+    String quota = "X-Account-Quota-Bytes-Policy-erasure";
+    createReplicated("plain-archive", false);
+    swift.put("/limited", new byte[0], "X-Versions-Location", "plain-archive");
+    put("limited", "whole", CODED);
+    upload("limited", "parts", CODED).run();
+    SwiftClient operator =
+        SwiftClient.login(tenant.url(), "admin:admin", "admin").at(swift.storageUrl());
+    assertThat(operator.post("", quota, "900000000").statusCode()).isEqualTo(204);
+    try {
+      for (String key : List.of("whole", "parts")) {
+        s3.putObject(to -> to.bucket("limited").key(key), RequestBody.empty());
+        String version =
+            s3.listObjectsV2(of -> of.bucket("plain-archive").prefix("005" + key))
+                .contents()
+                .getFirst()
+                .key();
+        mustHave("plain-archive", version, "STANDARD");
+        swift.delete("/limited/" + key);
+        mustHave("limited", key, "STANDARD");
+      }
+    } finally {
+      operator.post("", quota, "");
+    }
+  }
+
+  @Test
   void aBucketPolicyJudgesTheClassInBothApis() throws IOException {
     createReplicated("judged", false);
     put("judged", "before", CODED);
