@@ -1,5 +1,6 @@
 package org.martlet.common.fragment;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.martlet.common.erasure.CodedBody;
@@ -40,7 +41,8 @@ public interface BodyReferences {
 
   /// @param verdicts in the order of the questions
   /// @param deviceSince the device has existed at least since then
-  record Answer(List<Verdict> verdicts, Instant deviceSince) {}
+  /// @param ringAge for so long, its server has had no other rings of these records
+  record Answer(List<Verdict> verdicts, Instant deviceSince, Duration ringAge) {}
 
   /// A hint that a record has stopped naming a body. Another record may still name it.
   ///

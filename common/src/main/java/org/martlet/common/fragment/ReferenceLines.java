@@ -1,6 +1,7 @@
 package org.martlet.common.fragment;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -60,7 +61,7 @@ public final class ReferenceLines {
   public static byte[] encodeAnswer(Answer answer) {
     return encode(
         Stream.concat(
-            Stream.of(Long.toString(answer.deviceSince().toEpochMilli())),
+            Stream.of(line(answer.deviceSince().toEpochMilli(), answer.ringAge().toMillis())),
             answer.verdicts().stream().map(Verdict::name)));
   }
 
@@ -70,9 +71,11 @@ public final class ReferenceLines {
     if (lines.size() <= questions) {
       throw new IllegalArgumentException(lines.size() + " lines for " + questions + " questions");
     }
+    String[] device = fields(lines.getFirst(), 2);
     return new Answer(
         lines.stream().skip(1).map(Verdict::valueOf).toList(),
-        Instant.ofEpochMilli(Long.parseLong(lines.getFirst())));
+        Instant.ofEpochMilli(Long.parseLong(device[0])),
+        Duration.ofMillis(Long.parseLong(device[1])));
   }
 
   private static String line(Object... fields) {

@@ -1,9 +1,11 @@
 package org.martlet.common.ring;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /// The current ring, and previous ones that may still be needed.
 ///
@@ -21,23 +23,32 @@ public final class RingHolder {
   /// How many previous rings are kept; beyond that, the oldest is dropped.
   static final int MAX_PREVIOUS = 3;
 
+  private final LongSupplier nanos;
   private volatile State state;
 
   /// One device of each server that a ring here has had, by its address for replication.
   private final Map<String, RingDevice> servers = new LinkedHashMap<>();
 
   public RingHolder(Ring first) {
-    this(first, List.of());
+    this(first, List.of(), System::nanoTime);
   }
 
   /// @param previous the rings from before a restart, the newest first
-  RingHolder(Ring first, List<Ring> previous) {
-    this.state = new State(first, List.copyOf(previous));
+  /// @param nanos a monotonic clock
+  public RingHolder(Ring first, List<Ring> previous, LongSupplier nanos) {
+    this.nanos = nanos;
+    this.state = new State(first, List.copyOf(previous), nanos.getAsLong());
     previous.forEach(this::noteServers);
   }
 
   public Ring current() {
     return state.current;
+  }
+
+  /// How long this process has had the current ring without a break.
+  public Duration age() {
+    long since = state.since;
+    return Duration.ofNanos(nanos.getAsLong() - since);
   }
 
   /// The rings before the last changes of placement, the newest first; empty if nothing changed or
@@ -62,7 +73,7 @@ public final class RingHolder {
   public synchronized void replace(Ring ring) {
     State old = state;
     noteServers(old.current);
-    state = new State(ring, old.previousOf(ring));
+    state = new State(ring, old.previousOf(ring), nanos.getAsLong());
   }
 
   /// What [#previous] would return if another ring were current.
@@ -76,11 +87,11 @@ public final class RingHolder {
   /// @param previous the result of [#previous]
   public synchronized void settled(List<Ring> previous) {
     if (state.previous.equals(previous)) {
-      state = new State(state.current, List.of());
+      state = new State(state.current, List.of(), state.since);
     }
   }
 
-  private record State(Ring current, List<Ring> previous) {
+  private record State(Ring current, List<Ring> previous, long since) {
     List<Ring> previousOf(Ring next) {
       if (next.placesAs(current) || (!previous.isEmpty() && next.hasPrimariesOf(current))) {
         return previous;

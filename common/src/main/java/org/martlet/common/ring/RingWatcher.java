@@ -77,7 +77,7 @@ public final class RingWatcher {
     Stamp stamp = stamp(file);
     RingFile.Loaded loaded = load(file, rule);
     PreviousRingFiles before = new PreviousRingFiles(file);
-    RingHolder holder = new RingHolder(loaded.ring(), before.read(loaded.ring()));
+    RingHolder holder = new RingHolder(loaded.ring(), before.read(loaded.ring()), System::nanoTime);
     return new RingWatcher(file, rule, before, holder, stamp, loaded);
   }
 

@@ -3,6 +3,7 @@ package org.martlet.common.fragment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -35,14 +36,15 @@ class ReferenceLinesTest {
     fuzz(
         List.of(new Note(5, hash, body)), ReferenceLines::encodeNotes, ReferenceLines::decodeNotes);
     fuzz(
-        new Answer(List.of(Verdict.values()), now),
+        new Answer(List.of(Verdict.values()), now, Duration.ofSeconds(7)),
         ReferenceLines::encodeAnswer,
         bytes -> ReferenceLines.decodeAnswer(bytes, Verdict.values().length));
   }
 
   @Test
   void anAnswerHasOneVerdictForEachQuestion() {
-    byte[] one = ReferenceLines.encodeAnswer(new Answer(List.of(Verdict.DENIED), now));
+    byte[] one =
+        ReferenceLines.encodeAnswer(new Answer(List.of(Verdict.DENIED), now, Duration.ZERO));
     assertThatThrownBy(() -> ReferenceLines.decodeAnswer(one, 0)).hasMessageContaining("lines");
     assertThatThrownBy(() -> ReferenceLines.decodeAnswer(one, 2)).hasMessageContaining("lines");
   }

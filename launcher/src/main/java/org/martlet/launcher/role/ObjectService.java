@@ -2,6 +2,7 @@ package org.martlet.launcher.role;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -192,6 +193,15 @@ final class ObjectService implements AutoCloseable {
               .filter(ring -> ring.primaries(ring.partition(hash)).size() == primaries)
               .isPresent()
           && earlier(policy).isEmpty();
+    }
+
+    @Override
+    public Duration age(int policy) {
+      return cluster
+          .policies()
+          .find(policy)
+          .map(found -> cluster.objectRing(found).age())
+          .orElse(Duration.ZERO);
     }
 
     private List<Ring> earlier(int policy) {

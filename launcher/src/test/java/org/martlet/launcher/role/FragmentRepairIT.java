@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -22,8 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.launcher.status.StatusCommand;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -98,14 +94,6 @@ class FragmentRepairIT extends NodeCase {
     awaitWhole(2, 0);
     Waiting.await(
         "all fragments are swept", () -> status().at("/erasure/0/fragments").asLong() == 0);
-  }
-
-  private JsonNode status() {
-    StringWriter json = new StringWriter();
-    new CommandLine(new StatusCommand())
-        .setOut(new PrintWriter(json))
-        .execute("--json", "--cluster", root.resolve("cluster.toml").toString());
-    return JsonMapper.shared().readTree(json.toString());
   }
 
   private static String content(int size) {

@@ -3,8 +3,11 @@ package org.martlet.launcher.role;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -51,6 +54,10 @@ import org.martlet.launcher.audit.AuditConfig;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.log.ProcessLog;
+import org.martlet.launcher.status.StatusCommand;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A proxy that encrypts everything, before a storage node with files of its own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -255,6 +262,37 @@ abstract class NodeCase {
 
   void stopServers() {
     running.close();
+  }
+
+  /// Copies devices during a restart.
+  void snapshot(String... names) throws Exception {
+    stopServers();
+    Path all = root.resolve("devices");
+    for (String name : names) {
+      try (Stream<Path> files = Files.walk(all.resolve(name))) {
+        for (Path file : files.toList()) {
+          Files.copy(file, root.resolve(all.relativize(file)));
+        }
+      }
+    }
+    startServers();
+  }
+
+  /// Puts the snapshots of devices in their places.
+  void stopAndRestore(String... names) throws IOException {
+    stopServers();
+    for (String name : names) {
+      MoreFiles.deleteRecursively(root.resolve("devices/" + name));
+      Files.move(root.resolve(name), root.resolve("devices/" + name));
+    }
+  }
+
+  JsonNode status() {
+    StringWriter json = new StringWriter();
+    new CommandLine(new StatusCommand())
+        .setOut(new PrintWriter(json))
+        .execute("--json", "--cluster", root.resolve("cluster.toml").toString());
+    return JsonMapper.shared().readTree(json.toString());
   }
 
   HttpResponse<String> request(String method, String target, String body, String... fields) {

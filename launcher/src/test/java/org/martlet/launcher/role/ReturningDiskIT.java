@@ -2,14 +2,11 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.MoreFiles;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
@@ -66,11 +63,7 @@ class ReturningDiskIT extends NodeCase {
     Waiting.await("the rewrite", () -> body(0, "o").isPresent());
     Instant commitBy = body(0, "o").orElseThrow().commitBy();
     set("AUTH_test", ListingAttributes.LIFECYCLE, "");
-    stopServers();
-    for (String name : List.of("d1", "d2", "d3", "d4", "d5")) {
-      MoreFiles.deleteRecursively(root.resolve("devices/" + name));
-      Files.move(root.resolve(name), root.resolve("devices/" + name));
-    }
+    stopAndRestore("d1", "d2", "d3", "d4", "d5");
     Waiting.await("the end of the commit window", () -> Instant.now().isAfter(commitBy));
     startServers();
 
@@ -111,18 +104,5 @@ class ReturningDiskIT extends NodeCase {
     Ring ring = cluster.objectRing(cluster.policies().byDefault()).current();
     Place place = devices.place(ObjectPath.object("AUTH_test", "c", object), 0);
     return CodedBody.in(devices.head(ring.devices().get(device), place).attributes());
-  }
-
-  private void snapshot(String... names) throws Exception {
-    stopServers();
-    Path all = root.resolve("devices");
-    for (String name : names) {
-      try (Stream<Path> files = Files.walk(all.resolve(name))) {
-        for (Path file : files.toList()) {
-          Files.copy(file, root.resolve(all.relativize(file)));
-        }
-      }
-    }
-    startServers();
   }
 }

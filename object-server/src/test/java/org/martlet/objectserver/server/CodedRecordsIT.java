@@ -89,6 +89,11 @@ class CodedRecordsIT {
     public boolean isAtRest(int policy, ObjectHash hash, int primaries) {
       return !isMoving && primaries == 3;
     }
+
+    @Override
+    public Duration age(int policy) {
+      return Duration.ofHours(1 - policy);
+    }
   }
 
   @BeforeEach
@@ -278,6 +283,15 @@ class CodedRecordsIT {
       assertThat(ask(body)).containsExactly(UNSURE);
     }
     assertThat(peer("POST", "references", new byte[9]).status()).isEqualTo(400);
+  }
+
+  @Test
+  void anAnswerHasTheAgeOfTheYoungestRingBehindItsVerdicts() throws Exception {
+    var questions = List.of(new Question(HASH, body(0), 3), new Question(HASH, body(1), 3));
+    passDeadline();
+    assertThat(references().ask(questions).ringAge()).hasHours(1);
+    node.store().caughtUp(1, node.clock.instant());
+    assertThat(references().ask(questions).ringAge()).isZero();
   }
 
   @Test

@@ -175,6 +175,11 @@ public final class ObjectNode implements AutoCloseable {
                         .toList(),
                 new ObjectRings() {
                   @Override
+                  public Duration age(int policy) {
+                    return rings.age(policy);
+                  }
+
+                  @Override
                   public OptionalInt replica(int policy, ObjectHash hash, String name) {
                     return rings.replica(policy, hash, name);
                   }

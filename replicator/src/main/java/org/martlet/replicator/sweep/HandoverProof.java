@@ -18,7 +18,7 @@ import org.martlet.replicator.sweep.HandoverReports.Report;
 ///
 /// A node forgets its previous ring when its own devices are done. So new primaries may deny a
 /// record that is still on its way to them. Coded records never go to handoffs, so each device has
-/// to report only once.
+/// to report only once. The proof holds for a record as long as its primaries keep their ring.
 final class HandoverProof {
   /// How long a silent server that has left the ring is waited for, as by proxies.
   private static final Duration GIVEN_UP = Duration.ofHours(1);
@@ -27,6 +27,8 @@ final class HandoverProof {
   private final int policy;
   private final HandoverReports reports;
   private final Duration retry;
+  private final LongSupplier nanos;
+  private final long began;
 
   /// The servers that have not reported yet, with their devices in the ring.
   private final Map<Endpoint, Set<String>> awaited = new LinkedHashMap<>();
@@ -38,11 +40,14 @@ final class HandoverProof {
 
   private Optional<Long> lastTry = Optional.empty();
 
-  HandoverProof(Ring ring, int policy, HandoverReports reports, Duration retry) {
+  HandoverProof(
+      Ring ring, int policy, HandoverReports reports, Duration retry, LongSupplier nanos) {
     this.ring = ring;
     this.policy = policy;
     this.reports = reports;
     this.retry = retry;
+    this.nanos = nanos;
+    this.began = nanos.getAsLong();
     for (RingDevice device : ring.devices()) {
       awaited
           .computeIfAbsent(
@@ -56,8 +61,13 @@ final class HandoverProof {
     return ring.equals(other);
   }
 
+  /// No report is older.
+  Duration age() {
+    return Duration.ofNanos(nanos.getAsLong() - began);
+  }
+
   /// Asks the servers that are still awaited, up to the first that is not done.
-  boolean isComplete(LongSupplier nanos) {
+  boolean isComplete() {
     if (lastTry.filter(last -> nanos.getAsLong() - last < retry.toNanos()).isPresent()) {
       return false;
     }

@@ -1,8 +1,10 @@
 package org.martlet.replicator.sweep;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.ring.Ring;
@@ -11,13 +13,18 @@ import org.martlet.common.ring.RingDevice;
 /// One round of questions about one body.
 ///
 /// @param ring of the record, with no data moving on this node
-/// @param isHandedOver whether the ring's [HandoverProof] was complete before the first question
+/// @param handover present if it was complete before the first question
 /// @param heard lacks the primaries that have not responded
-record Hearing(Suspect suspect, Ring ring, boolean isHandedOver, Map<RingDevice, Testimony> heard) {
+record Hearing(
+    Suspect suspect,
+    Ring ring,
+    Optional<HandoverProof> handover,
+    Map<RingDevice, Testimony> heard) {
   /// What one primary has said.
   ///
   /// @param since when its disk became a device
-  record Testimony(Verdict verdict, Instant since) {}
+  /// @param ringAge how long it has had its ring
+  record Testimony(Verdict verdict, Instant since, Duration ringAge) {}
 
   List<RingDevice> primaries() {
     return ring.primaries(ring.partition(suspect.name().hash()));
@@ -35,6 +42,14 @@ record Hearing(Suspect suspect, Ring ring, boolean isHandedOver, Map<RingDevice,
   /// earlier primary then loses every merge.
   boolean isReplaced() {
     return count(Verdict.REPLACED) > primaries().size() / 2;
+  }
+
+  /// Whether all records were handed over after the primaries got their rings. This node may have
+  /// missed a ring that came and went.
+  boolean isHandedOver() {
+    return handover.isPresent()
+        && heard.values().stream()
+            .allMatch(said -> said.ringAge().compareTo(handover.get().age()) >= 0);
   }
 
   private long count(Verdict verdict) {

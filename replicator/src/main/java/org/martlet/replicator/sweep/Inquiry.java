@@ -57,14 +57,27 @@ final class Inquiry {
         primaries -> primaries.stream().skip(1));
     for (Hearing each : hearings) {
       if (restingRing(each.suspect()).equals(Optional.of(each.ring()))) {
-        found.put(each.suspect(), rule.judge(each, now));
+        found.put(each.suspect(), judge(each, now));
       }
     }
     return suspect -> found.getOrDefault(suspect, Finding.Kept.IN_DOUBT);
   }
 
+  /// Denials count only if no record can be on its way to the primaries.
+  private Finding judge(Hearing hearing, Instant now) {
+    Finding finding = rule.judge(hearing, now);
+    if (finding instanceof Finding.Kept || hearing.isReplaced() || hearing.isHandedOver()) {
+      return finding;
+    }
+    hearing
+        .handover()
+        .ifPresent(outdated -> handovers.remove(hearing.suspect().recordPolicy(), outdated));
+    return Finding.Kept.IN_DOUBT;
+  }
+
   private Hearing hearing(Suspect suspect, Ring ring) {
-    return new Hearing(suspect, ring, isHandedOver(suspect.recordPolicy(), ring), new HashMap<>());
+    return new Hearing(
+        suspect, ring, completeHandover(suspect.recordPolicy(), ring), new HashMap<>());
   }
 
   /// Empty if the record's policy is unknown, or its data moves.
@@ -76,15 +89,15 @@ final class Inquiry {
         .map(RingHolder::current);
   }
 
-  private boolean isHandedOver(int policy, Ring ring) {
+  private Optional<HandoverProof> completeHandover(int policy, Ring ring) {
     HandoverProof handover = handovers.get(policy);
     if (handover == null || !handover.isOf(ring)) {
       handover =
           new HandoverProof(
-              ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry());
+              ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry(), nanos);
       handovers.put(policy, handover);
     }
-    return handover.isComplete(nanos);
+    return Optional.of(handover).filter(HandoverProof::isComplete);
   }
 
   private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {
@@ -107,7 +120,7 @@ final class Inquiry {
       throws ReplicaFault {
     BodyReferences.Answer answer = cluster.references().apply(device).ask(questions);
     return answer.verdicts().stream()
-        .map(verdict -> new Testimony(verdict, answer.deviceSince()))
+        .map(verdict -> new Testimony(verdict, answer.deviceSince(), answer.ringAge()))
         .toList();
   }
 }

@@ -15,9 +15,6 @@ record RemovalRule(Duration reclaimAge) {
     if (hearing.isNamed()) {
       return Finding.Kept.NAMED;
     }
-    if (!hearing.isHandedOver() && !hearing.isReplaced()) {
-      return Finding.Kept.IN_DOUBT;
-    }
     Suspect suspect = hearing.suspect();
     Hasher fingerprint =
         Hashing.sipHash24()

@@ -2,6 +2,7 @@ package org.martlet.replicator.fragment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -9,14 +10,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Ring;
 import org.martlet.replicator.fragment.SimRecords.Entry;
 
-/// The sweepers of six machines, and one object whose record begins on the first three.
+/// The sweepers of seven machines, and one object whose record begins on the first three.
 class MovingRecordsSimTest {
   private static final int LONG = 200;
 
-  private final SimCluster cluster = new SimCluster(new Scheme(2, 1), 6, 1);
+  private final SimCluster cluster = new SimCluster(new Scheme(2, 1), 7, 1);
   private final List<SimNode> nodes = cluster.nodes;
+  private final List<SimNode> following = new ArrayList<>(nodes);
   private final SimBody body =
       SimBody.of("o", cluster.scheme, 9, cluster.clock.instant(), cluster.random);
 
@@ -49,13 +52,35 @@ class MovingRecordsSimTest {
   }
 
   @Test
+  void aMachineThatHasMissedAWrongRingAndItsRollbackKeepsItsFragment() {
+    Ring right = cluster.recordRing;
+    SimNode stale =
+        cluster.homes(body).stream()
+            .filter(home -> nodes.indexOf(home) > 2)
+            .findAny()
+            .orElseThrow();
+    following.remove(stale);
+    cluster.recordRing = cluster.ring(any -> following.subList(3, 6));
+    followRings();
+    replicate();
+    cluster.recordRing = right;
+    followRings();
+
+    cluster.run(LONG);
+    assertThat(stale.fragments.stored).hasSize(1);
+    replicate();
+    cluster.run(LONG);
+    cluster.assertHasExactly(List.of(body));
+  }
+
+  @Test
   void spaceReturnsAfterARestartThoughAnotherMachineIsDead() {
     SimNode dead = nodes.getLast();
     nodes.forEach(SimNode::start);
     dead.up = false;
     deleteOn(0, 1, 2);
     cluster.run(LONG);
-    for (SimNode node : nodes.subList(0, 5)) {
+    for (SimNode node : nodes.subList(0, 6)) {
       assertThat(node.fragments.stored).isEmpty();
       assertThat(node.records.notes(0, 1)).isEmpty();
     }
@@ -95,6 +120,6 @@ class MovingRecordsSimTest {
   }
 
   private void followRings() {
-    nodes.forEach(SimNode::followRings);
+    following.forEach(SimNode::followRings);
   }
 }

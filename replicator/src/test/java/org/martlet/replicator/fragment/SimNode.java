@@ -93,6 +93,7 @@ final class SimNode {
   /// Starts the process, which remembers only what is on its disk.
   void start() {
     up = true;
+    recordRings = new RingHolder(recordRings.current(), recordRings.previous(), cluster.clock);
     loops.clear();
     healths.clear();
     fragments.restart();
@@ -216,7 +217,9 @@ final class SimNode {
   /// Takes the newest rings.
   void learnRings() {
     bodyRings.replace(cluster.bodyRing);
-    recordRings.replace(cluster.recordRing);
+    if (recordRings.current() != cluster.recordRing) {
+      recordRings.replace(cluster.recordRing);
+    }
   }
 
   /// A storage node forgets previous rings as soon as its own part of the move is done.

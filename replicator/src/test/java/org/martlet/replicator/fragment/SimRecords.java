@@ -158,7 +158,8 @@ final class SimRecords implements BodyReferences {
 
   @Override
   public Answer ask(List<Question> questions) {
-    return new Answer(questions.stream().map(this::verdict).toList(), since);
+    return new Answer(
+        questions.stream().map(this::verdict).toList(), since, node.recordRings.age());
   }
 
   private Verdict verdict(Question question) {

@@ -2,6 +2,7 @@ package org.martlet.replicator.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,7 +59,8 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
     whenAsked.run();
     return new Answer(
         asked.stream().map(one -> verdicts.getOrDefault(one.body(), Verdict.DENIED)).toList(),
-        since);
+        since,
+        Duration.ofDays(365));
   }
 
   @Override

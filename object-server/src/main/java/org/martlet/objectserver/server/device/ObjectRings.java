@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.device;
 
+import java.time.Duration;
 import java.util.OptionalInt;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.objectserver.store.DueTargets;
@@ -38,5 +39,10 @@ public interface ObjectRings {
   /// Quick; any thread.
   default boolean isAtRest(int policy, ObjectHash hash, int primaries) {
     return false;
+  }
+
+  /// How long this server has had the policy's ring without a break. Quick; any thread.
+  default Duration age(int policy) {
+    return Duration.ZERO;
   }
 }

@@ -1,5 +1,7 @@
 package org.martlet.objectserver.server.peer;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +50,13 @@ public record ReferenceHandler(Primaries primaries, CommitGate gate, WholeBody b
     }
     List<Verdict> inOrder =
         questions.stream().map(one -> verdicts.getOrDefault(one, Verdict.UNSURE)).toList();
+    Duration ringAge =
+        verdicts.keySet().stream()
+            .map(one -> primaries.rings().age(one.recordPolicy()))
+            .min(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
     return PeerAnswers.of(
-        ReferenceLines.encodeAnswer(new Answer(inOrder, device.store().bodies().since())));
+        ReferenceLines.encodeAnswer(new Answer(inOrder, device.store().bodies().since(), ringAge)));
   }
 
   /// The verdicts that are certain. The gate closes before the search, and the device needs its
