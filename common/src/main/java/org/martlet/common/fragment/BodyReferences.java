@@ -29,7 +29,8 @@ public interface BodyReferences {
     NAMED,
     /// None does, and the device will accept none from a proxy. A replica may still bring one.
     DENIED,
-    /// Like [#DENIED], from a device that had a record of the body and has seen it replaced.
+    /// Like [#DENIED], from a device that had a record of the body and has seen it replaced. It
+    /// still has the records of that name.
     REPLACED,
     /// Ask again later.
     UNSURE;

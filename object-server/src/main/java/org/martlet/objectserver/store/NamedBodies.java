@@ -13,7 +13,8 @@ import org.martlet.objectserver.state.ObjectKey;
 public interface NamedBodies {
   /// @param named those of the wanted bodies that a record names
   /// @param isComplete false if the name has lost a record to damage
-  record Search(Set<BodyId> named, boolean isComplete) {}
+  /// @param isAtHome whether the name has records here, and none is known to be handed over
+  record Search(Set<BodyId> named, boolean isComplete, boolean isAtHome) {}
 
   /// Searches all records of a name, as of one moment. It reads none of them but those that are
   /// gone: the index has the ids.

@@ -36,6 +36,7 @@ import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.fragment.HttpBodyReferences;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
@@ -218,6 +219,27 @@ class CodedRecordsIT {
     assertThat(ask(bodies)).containsExactly(REPLACED, NAMED, DENIED);
     rebuildIndex();
     assertThat(ask(bodies)).containsExactly(REPLACED, NAMED, DENIED);
+  }
+
+  @Test
+  void aNoteIsVoidIfAVersionWithTheSameBodyWasHandedOver() throws Exception {
+    CodedBody body = body(0);
+    send(put(body.text(), Versioning.ON));
+    Timestamp kept = Timestamp.ofTicks(ticks);
+    send(put(body.text(), Versioning.ON));
+    Timestamp removed = Timestamp.ofTicks(ticks);
+    send(new DeviceCommand.DeleteVersion(new VersionId(removed)));
+    passDeadline();
+
+    for (Timestamp version : List.of(kept, removed)) {
+      ObjectKey key = ObjectKey.whole(0, HASH).with(Facet.VERSION, version);
+      long sequence = node.store().lookup(key).orElseThrow().sequence();
+      node.store().submit(new Mutation.Forget(key, Mutation.Forget.Reason.DROPPED, sequence)).get();
+      assertThat(ask(body)).containsExactly(DENIED);
+    }
+    node.store().compactFully();
+    Waiting.await("the first volume to go", () -> node.store().compaction().removedVolumes() > 0);
+    assertThat(ask(body)).containsExactly(DENIED);
   }
 
   @Test

@@ -7,8 +7,14 @@ sealed interface Finding {
     NAMED,
     /// Its record may still be written.
     YOUNG,
+    /// All primaries deny it, but its record may be on its way to them.
+    UNPROVEN,
     /// Anything else but a denial by all.
     IN_DOUBT
+  }
+
+  default boolean isUndecided() {
+    return this == Kept.UNPROVEN || this == Kept.IN_DOUBT;
   }
 
   /// All primaries of its record deny it.

@@ -39,9 +39,10 @@ record Hearing(
   }
 
   /// Whether a majority has seen the record replaced. A copy of it that is still on its way from an
-  /// earlier primary then loses every merge.
+  /// earlier primary then loses every merge. The note must still be there: a repeated write can
+  /// leave two versions with one body, and the note of the first is then taken.
   boolean isReplaced() {
-    return count(Verdict.REPLACED) > primaries().size() / 2;
+    return suspect.note().isPresent() && count(Verdict.REPLACED) > primaries().size() / 2;
   }
 
   /// Whether all records were handed over after the primaries got their rings. This node may have

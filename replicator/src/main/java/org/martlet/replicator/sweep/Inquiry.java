@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
@@ -27,19 +28,34 @@ final class Inquiry {
   private final Batches batches;
   private final InstantSource clock;
   private final RemovalRule rule;
-  private final LongSupplier nanos;
-  private final Map<Integer, HandoverProof> handovers = new HashMap<>();
+  private final Handovers handovers;
 
   Inquiry(SweptCluster cluster, Batches batches, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
     this.batches = batches;
     this.clock = clock;
-    this.nanos = nanos;
+    this.handovers =
+        new Handovers(cluster.handovers(), new SweepPace(cluster.times()).retry(), nanos);
     this.rule = new RemovalRule(cluster.reclaimAge());
   }
 
   /// Does one round of questions.
   Function<Suspect, Finding> about(List<Suspect> suspects) {
+    Map<Suspect, Finding> found = hear(suspects);
+    suspects.stream()
+        .filter(suspect -> found.get(suspect) == Finding.Kept.UNPROVEN)
+        .collect(Collectors.groupingBy(Suspect::recordPolicy))
+        .forEach(
+            (policy, unproven) -> {
+              if (restingRing(policy).filter(ring -> handovers.renew(policy, ring)).isPresent()) {
+                found.putAll(hear(unproven));
+              }
+            });
+    return suspect -> found.getOrDefault(suspect, Finding.Kept.IN_DOUBT);
+  }
+
+  /// @return lacks the suspects whose rings are not at rest
+  private Map<Suspect, Finding> hear(List<Suspect> suspects) {
     Instant now = clock.instant();
     Map<Suspect, Finding> found = new HashMap<>();
     List<Hearing> hearings = new ArrayList<>();
@@ -47,7 +63,7 @@ final class Inquiry {
       if (suspect.isYoung(now)) {
         found.put(suspect, Finding.Kept.YOUNG);
       } else {
-        restingRing(suspect).ifPresent(ring -> hearings.add(hearing(suspect, ring)));
+        restingRing(suspect.recordPolicy()).ifPresent(ring -> hearings.add(hearing(suspect, ring)));
       }
     }
     // Most bodies are named, and one primary is enough to learn that.
@@ -56,48 +72,25 @@ final class Inquiry {
         hearings.stream().filter(each -> !each.isNamed()).toList(),
         primaries -> primaries.stream().skip(1));
     for (Hearing each : hearings) {
-      if (restingRing(each.suspect()).equals(Optional.of(each.ring()))) {
-        found.put(each.suspect(), judge(each, now));
+      if (restingRing(each.suspect().recordPolicy()).equals(Optional.of(each.ring()))) {
+        found.put(each.suspect(), rule.judge(each, now));
       }
     }
-    return suspect -> found.getOrDefault(suspect, Finding.Kept.IN_DOUBT);
-  }
-
-  /// Denials count only if no record can be on its way to the primaries.
-  private Finding judge(Hearing hearing, Instant now) {
-    Finding finding = rule.judge(hearing, now);
-    if (finding instanceof Finding.Kept || hearing.isReplaced() || hearing.isHandedOver()) {
-      return finding;
-    }
-    hearing
-        .handover()
-        .ifPresent(outdated -> handovers.remove(hearing.suspect().recordPolicy(), outdated));
-    return Finding.Kept.IN_DOUBT;
+    return found;
   }
 
   private Hearing hearing(Suspect suspect, Ring ring) {
     return new Hearing(
-        suspect, ring, completeHandover(suspect.recordPolicy(), ring), new HashMap<>());
+        suspect, ring, handovers.proof(suspect.recordPolicy(), ring), new HashMap<>());
   }
 
   /// Empty if the record's policy is unknown, or its data moves.
-  private Optional<Ring> restingRing(Suspect suspect) {
+  private Optional<Ring> restingRing(int policy) {
     return cluster
         .recordRings()
-        .apply(suspect.recordPolicy())
+        .apply(policy)
         .filter(rings -> rings.previous().isEmpty())
         .map(RingHolder::current);
-  }
-
-  private Optional<HandoverProof> completeHandover(int policy, Ring ring) {
-    HandoverProof handover = handovers.get(policy);
-    if (handover == null || !handover.isOf(ring)) {
-      handover =
-          new HandoverProof(
-              ring, policy, cluster.handovers(), new SweepPace(cluster.times()).retry(), nanos);
-      handovers.put(policy, handover);
-    }
-    return Optional.of(handover).filter(HandoverProof::isComplete);
   }
 
   private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {

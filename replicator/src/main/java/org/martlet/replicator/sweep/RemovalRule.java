@@ -30,7 +30,12 @@ record RemovalRule(Duration reclaimAge) {
       witnessed |= suspect.note().isPresent() || isWitness(said, suspect, now);
       fingerprint.putInt(primary.id().value()).putLong(said.since().toEpochMilli());
     }
-    return witnessed ? new Finding.Denied(fingerprint.hash().asLong()) : Finding.Kept.IN_DOUBT;
+    if (!witnessed) {
+      return Finding.Kept.IN_DOUBT;
+    }
+    return hearing.isReplaced() || hearing.isHandedOver()
+        ? new Finding.Denied(fingerprint.hash().asLong())
+        : Finding.Kept.UNPROVEN;
   }
 
   /// Empty disks in the place of all primaries deny everything. So one disk must be older than the

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -161,7 +160,7 @@ public final class Sweeper {
     List<Finding> findings = page.suspects().stream().map(found).toList();
     List<Suspect> named =
         page.suspects().stream().filter(each -> found.apply(each) == Finding.Kept.NAMED).toList();
-    int doubts = Collections.frequency(findings, Finding.Kept.IN_DOUBT);
+    int doubts = (int) findings.stream().filter(Finding::isUndecided).count();
     cursor.read(page, named.size() + doubts, now);
     cursor.leftOpen(doubts);
     long[] denials =

@@ -173,7 +173,9 @@ final class SimRecords implements BodyReferences {
     if (!votes || !isPast(question.commitBy())) {
       return Verdict.UNSURE;
     }
-    return noted.contains(body) ? Verdict.REPLACED : Verdict.DENIED;
+    return noted.contains(body) && entries.containsKey(body.hash())
+        ? Verdict.REPLACED
+        : Verdict.DENIED;
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
@@ -48,14 +49,19 @@ abstract class SweepCase {
           policy -> Optional.of(bodies),
           device -> devices.get(device.id().value()),
           device -> devices.get(device.id().value()),
-          (server, policy) ->
-              Optional.ofNullable(reports.get(server.port()))
-                  .orElseThrow(() -> new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "away")),
+          this::report,
           new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1)),
           Duration.ofHours(3));
   final Sweeper sweeper = new Sweeper(cluster, wall, nanos, random, Runnable::run);
   final Runnable close = sweeper.add(local, local, List.of(0));
+  int reportsAsked;
   private long sequence;
+
+  private Report report(Endpoint server, int policy) throws ReplicaFault {
+    reportsAsked++;
+    return Optional.ofNullable(reports.get(server.port()))
+        .orElseThrow(() -> new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "away"));
+  }
 
   static Ring ring(long version, int... primaries) {
     return Ring.of(

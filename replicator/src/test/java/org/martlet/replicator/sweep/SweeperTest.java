@@ -171,6 +171,46 @@ class SweeperTest extends SweepCase {
   }
 
   @Test
+  void theWalkNeedsTheReportsSinceAnotherVersionMayHaveOutlivedTheNotes() {
+    reports.clear();
+    seenReplaced(withoutNote());
+    assertThat(after(HOUR)).isEqualTo(3);
+  }
+
+  @Test
+  void usualDeletionsAndLiveBodiesCostNoReports() {
+    seenReplaced(deleted());
+    local.verdicts.put(withoutNote(), Verdict.NAMED);
+    assertThat(after(HOUR)).isEqualTo(3);
+    assertThat(reportsAsked).isZero();
+  }
+
+  @Test
+  void reportsFromBeforeThePrimarysRingAreCollectedAgainWithoutDelay() {
+    deleted();
+    after(30);
+    Instant restart = wall.instant();
+    devices.get(1).ringAge = () -> Duration.between(restart, wall.instant());
+    assertThat(after(36)).isZero();
+    assertThat(reportsAsked).isEqualTo(2);
+  }
+
+  @Test
+  void oldReportsStillHoldForPrimariesWithOlderRings() {
+    deleted();
+    after(30);
+    reports.clear();
+    devices.get(1).ringAge = () -> Duration.ZERO;
+    assertThat(after(HOUR)).isEqualTo(3);
+    devices.get(1).ringAge = local.ringAge;
+    assertThat(after(3 * MINUTE)).isZero();
+  }
+
+  private void seenReplaced(BodyName body) {
+    devices.forEach(device -> device.verdicts.put(body, Verdict.REPLACED));
+  }
+
+  @Test
   void aBodyOfAnUnknownPolicyStays() {
     store(true, 7, -1);
     assertThat(after(5 * HOUR)).isEqualTo(3);
@@ -234,7 +274,7 @@ class SweeperTest extends SweepCase {
       devices.get(1).verdicts.put(deleted(), Verdict.UNSURE);
     }
     for (int i = 0; i < 10_000; i++) {
-      deleted();
+      seenReplaced(deleted());
     }
     assertThat(after(66)).isEqualTo(3 * 3_000);
     assertThat(devices.get(1).requests).isEqualTo(13 + 10);
@@ -251,7 +291,9 @@ class SweeperTest extends SweepCase {
     }
     assertThat(after(8 * MINUTE)).isEqualTo(3 * 2_500 + 2 * 25);
     assertThat(local.fragments.keySet()).allMatch(name -> local.verdicts.containsKey(name.body()));
-    assertThat(devices.get(1).questions).isEqualTo(2 * 25);
+    assertThat(devices.get(1).questions)
+        .as("twice; one page also before the reports")
+        .isBetween(2 * 25, 3 * 25);
     int asked = local.questions;
     after(50 * MINUTE);
     assertThat(local.questions).as("it rests").isEqualTo(asked);

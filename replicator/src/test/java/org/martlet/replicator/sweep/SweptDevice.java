@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
@@ -39,6 +40,7 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
   final NavigableMap<FragmentName, ListedFragment> fragments = new TreeMap<>();
   final Set<BodyName> held = new HashSet<>();
   Instant since = Instant.EPOCH;
+  Supplier<Duration> ringAge = () -> Duration.ofDays(365);
   boolean away;
   int requests;
   int questions;
@@ -60,7 +62,7 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
     return new Answer(
         asked.stream().map(one -> verdicts.getOrDefault(one.body(), Verdict.DENIED)).toList(),
         since,
-        Duration.ofDays(365));
+        ringAge.get());
   }
 
   @Override

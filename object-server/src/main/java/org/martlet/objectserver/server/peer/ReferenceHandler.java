@@ -75,7 +75,8 @@ public record ReferenceHandler(Primaries primaries, CommitGate gate, WholeBody b
       if (found.named().contains(one.body().id())) {
         verdicts.put(one, Verdict.NAMED);
       } else if (found.isComplete() && deniable.contains(one) && hasVote(device, own, one)) {
-        boolean isNoted = device.store().bodies().hasNoted(own, one.body().id());
+        boolean isNoted =
+            found.isAtHome() && device.store().bodies().hasNoted(own, one.body().id());
         verdicts.put(one, isNoted ? Verdict.REPLACED : Verdict.DENIED);
       }
     }

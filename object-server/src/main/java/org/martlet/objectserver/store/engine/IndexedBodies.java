@@ -1,13 +1,14 @@
 package org.martlet.objectserver.store.engine;
 
+import io.micrometer.core.instrument.search.Search;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.fragment.BodyReferences.Note;
@@ -19,38 +20,52 @@ import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.NamedBodies;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.MalformedRecord;
-import org.martlet.objectserver.volume.RecordKind;
 
 /// Finds coded bodies in the index.
 record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
     implements NamedBodies {
+  private enum Fate {
+    HERE,
+    HANDED_OVER,
+    RECLAIMED,
+    LOST
+  }
+
   @Override
   public Search search(ObjectKey own, Set<BodyId> wanted) throws StoreFault {
     Set<BodyId> named = new HashSet<>();
-    AtomicBoolean isComplete = new AtomicBoolean(true);
+    Set<Fate> others = EnumSet.noneOf(Fate.class);
     ObjectIndex.EntryVisitor visitor =
         (key, entry) -> {
           BodyId body = entry.codedBody();
           if (body != null && wanted.contains(body)) {
             named.add(body);
-          } else if (named.size() < wanted.size() && isComplete.get() && mayBeLost(key, entry)) {
-            isComplete.set(false);
+          } else if (named.size() < wanted.size()
+              && (key.isOwn() || key.facet() == Facet.VERSION)) {
+            others.add(fate(key, entry));
           }
         };
     return read(
         () -> {
           parts.index().forEachOf(own, visitor);
-          return new Search(named, isComplete.get());
+          boolean hasAny = !named.isEmpty() || others.contains(Fate.HERE);
+          return new Search(
+              named, !others.contains(Fate.LOST), hasAny && !others.contains(Fate.HANDED_OVER));
         });
   }
 
-  private boolean mayBeLost(ObjectKey key, IndexEntry entry) throws DiskFault {
+  private Fate fate(ObjectKey key, IndexEntry entry) throws DiskFault {
+    if (entry.isPresent()) {
+      return Fate.HERE;
+    }
     try {
-      return !entry.isPresent()
-          && (key.isOwn() || key.facet() == Facet.VERSION)
-          && parts.records().readKind(key, entry.record()) == RecordKind.QUARANTINE;
+      return switch (parts.records().readKind(key, entry.record())) {
+        case QUARANTINE -> Fate.LOST;
+        case DROP -> Fate.HANDED_OVER;
+        default -> Fate.RECLAIMED;
+      };
     } catch (MalformedRecord movedOrDamaged) {
-      return true;
+      return Fate.LOST;
     }
   }
 
