@@ -78,9 +78,9 @@
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
 
-    <!-- The short tier; the profiles below change these. See CONTRIBUTING.md. -->
-    <test.tier>short</test.tier>
-    <test.tags>!long | short</test.tags>
+    <!-- What mvn verify runs; the profiles below change these. See CONTRIBUTING.md. -->
+    <test.reports>short</test.reports>
+    <test.tags>none() | short</test.tags>
     <test.seeds>-Dsim.few=true</test.seeds>
     <!-- These tests end before the JVM's second compiler has paid for itself. The first one pays early. -->
     <test.first.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3</test.first.compiler>
@@ -338,26 +338,6 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -394,7 +374,7 @@
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
             <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
-            <reportsDirectory>${project.build.directory}/test-reports/${test.tier}</reportsDirectory>
+            <reportsDirectory>${project.build.directory}/test-reports/${test.reports}</reportsDirectory>
             <enableOutErrElements>false</enableOutErrElements>
             <includes>
               <include>**/*Test.java</include>
@@ -409,7 +389,7 @@
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
             <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
-            <reportsDirectory>${project.build.directory}/test-reports/${test.tier}</reportsDirectory>
+            <reportsDirectory>${project.build.directory}/test-reports/${test.reports}</reportsDirectory>
             <enableOutErrElements>false</enableOutErrElements>
             <includes>
               <include>**/*IT.java</include>
@@ -428,79 +408,6 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
-          <!-- javac ends before the JVM's second compiler has paid for itself, and with little memory it collects
-               garbage half of the time: these flags halve what a build costs. So does .mvn/jvm.config for Maven. -->
-          <configuration>
-            <fork>true</fork>
-            <showWarnings>true</showWarnings>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NonFinalStaticField:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -XepExcludedPaths:${errorprone.excluded}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:CompileThresholdScaling=0.3</arg>
-              <arg>-J-XX:MetaspaceSize=256m</arg>
-              <arg>-J-Xms1g</arg>
-              <arg>-J-Xmx1g</arg>
-              <arg>-J-Xmn600m</arg>
-            </compilerArgs>
-          </configuration>
-          <executions>
-            <execution>
-              <!-- Tests keep Error Prone's errors; null analysis and warnings-as-errors are for the product. -->
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NonFinalStaticField:ERROR -XepExcludedPaths:${errorprone.excluded}</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:CompileThresholdScaling=0.3</arg>
-                  <arg>-J-XX:MetaspaceSize=256m</arg>
-                  <arg>-J-Xms1g</arg>
-                  <arg>-J-Xmx1g</arg>
-                  <arg>-J-Xmn600m</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -604,14 +511,181 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Plong: what mvn verify leaves out, and the simulations with all their seeds. -->
-      <id>long</id>
+      <!-- mvn package -Dproduct -pl launcher -am: what users run, without tests and linters. Its classes have a folder
+           of their own, or mvn verify would take them for checked. The test-jars that modules depend on stay empty. -->
+      <id>product</id>
+      <activation>
+        <property>
+          <name>product</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${project.basedir}/target/product</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>test-libraries</id>
+      <activation>
+        <property>
+          <name>!product</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>net.jqwik</groupId>
+          <artifactId>jqwik</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>!product</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <!-- javac ends before the JVM's second compiler has paid for itself, and with little memory it collects
+                   garbage half of the time: these flags halve what a build costs. So does .mvn/jvm.config for Maven. -->
+              <configuration>
+                <fork>true</fork>
+                <showWarnings>true</showWarnings>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NonFinalStaticField:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -XepExcludedPaths:${errorprone.excluded}</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:CompileThresholdScaling=0.3</arg>
+                  <arg>-J-XX:MetaspaceSize=256m</arg>
+                  <arg>-J-Xms1g</arg>
+                  <arg>-J-Xmx1g</arg>
+                  <arg>-J-Xmn600m</arg>
+                </compilerArgs>
+              </configuration>
+              <executions>
+                <execution>
+                  <!-- Tests keep Error Prone's errors; null analysis and warnings-as-errors are for the product. -->
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.self="override">
+                      <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NonFinalStaticField:ERROR -XepExcludedPaths:${errorprone.excluded}</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                      <arg>-J-XX:+UseSerialGC</arg>
+                      <arg>-J-XX:TieredStopAtLevel=1</arg>
+                      <arg>-J-XX:CompileThresholdScaling=0.3</arg>
+                      <arg>-J-XX:MetaspaceSize=256m</arg>
+                      <arg>-J-Xms1g</arg>
+                      <arg>-J-Xmx1g</arg>
+                      <arg>-J-Xmn600m</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Dsuites='browser | identity': the tests with these tags, and simulations with all their seeds. -->
+      <id>suites</id>
+      <activation>
+        <property>
+          <name>suites</name>
+        </property>
+      </activation>
       <properties>
-        <test.tier>long</test.tier>
-        <test.tags>(long &amp; !short) | seeded</test.tags>
+        <test.reports>suites</test.reports>
+        <test.tags>${suites}</test.tags>
         <test.seeds/>
         <test.compiler/>
-        <test.jvm.seconds>3600</test.jvm.seconds>
+        <test.jvm.seconds>7200</test.jvm.seconds>
       </properties>
     </profile>
     <profile>
@@ -622,7 +696,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A test that is asked for by name runs whole, whatever its tier. -->
+      <!-- A test that is asked for by name runs whole, whatever its tags. -->
       <id>test-by-name</id>
       <activation>
         <property>
@@ -652,8 +726,8 @@
       <!-- mvn verify -Pchaos: ten minutes of faults, and no other test. -->
       <id>chaos</id>
       <properties>
-        <test.tier>chaos</test.tier>
-        <test.tags>chaos</test.tags>
+        <test.reports>chaos</test.reports>
+        <test.tags>chaos &amp; gate</test.tags>
         <test.seeds>-Dchaos.seconds=600</test.seeds>
         <test.limits/>
         <test.jvm.seconds>0</test.jvm.seconds>

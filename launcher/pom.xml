@@ -17,9 +17,11 @@
     <maven.compiler.release />
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
-    <!-- Also in the long tier: these tests start servers, and have no hot loops. -->
+    <!-- Also in the suites: these tests start servers, and have no hot loops. -->
     <test.compiler>${test.first.compiler}</test.compiler>
     <test.parallel>${test.two.threads}</test.parallel>
+    <!-- What ./martlet runs, whichever profile has built it. -->
+    <dist>${project.basedir}/target/dist</dist>
   </properties>
 
   <dependencies>
@@ -136,7 +138,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
+              <outputDirectory>${dist}/lib</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -150,7 +152,7 @@
             <configuration>
               <includeArtifactIds>rocksdbjni,netty-transport-native-epoll,netty-tcnative-boringssl-static</includeArtifactIds>
               <includes>librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so,META-INF/native/*.so</includes>
-              <outputDirectory>${project.build.directory}/dist/native</outputDirectory>
+              <outputDirectory>${dist}/native</outputDirectory>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
               </fileMappers>
@@ -161,7 +163,7 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
+          <outputDirectory>${dist}/lib</outputDirectory>
           <archive>
             <manifest>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

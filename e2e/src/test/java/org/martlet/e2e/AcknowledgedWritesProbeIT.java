@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Kills the whole cluster under 32 writers and compares what it serves afterwards with what it
 /// acknowledged before. `-Dprobe.rounds=20` for the long run.
-@Tag("long")
+@Tag("engine")
 class AcknowledgedWritesProbeIT {
   private static final int WRITERS = 32;
   private static final int ROUNDS = Integer.getInteger("probe.rounds", 3);

@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The audit log of a real process, in its files and at a receiver that is away at first.
-@Tag("long")
+@Tag("operations")
 class AuditLogIT {
   @TempDir Path data;
 

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 /// devices: the other one serves, the process lives, and operators are told.
 ///
 /// `-Dprobe.hang=60` for a disk that hangs so many seconds.
-@Tag("long")
+@Tag("engine")
 class DiskFaultsProbeIT {
   private static final int HANG_SECONDS = Integer.getInteger("probe.hang", 12);
   private static final String STORE = "inline_limit = \"64 KiB\"\nvolume_limit = \"1 MiB\"";

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet disk` beside one running `martlet serve`, at a loopback address that no other test
 /// uses. The commands run in this process.
-@Tag("long")
+@Tag("operations")
 class DisksIT {
   private static final String ADDRESS = "127.0.1.27";
   private static final String SECRET = "a secret of the app";

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 /// A cluster with every kind of object is encrypted in place.
-@Tag("long")
+@Tag("features")
 class EncryptStoredIT {
   private static final String MARKER = "qzjxkvwpfmbdgh";
   private static final String META = "X-Object-Meta-Note";

@@ -3,5 +3,5 @@ package org.martlet.e2e;
 import org.junit.jupiter.api.Tag;
 
 @Encrypted
-@Tag("long")
+@Tag("clients")
 class EncryptedJcloudsIT extends JcloudsIT {}

@@ -44,7 +44,7 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /// Encryption of what consists of several objects: multipart uploads, large objects, symlinks,
 /// renames and archived versions.
-@Tag("long")
+@Tag("features")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EncryptedLargeObjectsIT {
   private static final int LEAST_PART = 5 << 20;

@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Events of a bucket, from Amazon's SDK to a receiver of the test's own.
-@Tag("long")
+@Tag("features")
 class EventsIT {
   private static final String FIRST = "ObjectCreated:Put in/red+flower 5";
   private static final String ARN = "arn:martlet:sqs::audit:webhook";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `etc/install` puts on a machine.
-@Tag("long")
+@Tag("packages")
 class InstallIT {
   private static final Path HOME = MartletProcess.home();
 

@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 
 /// A real Keystone, started once: the contract, and real clients with Martlet in its catalog.
-@Tag("long")
+@Tag("identity")
 class KeystoneIT extends KeystoneContract<RealKeystone> {
   private Path work;
   private LocalCluster cluster;

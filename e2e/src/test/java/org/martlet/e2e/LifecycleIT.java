@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How real processes stop, read their files again, and what is in their logs.
-@Tag("long")
+@Tag("features")
 class LifecycleIT {
   private static final int PATIENCE_MS = 30_000;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The only disk of a server loses its power right after some PUTs, whose rows are not synced yet.
-@Tag("long")
+@Tag("engine")
 class ListingPowerCutIT {
   @TempDir Path work;
 

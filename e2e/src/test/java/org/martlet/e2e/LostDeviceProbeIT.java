@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One of four devices is deleted while the cluster is down.
-@Tag("long")
+@Tag("repair")
 class LostDeviceProbeIT {
   private static final int OBJECTS = 200;
 

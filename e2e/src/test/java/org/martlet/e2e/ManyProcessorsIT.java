@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A machine of 128 processors, as far as the JVM can tell, at work for hundreds of clients: each
 /// event loop has buffers of its own, and all share what direct memory there is.
-@Tag("long")
+@Tag("resources")
 class ManyProcessorsIT {
   private static final int CLIENTS = 240;
   private static final int[] SIZES = {1_000, 250_000, 1_000_000};

@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// What a running cluster serves at `/metrics`, and whether documentation, alerts and dashboard
 /// name what is there. Debian's `prometheus` is the judge, where it is installed.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("operations")
 class MetricsIT {
   private static final Path HOME = MartletProcess.home();
   private static final Path ALERTS = HOME.resolve("etc/prometheus/martlet-alerts.yml");

@@ -23,7 +23,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// The tarball and the Debian package of `packaging/pack`, outside the checkout.
-@Tag("long")
+@Tag("packages")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackagesIT {
   private static final Path HOME = MartletProcess.home();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dprobe.powercuts=50` for the long run; `-Dprobe.mount=data=writeback` for other options of
 /// mount, `-Dprobe.image=48` for the image's size in MiB: a small one is full at most cuts.
-@Tag("long")
+@Tag("engine")
 class PowerCutProbeIT {
   private static final int ROUNDS = Integer.getInteger("probe.powercuts", 4);
   private static final long SEED = Long.getLong("probe.seed", 20261122L);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Clients that nobody here wrote, as their users call them.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedCluster.class)
-@Tag("long")
+@Tag("clients")
 class RealClientsIT {
   private Path work;
   private Path tree;

@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 /// The limits are a third above what was measured with the JVM's first compiler, which removes no
 /// allocations; small counts have some more room. A change that needs more raises them, and says in
 /// its commit what for.
-@Tag("long")
+@Tag("resources")
 class RequestCostIT {
   private static final String BUCKET = "costs";
   private static final int WARM_UP = 100;

@@ -31,7 +31,7 @@ import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// Both APIs behind the manual's configurations of nginx and HAProxy.
-@Tag("long")
+@Tag("clients")
 @ExtendWith(SharedCluster.class)
 class ReverseProxyIT {
   /// More than nginx accepts by default.

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The cluster's secret is changed on one machine after the other while clients are at work.
-@Tag("long")
+@Tag("operations")
 class SecretChangeProbeIT {
   private static final String FIRST = "a secret of the test that is long";
   private static final String NEXT = "the secret that comes after it";

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// What no version of any large object refers to is found and removed: by `martlet segments`, and
 /// by itself where the container has the option.
-@Tag("long")
+@Tag("features")
 class SegmentsIT {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String RAW = "?multipart-manifest=get&format=raw";

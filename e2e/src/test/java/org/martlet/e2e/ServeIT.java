@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet serve`, at a loopback address that no other test uses.
-@Tag("long")
+@Tag("operations")
 class ServeIT {
   private static final String ADDRESS = "127.0.1.26";
   private static final String URL = "http://" + ADDRESS + ":18026";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients that stop reading keep the buffers into which the proxy has read from storage servers.
-@Tag("long")
+@Tag("resources")
 class SlowDownloadsIT {
   /// The proxy's memory is enough for this many with short reads, but not with long ones.
   private static final int CLIENTS = 110;

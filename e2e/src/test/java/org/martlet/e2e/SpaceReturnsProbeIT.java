@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /// A real file system that is nearly full of objects gets the space of deleted and of overwritten
 /// ones back while it serves, with the defaults for compaction.
-@Tag("long")
+@Tag("engine")
 class SpaceReturnsProbeIT {
   private static final int IMAGE_MIB = 192;
   private static final int WRITERS = 8;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Machines whose devices have one name and whose addresses have moved, as containers' do.
-@Tag("long")
+@Tag("repair")
 class StaleNamesProbeIT {
   @TempDir Path work;
 

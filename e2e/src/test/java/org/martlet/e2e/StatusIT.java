@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `martlet status` and `martlet where` on a running cluster of one node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("operations")
 class StatusIT {
   private static final int LOOKS = 30;
 

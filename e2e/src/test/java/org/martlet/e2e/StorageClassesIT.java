@@ -43,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Storage classes, transitions and changes of the policy, by two proxies that encrypt: S3's
 /// requests go to one, and Swift's to the other.
-@Tag("long")
+@Tag("features")
 @Encrypted
 @ExtendWith(SharedCluster.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

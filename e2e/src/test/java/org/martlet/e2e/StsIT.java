@@ -62,7 +62,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Temporary keys and external users with Amazon's SDK: issued by one proxy, used at another.
-@Tag("long")
+@Tag("identity")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StsIT {
   private static final AwsCredentials OWNER = AwsBasicCredentials.create("test:tester", "testing");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Swift's own `swift-recon`, of Debian's package `swift`, on a running cluster and its ring files.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("clients")
 class SwiftReconIT {
   private static final Path PROGRAM = Path.of("/usr/bin/swift-recon");
 

@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /// A cluster in which everything is said over TLS, between servers, too, and clients of others.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("operations")
 class TlsIT {
   private static final int NODES = 3;
 

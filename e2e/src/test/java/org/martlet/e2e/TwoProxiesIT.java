@@ -190,7 +190,7 @@ class TwoProxiesIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("features")
   void identityPoliciesOfOneBindBothApisAtTheOther() throws Exception {
     Path file =
         Files.writeString(

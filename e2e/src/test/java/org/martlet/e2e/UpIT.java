@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketAlreadyExistsException;
 
 /// What a new user sees of `./martlet`.
-@Tag("long")
+@Tag("operations")
 class UpIT {
   @TempDir Path work;
 

@@ -27,7 +27,7 @@ import org.martlet.keymanager.KeyFile;
 
 /// From a release without encryption and erasure coding to this one, and what its servers do if
 /// they come back.
-@Tag("long")
+@Tag("upgrades")
 class UpgradeIT {
   private static final Path NEW = MartletProcess.home();
   private static final byte[] NOTHING = new byte[0];

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Variables of the environment take the place of configuration keys in every command, whatever the
 /// files are called.
-@Tag("long")
+@Tag("operations")
 class VariablesIT {
   @TempDir private Path directory;
 

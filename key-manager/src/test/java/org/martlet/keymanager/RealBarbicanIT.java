@@ -3,7 +3,7 @@ package org.martlet.keymanager;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("key-managers")
 class RealBarbicanIT extends BarbicanContract {
   @Override
   TestBarbican start() throws IOException {

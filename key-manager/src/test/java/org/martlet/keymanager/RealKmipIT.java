@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("key-managers")
 class RealKmipIT extends KmipContract {
   @Override
   TestKmip start() throws IOException {

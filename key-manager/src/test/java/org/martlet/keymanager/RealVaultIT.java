@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.keymanager.KeyManagerException.Kind;
 
-@Tag("long")
+@Tag("key-managers")
 class RealVaultIT extends VaultContract<RealVault> {
   @Override
   RealVault start() throws IOException {

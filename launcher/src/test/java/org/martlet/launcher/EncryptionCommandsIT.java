@@ -26,7 +26,7 @@ import org.martlet.proxyserver.service.keystore.KeyMaintenance;
 
 /// Commands go to a machine's own proxy, and clients to a second one, which caches no key.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("features")
 class EncryptionCommandsIT {
   private static final String PROXY =
       """

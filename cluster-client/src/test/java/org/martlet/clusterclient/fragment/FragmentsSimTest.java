@@ -21,7 +21,8 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.runtime.Seeds;
 
 /// Random schemes, sizes, ranges and faults.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class FragmentsSimTest {
   private static final List<Scheme> SCHEMES =
       List.of(

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.history.Operation.Outcome;
 import org.martlet.common.runtime.Seeds;
 
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class LinearizabilityTest {
 
   @Test

@@ -45,7 +45,7 @@ class NoMemoryIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("resources")
   void aRequestThatWaitsTooLongIsAnswered503() throws Exception {
     try (Loopback loopback = Loopback.serving(ECHO);
         RawClient raw = loopback.raw()) {
@@ -57,7 +57,7 @@ class NoMemoryIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("resources")
   void anUploadThatWaitsTooLongIsAnswered503() throws Exception {
     try (Loopback loopback = Loopback.serving(ECHO);
         RawClient raw = loopback.raw()) {

@@ -25,7 +25,7 @@ import org.martlet.common.model.PathHasher;
 
 /// Holds rings against OpenStack Swift's own Ring class, where Debian's python3-swift is
 /// installed.
-@Tag("long")
+@Tag("clients")
 class SwiftRingIT {
   private static final String PYTHON = "/usr/bin/python3";
 

@@ -38,7 +38,7 @@ import org.martlet.containerserver.listing.row.Totals;
 /// that moment, or it is refused and then moved aside whole; never a mixture, never a wrong row.
 ///
 /// `-Drot.offsets=500` turns over that many bytes of each file.
-@Tag("long")
+@Tag("engine")
 class ListingRotIT {
   private static final int OFFSETS = Integer.getInteger("rot.offsets", 2);
   private static final int CHANGES = 20;

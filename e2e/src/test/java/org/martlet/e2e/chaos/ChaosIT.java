@@ -21,7 +21,7 @@ import org.martlet.e2e.ClassOrder;
 /// `-Dchaos.seed=` for another.
 @Order(3)
 @ResourceLock(ClassOrder.INTERFACES)
-@Tag("long")
+@Tag("gate")
 @Tag("chaos")
 class ChaosIT {
   private static final int SECONDS = Integer.getInteger("chaos.seconds", 0);

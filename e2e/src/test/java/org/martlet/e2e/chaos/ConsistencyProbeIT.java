@@ -34,7 +34,7 @@ import org.martlet.e2e.MartletProcess;
 /// a little worse.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("repair")
 class ConsistencyProbeIT {
   private static final int STALE = 1;
   private static final int OTHER = 2;

@@ -28,7 +28,7 @@ import org.martlet.e2e.chaos.ProbeCluster.Place;
 /// The nested probes run afterwards on the same cluster.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(4)
-@Tag("long")
+@Tag("repair")
 class ListingRepairProbeIT {
   private static final byte[] BODY = "content".getBytes(StandardCharsets.UTF_8);
 

@@ -30,7 +30,7 @@ import org.martlet.e2e.chaos.ProbeCluster.Place;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Order(2)
-@Tag("long")
+@Tag("repair")
 class ObjectRepairProbeIT {
   private ProbeCluster cluster;
 

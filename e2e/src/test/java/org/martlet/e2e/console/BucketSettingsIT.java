@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// The settings of a bucket, by keyboard, and what the APIs show of them afterwards.
-@Tag("long")
+@Tag("browser")
 class BucketSettingsIT extends BucketCase {
   private static final String META = "X-Container-Meta-";
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// The charts of capacity and requests. [MachineStepsIT] holds them to real requests.
-@Tag("long")
+@Tag("browser")
 class ChartsIT extends AdminCase {
   /// Puts a day of requests and a month of capacity into the fields of the server's response.
   static final String LONG_HISTORY =

@@ -22,7 +22,7 @@ import org.martlet.e2e.MartletProcess;
 import org.openqa.selenium.Keys;
 
 /// What operators see and do at the console.
-@Tag("long")
+@Tag("browser")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT extends ConsoleCase {
   @Test

@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /// The commonest tasks at the console.
-@Tag("long")
+@Tag("browser")
 class ConsoleIT extends ConsoleCase {
   private static String fetch(String address) throws IOException, InterruptedException {
     try (HttpClient http = HttpClient.newHttpClient()) {

@@ -16,7 +16,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// Tags, ACLs, locks and versions of files, and how a container is emptied.
-@Tag("long")
+@Tag("browser")
 class FileDetailsIT extends AdminCase {
   private S3Client s3;
 

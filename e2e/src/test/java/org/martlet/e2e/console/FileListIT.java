@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// Choosing, previews, the menu of a row, drops and names in the list of files.
-@Tag("long")
+@Tag("browser")
 class FileListIT extends AdminCase {
   @Test
   void filesAreViewedAndRenamedFromTheList() throws IOException {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// How folders are sorted and searched, small ones and those of ten million names.
-@Tag("long")
+@Tag("browser")
 class FolderIT extends ConsoleCase {
   private void awaitNames(String... names) {
     browser.await(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// What all pages have around them.
-@Tag("long")
+@Tag("browser")
 class FrameIT extends AdminCase {
   /// [Keyboard] jumps to its controls, and would not notice a trap.
   @Test

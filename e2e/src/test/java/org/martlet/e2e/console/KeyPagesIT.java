@@ -23,7 +23,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// Access keys, and the lines that connect programs.
-@Tag("long")
+@Tag("browser")
 class KeyPagesIT extends AdminCase {
   private static final String ID = "Access key ID";
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// The ten commonest tasks with the keyboard alone: every key goes to what has the focus.
-@Tag("long")
+@Tag("browser")
 class KeyboardIT extends ConsoleCase {
   private static final String SELECT_ALL = Keys.chord(Keys.CONTROL, "a");
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// An operator grows, repairs and shrinks a cluster, with the commands that the pages show.
-@Tag("long")
+@Tag("browser")
 class MachineStepsIT extends AdminCase {
   private static final int OBJECTS = 20;
   private static final String API = "import(new URL('js/api.js', location))";

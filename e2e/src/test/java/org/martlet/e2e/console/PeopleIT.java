@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The tab "Users", by the keyboard.
-@Tag("long")
+@Tag("browser")
 class PeopleIT extends AdminCase {
   private static final String KEY = "a long key";
   private static final String WITH_PROVIDERS =

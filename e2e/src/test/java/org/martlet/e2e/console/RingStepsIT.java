@@ -12,7 +12,7 @@ import org.martlet.common.ring.RingFile;
 import org.martlet.e2e.LocalCluster;
 
 /// An operator changes all rings of a cluster without a record.
-@Tag("long")
+@Tag("browser")
 class RingStepsIT extends AdminCase {
   @Test
   void aWeightChangesInAllRings(@TempDir Path data) throws Exception {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What ends with a user's session.
-@Tag("long")
+@Tag("browser")
 class SessionIT extends AdminCase {
   @Test
   void aDialogIsNotLeftToTheNextUser() {

@@ -30,7 +30,7 @@ import org.openqa.selenium.Keys;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// Single sign-on with a real OpenID provider.
-@Tag("long")
+@Tag("browser")
 @ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SignOnIT {

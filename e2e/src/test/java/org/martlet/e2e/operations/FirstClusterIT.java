@@ -18,7 +18,7 @@ import org.martlet.e2e.MartletProcess;
 /// The commands of `docs/run/install.md` on four machines, with objects stored before the fourth
 /// joins. What they printed, and how long each took, is in `target/first-cluster.txt` afterwards.
 @Order(5)
-@Tag("long")
+@Tag("handbook")
 class FirstClusterIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
   private static final List<String> FIRST = List.of("Prepare each machine", "Make the cluster");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Ext4Image;
 
-@Tag("long")
+@Tag("handbook")
 class MachinesIT {
   @Test
   void machinesDoNotKeepTheDiskOfAnotherTestFromComingBack(@TempDir Path work) throws IOException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// It takes longest, so it begins first. The other classes with an order follow in its thread, and
 /// short ones fill the second thread to the end.
 @Order(1)
-@Tag("long")
+@Tag("handbook")
 class OperationsIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
 

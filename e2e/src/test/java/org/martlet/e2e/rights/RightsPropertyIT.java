@@ -20,7 +20,8 @@ import org.martlet.e2e.Tenant;
 /// - the request has got the [Oracle]'s verdict, so all routes to an effect get the same
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 @ExtendWith(SharedCluster.class)
 class RightsPropertyIT {
   /// Enough to meet each effect both allowed and denied.

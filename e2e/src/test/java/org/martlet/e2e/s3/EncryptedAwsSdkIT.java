@@ -4,5 +4,5 @@ import org.junit.jupiter.api.Tag;
 import org.martlet.e2e.Encrypted;
 
 @Encrypted
-@Tag("long")
+@Tag("clients")
 class EncryptedAwsSdkIT extends AwsSdkIT {}

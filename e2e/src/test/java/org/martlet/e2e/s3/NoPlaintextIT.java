@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /// Writes markers by many routes of both APIs, and searches all devices and logs for them. The same
 /// requests to a bucket without encryption show that the search finds what is there.
-@Tag("long")
+@Tag("features")
 class NoPlaintextIT {
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 

@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @Execution(ExecutionMode.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedCluster.class)
-@Tag("long")
+@Tag("features")
 class ObjectLockIT {
   private static final Instant LATE = Instant.now().plus(400, ChronoUnit.DAYS);
 

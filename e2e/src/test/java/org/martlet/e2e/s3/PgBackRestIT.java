@@ -24,7 +24,7 @@ import org.martlet.e2e.MartletProcess;
 
 /// A database whose backups and log pgBackRest keeps through the S3 API. It speaks HTTPS only, and
 /// accepts no address in a certificate.
-@Tag("long")
+@Tag("clients")
 class PgBackRestIT {
   private static final Path DEBIANS = Path.of("/usr/lib/postgresql");
 

@@ -34,7 +34,7 @@ import org.martlet.e2e.Tenant;
 /// Programs that people keep files and backups with, through the S3 API.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedCluster.class)
-@Tag("long")
+@Tag("clients")
 class S3ProgramsIT {
   /// What `e2e/clients` installs.
   private static final Path CLIENTS =

@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 
 /// What an operator does without a log-in: `apply`, `keys import` and `users create --s3-key`. The
 /// commands run in this process.
-@Tag("long")
+@Tag("operations")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApplyIT {
   private static final String SECRET = "wJalrXUtnFEMI/K7MDENG+bPxRfiCY";

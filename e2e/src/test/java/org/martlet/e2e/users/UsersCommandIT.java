@@ -18,7 +18,7 @@ import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 
 /// `martlet users` as an operator types it.
-@Tag("long")
+@Tag("operations")
 class UsersCommandIT {
   @TempDir private Path work;
 

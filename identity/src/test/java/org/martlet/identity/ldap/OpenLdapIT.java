@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.martlet.common.runtime.Waiting;
 
 /// The contract against Debian's `slapd`, which takes passwords only over TLS here.
-@Tag("long")
+@Tag("identity")
 class OpenLdapIT extends DirectoryContract {
   private static final String SLAPD = "/usr/sbin/slapd";
   private static final String CONFIG =

@@ -3,7 +3,7 @@ package org.martlet.identity.oidc;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("identity")
 class RealIssuerIT extends IssuerContract {
   @Override
   TestIssuer start() throws IOException {

@@ -51,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The commands about the cluster's record, with real servers in this process.
-@Tag("long")
+@Tag("operations")
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterChangesIT {
   private static final String DONE = "All data is in its place.\n";

@@ -345,7 +345,7 @@ class RingPageIT {
 
   /// It sends a head and the beginning of a body, and then nothing.
   @Test
-  @Tag("long")
+  @Tag("operations")
   void aPlaceThatStopsInTheMiddleOfAnAnswerIsGivenUp() throws Exception {
     try (ServerSocket stalled = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> stall(stalled));

@@ -11,7 +11,7 @@ import org.martlet.common.runtime.Waiting;
 
 /// Records are on `d0` to `d2`, and bodies of the class `COLD` in 2+1 on `d4` to `d6`. The ring of
 /// records also has `d3`, which is dead at first.
-@Tag("long")
+@Tag("repair")
 class DeadDeviceSweepIT extends NodeCase {
   private static final String LARGE = BODY.repeat(50_000);
   private static final String C = "/AUTH_test/c/";

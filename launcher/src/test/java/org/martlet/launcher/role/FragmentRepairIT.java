@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// 2+1 on real devices. `d0` and `d1` have the records; `d2` and `d3` only fragments.
-@Tag("long")
+@Tag("repair")
 class FragmentRepairIT extends NodeCase {
   /// Fragments in a volume, and in files of their own.
   private static final List<Integer> SIZES = List.of(300_001, 900_000, 5_000_003);

@@ -20,7 +20,7 @@ import org.martlet.common.runtime.Waiting;
 
 /// Records are on `d0` to `d2`, and bodies of the class `COLD` in 2+1 on `d3` to `d5`. All disks
 /// but `d0` go back in time, which leaves `d0` as the only one that has seen some writes.
-@Tag("long")
+@Tag("repair")
 class ReturningDiskIT extends NodeCase {
   private static final String LARGE = BODY.repeat(50_000);
   private static final String C = "/AUTH_test/c/";

@@ -118,7 +118,7 @@ class HostileAnswersIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("operations")
   void whatNoServerShouldAnswerIsToldAndHarmsNothing() throws Exception {
     CompletableFuture<Response> never = new CompletableFuture<>();
     CompletableFuture<Chunk> neverMore = new CompletableFuture<>();

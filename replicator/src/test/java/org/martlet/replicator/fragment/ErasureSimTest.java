@@ -13,7 +13,8 @@ import org.martlet.common.runtime.Seeds;
 /// skewed clocks.
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class ErasureSimTest {
   private static final List<Scheme> SCHEMES =
       List.of(new Scheme(2, 1), new Scheme(2, 2), new Scheme(4, 2), Scheme.copies(3));

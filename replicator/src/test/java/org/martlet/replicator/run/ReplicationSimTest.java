@@ -11,7 +11,8 @@ import org.martlet.common.runtime.Seeds;
 /// changes. Then quiet, and longer than the reclaim age.
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class ReplicationSimTest {
   private static final long CHAOS_MILLIS = 900_000;
   private static final long QUIET_MILLIS = 240_000;

@@ -23,7 +23,7 @@ import picocli.CommandLine;
 
 /// One session of commands, word for word, given to Swift's own tool (Debian package `swift`) and
 /// to ours: exit codes and end states are the same.
-@Tag("long")
+@Tag("clients")
 class SwiftSessionIT {
   private static final String SESSION =
       """

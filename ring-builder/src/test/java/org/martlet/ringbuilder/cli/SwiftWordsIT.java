@@ -20,7 +20,7 @@ import picocli.CommandLine;
 /// What Swift's own tool (Debian package `swift`) prints on standard output, line by line, and what
 /// ours does: the same, but for lines that ours has more. The cluster is one where every
 /// assignment that meets its quotas has the same counts.
-@Tag("long")
+@Tag("clients")
 class SwiftWordsIT {
   /// Lines of ours that Swift's tool does not have; `docs/reference/ring-builder.md` names them.
   private static final Pattern OURS_ALONE =

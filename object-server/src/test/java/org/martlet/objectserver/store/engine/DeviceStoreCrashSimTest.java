@@ -34,7 +34,8 @@ import org.martlet.objectserver.store.StoreFault;
 /// is.
 ///
 /// A failing run names its seed; `-Dcrash.seed=` runs that one alone, `-Dcrash.runs=` more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class DeviceStoreCrashSimTest {
   private static final int ROUNDS = 4;
   private static final int RUNS = Integer.getInteger("crash.runs", Seeds.count(30, 40));

@@ -31,7 +31,7 @@ import org.martlet.objectserver.store.StoreFault;
 /// A failure names its case, `letters @ call / choice`; `-Dcrash.case=…` runs that one alone.
 /// `-Dcrash.length=3` tries sequences of three operations after each history (hours); 2 after each
 /// takes minutes.
-@Tag("long")
+@Tag("engine")
 class EveryCrashPointTest {
   /// Histories, as letters of [SteppedDevice]: what a device has behind it.
   private static final List<String> HISTORIES =

@@ -32,7 +32,7 @@ import org.martlet.objectserver.store.StoreFault;
 /// its volumes hold, at the latest when it is opened the next time.
 ///
 /// `-Drot.offsets=500` turns over that many bytes of each file.
-@Tag("long")
+@Tag("engine")
 class IndexRotIT {
   private static final int OFFSETS = Integer.getInteger("rot.offsets", 2);
   private static final int OBJECTS = 400;

@@ -24,7 +24,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 
 /// The devices of one process share its direct memory with all connections. Where nothing of it is
 /// left, a device is slow or busy, and comes back by itself.
-@Tag("long")
+@Tag("engine")
 class NoDirectMemoryIT {
   private static final byte[] BODY = Samples.body(1, 2_000);
   private static final byte[] LARGE = Samples.body(2, 700_000);

@@ -35,7 +35,7 @@ import org.martlet.objectserver.store.StoreFault;
 /// of record: while the device is open, while it is closed, and with its index lost as well.
 ///
 /// `-Drot.every=1` turns over each byte of each field instead of one.
-@Tag("long")
+@Tag("engine")
 class RotCampaignTest {
   private static final byte[] SMALL = Samples.body(1, 1000);
   private static final byte[] BLOCKS = Samples.body(2, 70_000);

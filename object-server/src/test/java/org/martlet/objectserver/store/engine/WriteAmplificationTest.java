@@ -23,7 +23,7 @@ import org.martlet.objectserver.store.WrittenReport;
 ///
 /// This prints the figures of `docs/internals/performance/engine.md`; they do not depend on the
 /// machine.
-@Tag("long")
+@Tag("engine")
 class WriteAmplificationTest {
   private static final long CAPACITY = 4 << 20;
   private static final int VOLUME = 32 << 10;

@@ -18,7 +18,8 @@ import org.martlet.proxyserver.service.container.LeasingReplicas.Replica;
 
 /// Two deleters race with two writers, through proxies with different clocks. Each request may miss
 /// one replica, and each proxy may be paused or die between any two steps.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class DeletionSimTest {
   @Test
   void aDeletionAndAWriteNeverBothSucceed() throws Exception {

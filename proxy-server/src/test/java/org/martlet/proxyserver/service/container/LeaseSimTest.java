@@ -24,7 +24,8 @@ import org.martlet.proxyserver.service.container.LeasingReplicas.Replica;
 /// changes, restart and lose their disks. No lookup may show a state from before a change that was
 /// acknowledged when the lookup began. Until then one proxy may know it and another not, so a
 /// setting is a register at each proxy.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class LeaseSimTest {
   private static final List<String> KEYS = List.of("x-container-read", "x-container-sysmeta-lock");
   private static final String GONE = null;

@@ -43,7 +43,8 @@ import org.martlet.proxyserver.service.container.Failure;
 /// it that was refused; and if what a refused one wanted to replace was being replaced by then.
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class ExclusiveWriterSimTest {
   /// Each has one writer: those of one proxy take turns.
   private static final int PROXIES = 6;

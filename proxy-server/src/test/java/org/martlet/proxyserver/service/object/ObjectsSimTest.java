@@ -29,7 +29,8 @@ import org.martlet.proxyserver.service.object.SimulatedFaults.Weather;
 /// the checker must object.
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
-@Tag("seeded")
+@Tag("short")
+@Tag("simulations")
 class ObjectsSimTest {
   private static final int SEEDS_TO_FIND = 1000;
 
