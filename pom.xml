@@ -82,6 +82,8 @@
     <test.reports>short</test.reports>
     <test.tags>none() | short</test.tags>
     <test.seeds>-Dsim.few=true</test.seeds>
+    <!-- Of jqwik's properties. The suite new-seeds gives others. -->
+    <property.seed>1</property.seed>
     <!-- These tests end before the JVM's second compiler has paid for itself. The first one pays early. -->
     <test.first.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3</test.first.compiler>
     <test.compiler>${test.first.compiler}</test.compiler>
@@ -92,7 +94,7 @@
     <test.seconds>300</test.seconds>
     <test.jvm.seconds>1800</test.jvm.seconds>
     <!-- On a thread of its own, a test fails at its limit even while it blocks in a read. PropertyRuns reads test.seconds. -->
-    <test.limits>-Dtest.seconds=${test.seconds} -Djunit.jupiter.execution.timeout.default=${test.seconds} -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread -Djqwik.reporting.onlyfailures=true</test.limits>
+    <test.limits>-Dproperty.seed=${property.seed} -Dtest.seconds=${test.seconds} -Djunit.jupiter.execution.timeout.default=${test.seconds} -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread -Djqwik.reporting.onlyfailures=true</test.limits>
     <!-- Format and imports come after a module is packaged, so that a mistake there keeps no test from running. -->
     <checks.phase>verify</checks.phase>
     <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
@@ -727,7 +729,7 @@
       <id>chaos</id>
       <properties>
         <test.reports>chaos</test.reports>
-        <test.tags>chaos &amp; gate</test.tags>
+        <test.tags>chaos</test.tags>
         <test.seeds>-Dchaos.seconds=600</test.seeds>
         <test.limits/>
         <test.jvm.seconds>0</test.jvm.seconds>

@@ -34,7 +34,7 @@ class FragmentsSimTest {
           new Scheme(5, 3));
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("sim.seeds", Seeds.count(30, 60)));
+    return Arrays.stream(Seeds.from(0, 30, 60)).mapToInt(Math::toIntExact);
   }
 
   static byte[] content(int size) {

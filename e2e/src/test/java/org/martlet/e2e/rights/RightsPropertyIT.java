@@ -29,13 +29,11 @@ class RightsPropertyIT {
 
   @Test
   void everyRouteToAnEffectGetsTheVerdictOfTheManual(Tenant tenant, Tenant other) {
-    long first = Long.getLong("sim.seed", 1);
-    long count =
-        Long.getLong("sim.seeds", System.getProperty("sim.seed") == null ? Seeds.count(FEW, 8) : 1);
+    long[] seeds = Seeds.from(1, FEW, 8);
     Set<String> met = new TreeSet<>();
     try (Clients clients = new Clients(tenant, other)) {
       Buckets.createNeighbours(clients, new Bucket(tenant, other, "rights"));
-      for (long seed = first; seed < first + count; seed++) {
+      for (long seed : seeds) {
         Sequence sequence =
             new Sequence(seed, clients, new Bucket(tenant, other, "rights-" + seed), met);
         try {
@@ -46,7 +44,7 @@ class RightsPropertyIT {
         }
       }
     }
-    if (first == 1 && count >= FEW) {
+    if (seeds[0] == 1 && seeds.length >= FEW) {
       List<String> missed =
           Stream.of(Effect.values())
               .flatMap(effect -> Stream.of(effect + " allowed", effect + " denied"))

@@ -24,14 +24,12 @@ class ErasureSimTest {
 
   @Test
   void noBodyIsLostAndNoneIsLeftBehind() {
-    Long one = Long.getLong("sim.seed");
-    long first = one == null ? FIRST_SEED : one;
-    long count = one == null ? Long.getLong("sim.seeds", Seeds.count(2, 13)) : 1;
+    long[] seeds = Seeds.from(FIRST_SEED, 2, 13);
     long swept = 0;
     long orphans = 0;
     long rebuilt = 0;
     long handedOver = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       Scheme scheme = SCHEMES.get(Math.floorMod(seed, SCHEMES.size()));
       SimCluster cluster = new SimCluster(scheme, scheme.fragments() + 2, seed);
       SimStory story = new SimStory(cluster);
@@ -54,7 +52,7 @@ class ErasureSimTest {
       rebuilt += cluster.sum(status -> status.done().rebuilt());
       handedOver += cluster.sum(status -> status.done().handedOver());
     }
-    if (one == null) {
+    if (seeds.length > 1) {
       assertThat(List.of(swept, orphans, rebuilt, handedOver)).doesNotContain(0L);
     }
   }

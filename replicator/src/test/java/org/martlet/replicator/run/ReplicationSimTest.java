@@ -19,13 +19,11 @@ class ReplicationSimTest {
 
   @Test
   void everyPromiseIsKeptThroughAnyFaultsAndAllIsInItsPlaceAfterThem() {
-    Long one = Long.getLong("sim.seed");
-    long first = one == null ? 1 : one;
-    long count = one == null ? Long.getLong("sim.seeds", Seeds.count(25, 100)) : 1;
+    long[] seeds = Seeds.from(1, 25, 100);
     long drops = 0;
     long purges = 0;
     long whole = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       SimTruth truth = run(seed);
       drops += truth.drops();
       purges += truth.purges();

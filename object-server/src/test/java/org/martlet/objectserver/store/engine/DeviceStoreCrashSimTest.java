@@ -46,11 +46,8 @@ class DeviceStoreCrashSimTest {
   void whatWasAcknowledgedSurvivesAnyPowerLoss(long group) throws IOException {
     int removedVolumes = 0;
     int forgotten = 0;
-    for (long run = 0; run < RUNS; run++) {
-      long seed = group * 1_000_000 + run;
-      if (ONLY >= 0 && ONLY != seed) {
-        continue;
-      }
+    for (long run : ONLY >= 0 ? new long[1] : Seeds.from(0, RUNS, RUNS)) {
+      long seed = ONLY >= 0 ? ONLY : group * 1_000_000 + run;
       Run one = new Run(new Random(seed), Machine.smallConfig());
       try {
         one.go();

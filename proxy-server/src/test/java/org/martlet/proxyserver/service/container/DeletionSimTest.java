@@ -23,13 +23,12 @@ import org.martlet.proxyserver.service.container.LeasingReplicas.Replica;
 class DeletionSimTest {
   @Test
   void aDeletionAndAWriteNeverBothSucceed() throws Exception {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(150, 400) : 1);
+    long[] seeds = Seeds.from(1, 150, 400);
     Set<Boolean> survived = new HashSet<>();
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       survived.add(new World(seed).run());
     }
-    assertThat(survived).hasSize(count < 50 ? survived.size() : 2);
+    assertThat(survived).hasSize(seeds.length < 50 ? survived.size() : 2);
   }
 
   private static final class Death extends RuntimeException {

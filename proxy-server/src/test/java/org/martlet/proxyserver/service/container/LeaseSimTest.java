@@ -33,15 +33,14 @@ class LeaseSimTest {
 
   @Test
   void noProxyActsOnSettingsThatAnAcknowledgedChangeHasReplaced() {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(6, 25) : 1);
+    long[] seeds = Seeds.from(1, 6, 25);
     int checked = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       History history = new World(seed, true).run();
       assertThat(history.violations()).as("-Dsim.seed=%d", seed).isEmpty();
       checked += history.size();
     }
-    assertThat(checked).isGreaterThan((int) count * STEPS);
+    assertThat(checked).isGreaterThan(seeds.length * STEPS);
   }
 
   @Test

@@ -69,34 +69,32 @@ class ExclusiveWriterSimTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 20})
   void allThatSucceededLieOnOneChain(int faultsInHundred) throws Exception {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(10, 40) : 1);
+    long[] seeds = Seeds.from(1, 10, 40);
     int successes = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       writes.clear();
       done.clear();
       refused.clear();
       run(seed, faultsInHundred);
       successes += done.size();
     }
-    assertThat(successes).isGreaterThan((int) count * WRITES / 4);
+    assertThat(successes).isGreaterThan(seeds.length * WRITES / 4);
   }
 
   /// The others have one vote each, which rivals can split.
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
   void aFewRivalsAllGetAnAnswerWhileOnePrimaryIsAway(int rivals) throws Exception {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(5, 20) : 1);
+    long[] seeds = Seeds.from(1, 5, 20);
     long unanswered = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       writes.clear();
       done.clear();
       refused.clear();
       compete(seed, rivals);
       unanswered += writes.size() - done.size() - refused.size();
     }
-    assertThat(unanswered).as("503s among %d writes", count * rivals * WRITES).isZero();
+    assertThat(unanswered).as("503s among %d writes", seeds.length * rivals * WRITES).isZero();
   }
 
   private void compete(long seed, int rivals) throws InterruptedException {

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.service.object;
 
+import org.martlet.common.runtime.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -40,9 +41,8 @@ class ObjectLockProtocolSimTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 25})
   void whatSomebodyWasToldToBeLockedStays(int faultsInHundred) throws Exception {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? 300 : 1);
-    for (long seed = first; seed < first + count; seed++) {
+    long[] seeds = Seeds.from(1, 300, 300);
+    for (long seed : seeds) {
       run(seed, faultsInHundred);
     }
     assertThat(held).isPositive();

@@ -35,9 +35,7 @@ class ObjectsSimTest {
   private static final int SEEDS_TO_FIND = 1000;
 
   private static long[] seeds() {
-    long first = Long.getLong("sim.seed", 1);
-    long count = Long.getLong("sim.seeds", first == 1 ? Seeds.count(2, 20) : 1);
-    return LongStream.range(first, first + count).toArray();
+    return Seeds.from(1, 2, 20);
   }
 
   @ParameterizedTest
