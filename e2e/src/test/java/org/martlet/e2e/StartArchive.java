@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Makes the JVM's cache before the first test, as `./martlet` does when it builds: Maven does not,
+/// Makes the JVM's cache before the first test, as installers do: Maven does not,
 /// and end-to-end tests start hundreds of processes.
 ///
 /// JUnit finds it in `META-INF/services` where extensions are detected, which e2e/pom.xml says for

@@ -1,4 +1,5 @@
-/// The scripts that choose and judge tests: `./check` and those in `.ci`.
+/// The scripts that build, and that choose and judge tests: `./martlet`, `./check` and
+/// those in `.ci`.
 @NullMarked
 package org.martlet.e2e.ci;
 
