@@ -9,7 +9,13 @@ on:
 permissions: {}
 
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/all-tests.yml
+
   release:
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -34,8 +40,6 @@ jobs:
             echo "IMAGE=$REGISTRY/${GITHUB_REPOSITORY,,}"
             echo "CHARTS=oci://$REGISTRY/${GITHUB_REPOSITORY_OWNER,,}/charts"
           } >>"$GITHUB_ENV"
-      - name: Test
-        run: mvn -B --no-transfer-progress verify
       - name: Make the files
         run: packaging/release "$VERSION" --image "$IMAGE" --to "$RUNNER_TEMP/release"
       - name: Publish

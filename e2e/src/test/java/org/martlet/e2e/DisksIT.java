@@ -38,6 +38,7 @@ class DisksIT {
   @TempDir Path work;
 
   @Test
+  @Tag("gate")
   void disksComeAndGoWhileTheServerRuns() throws IOException {
     try (MartletProcess server = serve()) {
       server.await(Pattern.compile("^  home "));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What Helm makes of the chart, without a Kubernetes: `helm/test` needs one. `e2e/clients`
+/// What Helm makes of the chart, without a Kubernetes: `helm/test` needs one. `.ci/run`
 /// installs Helm.
 class HelmChartIT {
   private static final Path HOME = MartletProcess.home();

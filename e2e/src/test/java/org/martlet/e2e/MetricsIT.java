@@ -135,6 +135,7 @@ class MetricsIT {
   }
 
   @Test
+  @Tag("gate")
   void theDocumentationNamesWhatIsThere() throws IOException {
     Map<String, String> pages = cluster.metrics();
     ScrapedMetrics metrics = new ScrapedMetrics();
@@ -182,6 +183,7 @@ class MetricsIT {
   }
 
   @Test
+  @Tag("gate")
   void whatAlertsAndDashboardNameIsThere() throws IOException {
     assumePrometheus();
     Path directory = Files.createDirectories(work.resolve("prometheus"));

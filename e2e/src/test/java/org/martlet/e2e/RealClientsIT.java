@@ -164,6 +164,7 @@ class RealClientsIT {
   }
 
   @Test
+  @Tag("gate")
   void swiftUploadsAndDownloadsTheSameBytes() {
     assumeProgram("swift");
     Path down = work.resolve("down");

@@ -16,15 +16,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleaseIT {
   private static final Path HOME = MartletProcess.home();
 
-  /// `e2e/clients` installs it.
+  /// `.ci/run` installs it.
   private static final Path ACTIONLINT =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients/packaging/bin/actionlint");
 
   @Test
-  void theWorkflowPassesItsLinter() {
+  void theWorkflowsPassTheirLinter() {
     assumeTrue(Files.isExecutable(ACTIONLINT), "actionlint is not installed");
     MartletProcess.Finished linted =
-        MartletProcess.run(List.of(ACTIONLINT.toString(), ".github/workflows/release.yml"), HOME);
+        MartletProcess.run(List.of(ACTIONLINT.toString(), ".github/workflows/release.yml", ".github/workflows/all-tests.yml"), HOME);
     assertThat(linted.exitCode()).as(linted.output()).isZero();
   }
 

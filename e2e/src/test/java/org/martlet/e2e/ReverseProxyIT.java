@@ -49,6 +49,7 @@ class ReverseProxyIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"nginx", "haproxy"})
+  @Tag("gate")
   void bothApisWorkBehind(String program, Tenant tenant, @TempDir Path directory) throws Exception {
     Instant now = Instant.now();
     NewCertificate identity =

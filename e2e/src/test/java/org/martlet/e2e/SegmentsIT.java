@@ -1,5 +1,6 @@
 package org.martlet.e2e;
 
+import org.martlet.common.runtime.Waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -55,7 +56,7 @@ class SegmentsIT {
       String oldest = JSON.readTree(versions).path(1).path("version_id").asString();
       expect(204, client.delete("/films/film?version-id=" + oldest));
       assertThat(segments(cluster, "--delete")).containsExactly("left", "old/1", "old/ü");
-      awaitParts(client, "joined/1", "linked", "nested", "new/1");
+      assertThat(client.list("parts")).containsExactly("joined/1", "linked", "nested", "new/1");
       assertThat(segments(cluster)).isEmpty();
       assertThat(text(client.get("/films/film"))).isEqualTo("new/1");
       assertThat(text(client.get("/copies/joined"))).isEqualTo("joined/1");
@@ -63,6 +64,7 @@ class SegmentsIT {
   }
 
   @Test
+  @Tag("gate")
   void aContainerLosesWhatNobodyRefersToIfItsOwnerWantsThat() throws Exception {
     Map<String, String> often =
         Map.of(
@@ -87,8 +89,8 @@ class SegmentsIT {
     }
   }
 
-  private static void awaitParts(SwiftClient client, String... expected) throws IOException {
-    Listings.await(client, "parts", names -> names.equals(Set.of(expected)));
+  private static void awaitParts(SwiftClient client, String... expected) {
+ Waiting.await("the segments " + List.of(expected), () -> client.list("parts").equals(List.of(expected)));
   }
 
   private static void manifest(SwiftClient client, String path, String... parts)

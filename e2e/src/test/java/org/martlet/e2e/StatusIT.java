@@ -130,6 +130,7 @@ class StatusIT {
   }
 
   @Test
+  @Tag("gate")
   void anObjectIsFoundOnAllItsReplicasAndInItsListing() {
     assertThat(well("where", "/AUTH_test/c/small").output())
         .startsWith("3 of 3 primaries have the newest state; nothing to do.")

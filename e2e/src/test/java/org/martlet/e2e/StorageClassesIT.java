@@ -329,6 +329,7 @@ class StorageClassesIT {
   }
 
   @Test
+  @Tag("gate")
   void anOperatorChangesAPolicyAndWatchesTheJob() {
     createReplicated("operated", false);
     put("operated", "whole", "STANDARD");
@@ -379,6 +380,7 @@ class StorageClassesIT {
   }
 
   @Test
+  @Tag("gate")
   void aTransitionChangesNothingButTheClass() throws Exception {
     fill("aging");
     swift.put("/aging/little", new byte[131_071]);

@@ -420,6 +420,7 @@ class StsIT {
   }
 
   @Test
+  @Tag("gate")
   void keystonesUsersAreTheSameAtBothProxies() {
     TestKeystone.User boss = keystone.user("boss", keystone.project("films"), "swiftoperator");
     String project = boss.project().id();
@@ -510,6 +511,7 @@ class StsIT {
   }
 
   @Test
+  @Tag("gate")
   void aWebIdentityGetsWhatItsRuleSays() throws Exception {
     String jwt = issuer.token(Map.of("sub", "pod:backup"));
     secrets.add(jwt);
@@ -562,6 +564,7 @@ class StsIT {
   }
 
   @Test
+  @Tag("gate")
   void aDirectorysUserHasBothApisUntilSheIsRevoked() {
     String token = token("EXAMPLE\\Ann", PASSWORD);
     List<String> parts =

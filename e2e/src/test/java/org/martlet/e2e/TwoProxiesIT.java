@@ -191,6 +191,7 @@ class TwoProxiesIT {
 
   @Test
   @Tag("features")
+  @Tag("gate")
   void identityPoliciesOfOneBindBothApisAtTheOther() throws Exception {
     Path file =
         Files.writeString(

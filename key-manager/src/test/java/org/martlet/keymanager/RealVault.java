@@ -40,7 +40,7 @@ public final class RealVault implements TestVault {
   public RealVault(Path files) throws IOException {
     assumeTrue(
         Files.isExecutable(PROGRAM),
-        "vault is not installed (e2e/clients does that): this test is skipped");
+        "vault is not installed (.ci/run does that): this test is skipped");
     Path log = files.resolve("vault.log");
     Path config = Files.writeString(files.resolve("vault.hcl"), "disable_clustering = true\n");
     ProcessBuilder command =

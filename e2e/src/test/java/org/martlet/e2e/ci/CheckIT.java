@@ -22,6 +22,8 @@ class CheckIT {
   void aCheckoutWithoutChanges(@TempDir Path root) throws IOException {
     checkout = new Sandbox(root);
     checkout.copy("check");
+checkout.copy(".ci/suites.sh");
+checkout.write(".ci/suites", "[suite \"engine\"]\npaths = helm/ common/*/kv/\n[suite \"browser\"]\n");
     List<String> modules = List.of("manual", "common", "proxy-server", "launcher", "e2e");
     StringBuilder parent = new StringBuilder();
     modules.forEach(module -> parent.append("<module>").append(module).append("</module>\n"));
@@ -60,12 +62,20 @@ class CheckIT {
   }
 
   @Test
-  void aChangedTestOfTheLongTierRuns() throws IOException {
-    checkout.write("common/src/test/java/RotTest.java", "@Tag(\"long\")\nclass RotTest {}\n");
+  void aChangedTestOfASuiteRuns() throws IOException {
+    checkout.write("common/src/test/java/RotTest.java", "@Tag(\"engine\")\nclass RotTest {}\n");
     checkout.write("e2e/src/test/java/UpIT.java", "class UpIT {}\n");
     assertThat(commands(""))
         .anyMatch(command -> command.endsWith(" -Dtest=RotTest"))
         .anyMatch(command -> command.endsWith(" -Dit.test=UpIT"));
+  }
+
+  @Test
+  void suitesAreNamedForTheirPathsAndTheirTests() throws IOException {
+    checkout.write("common/src/main/java/kv/Store.java", "");
+    assertThat(commands("").getLast()).endsWith(": .ci/run engine");
+    checkout.write("e2e/src/test/java/UpIT.java", "  @Tag(\"browser\")\n");
+    assertThat(commands("").getLast()).endsWith(": .ci/run engine browser");
   }
 
   @Test

@@ -34,7 +34,7 @@ class ReportIT {
   }
 
   private Finished report() {
-    return checkout.run(".ci/report log");
+    return checkout.run(".ci/report short log");
   }
 
   private void assertRed(String... failures) {
@@ -48,11 +48,11 @@ class ReportIT {
 
   @Test
   void aRunWhoseSkipsAreAllowedIsGreen() throws IOException {
-    ran("e2e", "DiskIT", "rots(int)[2]", "<skipped/>");
+    ran("e2e", "DiskIT", "rots(int)[2]", "<skipped message='it needs a loop device'/>");
     checkout.write("log", "10:00:00 ok      it starts (3 s)\n");
     Finished report = report();
     assertThat(report.output())
-        .contains("1200 s  common GoodTest")
+.contains("1200 s  common GoodTest", "skipped e2e DiskIT.rots")
         .endsWith("2 passed, 0 failed, 1 skipped\n");
     assertThat(report.exitCode()).isZero();
   }
@@ -78,7 +78,7 @@ class ReportIT {
         "build Failed to execute goal spotless",
         "build There was a timeout in the fork",
         "run ShellCheck: exit code 1",
-        "docker it starts (3 s)");
+        "step it starts (3 s)");
   }
 
   @Test
@@ -94,8 +94,8 @@ class ReportIT {
                 node2 is away
         """);
     assertRed(
-        "docker a node is drained (9 s): | moving data: | 09:59:58 failed: GET /a: 503",
-        "docker all is well (1 s): | node2 is away");
+        "step a node is drained (9 s): | moving data: | 09:59:58 failed: GET /a: 503",
+        "step all is well (1 s): | node2 is away");
   }
 
   @Test
@@ -105,6 +105,20 @@ class ReportIT {
     assertRed(
         "e2e DiskIT.fills: skipped, which .ci/allowed-skips does not allow: no root",
         "docker docker/test: skipped, which .ci/allowed-skips does not allow: there is no docker");
+  }
+
+  @Test
+  void aSkipForAnotherReasonFails() throws IOException {
+    ran("e2e", "DiskIT", "rots", "<skipped message='no root'/>");
+    assertRed("e2e DiskIT.rots: skipped, which .ci/allowed-skips does not allow: no root");
+  }
+
+  @Test
+  void aClassIsMissedOnlyInARunWithOneOfItsTags() throws IOException {
+    checkout.write("e2e/src/test/java/a/PageIT.java", "@Tag(\"browser\")\n  @Tag(\"gate\")\n");
+    assertThat(report().exitCode()).isZero();
+    assertThat(checkout.run(".ci/report 'short gate'").output()).contains("PageIT: did not run");
+    assertThat(checkout.run(".ci/report browser").output()).contains("PageIT: did not run");
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.openqa.selenium.Keys;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT extends ConsoleCase {
   @Test
+  @Tag("gate")
   void operatorsSeeHowTheClusterIs() {
     browser.press("Sign out");
     browser.press("Open as admin:admin");

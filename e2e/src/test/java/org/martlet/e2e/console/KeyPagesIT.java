@@ -63,6 +63,7 @@ class KeyPagesIT extends AdminCase {
   }
 
   @Test
+  @Tag("gate")
   void thePastedLinesListTheBuckets() throws IOException {
     assumeTrue(
         paste("command -v aws").exitCode() == 0,

@@ -38,6 +38,7 @@ class FirstClusterIT {
   @TempDir Path work;
 
   @Test
+  @Tag("gate")
   void sevenCommandsMakeAClusterAndThreeAddAMachine() throws IOException {
     Optional<String> missing = Machines.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));

@@ -48,7 +48,7 @@ import software.amazon.awssdk.services.s3.model.TransitionStorageClass;
 
 /// Amazon's SDK for Java sets rules, and the cluster removes what they take.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@org.junit.jupiter.api.Tag("long")
+@org.junit.jupiter.api.Tag("features")
 class LifecycleRulesIT {
   private LocalCluster cluster;
   private S3Client s3;
@@ -95,6 +95,7 @@ class LifecycleRulesIT {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("gate")
   void whatRulesTakeGoesAndNothingElse() {
     s3.createBucket(request -> request.bucket("rules"));
     for (String key : List.of("tmp/1", "tmp/2", "keep", "tagged")) {
@@ -152,7 +153,7 @@ class LifecycleRulesIT {
                 .key("large")
                 .uploadId(upload)
                 .multipartUpload(all -> all.parts(each -> each.partNumber(1).eTag(part))));
-    Listings.await(() -> keys("sizes"), List.of("large", "small"));
+    assertThat(keys("sizes")).containsExactly("large", "small");
     put("sizes", rule("r", "").toBuilder().filter(of -> of.objectSizeLessThan(50_000L)).build());
     awaitKeys("sizes", "large");
     put("sizes", rule("r", "").toBuilder().filter(of -> of.objectSizeGreaterThan(50_000L)).build());

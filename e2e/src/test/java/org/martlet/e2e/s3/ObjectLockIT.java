@@ -175,6 +175,7 @@ class ObjectLockIT {
   }
 
   @Test
+  @Tag("gate")
   void whateverClientsDoALockedVersionStays() throws IOException {
     lockedBucket("vault");
     byte[] first = new byte[5 << 20];

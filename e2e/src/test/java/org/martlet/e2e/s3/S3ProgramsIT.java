@@ -36,7 +36,7 @@ import org.martlet.e2e.Tenant;
 @ExtendWith(SharedCluster.class)
 @Tag("clients")
 class S3ProgramsIT {
-  /// What `e2e/clients` installs.
+  /// What `.ci/run` installs.
   private static final Path CLIENTS =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients");
 
@@ -66,7 +66,7 @@ class S3ProgramsIT {
     boolean found =
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(directory -> Files.isExecutable(Path.of(directory).resolve(program)));
-    String from = program.contains("/") ? "e2e/clients installs it" : "Debian has it";
+    String from = program.contains("/") ? ".ci/run installs it" : "Debian has it";
     assumeTrue(found, program + " is not there (" + from + "): this test is skipped");
     List<String> command =
         new ArrayList<>(
@@ -88,7 +88,7 @@ class S3ProgramsIT {
     return finished.output();
   }
 
-  /// @param directory in it, as `e2e/clients` installs them
+  /// @param directory in it, as `.ci/run` installs them
   private static String client(String directory, String name) {
     return CLIENTS.resolve(directory).resolve("bin").resolve(name).toString();
   }
@@ -117,6 +117,7 @@ class S3ProgramsIT {
   /// Debian's is from 2022, the other one stands on the Go SDK's second version.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("gate")
   void rcloneCopiesChecksMovesAndPurges(boolean isNew) {
     String rclone = isNew ? client("programs", "rclone") : "rclone";
     rclone(rclone, "copy", tree.toString(), ":s3:rclone/from");
@@ -134,6 +135,7 @@ class S3ProgramsIT {
   }
 
   @Test
+  @Tag("gate")
   void resticBacksUpForgetsChecksAndRestores() throws IOException {
     run("restic", "init");
     run("restic", "backup", tree.toString());
@@ -185,6 +187,7 @@ class S3ProgramsIT {
   }
 
   @Test
+  @Tag("gate")
   void s3cmdPutsListsCopiesAndDeletes() {
     s3cmd("mb", "s3://s3cmd");
     s3cmd("put", tree.resolve("large").toString(), "s3://s3cmd/large");
@@ -280,6 +283,7 @@ class S3ProgramsIT {
   }
 
   @Test
+  @Tag("gate")
   void mcMirrorsMovesTagsAndRemoves() throws IOException {
     Files.writeString(
         Files.createDirectories(work.resolve("mc")).resolve("config.json"),
@@ -302,10 +306,10 @@ class S3ProgramsIT {
 
   @Test
   void theSdkForJavaScriptDoesADaysWork() throws IOException {
-    Path modules = CLIENTS.resolve("node_modules");
+    Path modules = CLIENTS.resolve("sdk-js/node_modules");
     assumeTrue(
         Files.isDirectory(modules),
-        "the SDK for JavaScript is not there (e2e/clients installs it): this test is skipped");
+        "the SDK for JavaScript is not there (.ci/run installs it): this test is skipped");
     Files.createSymbolicLink(work.resolve("node_modules"), modules);
     Path program = work.resolve("sdk.mjs");
     try (InputStream source = S3ProgramsIT.class.getResourceAsStream("/s3/sdk.mjs")) {

@@ -78,6 +78,7 @@ class ApplyIT {
   }
 
   @Test
+  @Tag("gate")
   void theManualsFileIsShownAppliedAndRepeated() throws Exception {
     String page = Files.readString(MartletProcess.home().resolve("docs/run/apply.md"));
     String text =

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// npm's `oidc-provider`, which `e2e/clients` installs. Its host is `localhost`, which browsers
+/// npm's `oidc-provider`, which `.ci/run` installs. Its host is `localhost`, which browsers
 /// take for another site than `127.0.0.1`.
 public final class RealIssuer implements TestIssuer {
   private static final Path INSTALLED =
@@ -25,7 +25,7 @@ public final class RealIssuer implements TestIssuer {
   public static RealIssuer start() throws IOException {
     assumeTrue(
         Files.isDirectory(INSTALLED.resolve("node_modules/oidc-provider")),
-        "oidc-provider is not installed (e2e/clients does that): this test is skipped");
+        "oidc-provider is not installed (.ci/run does that): this test is skipped");
     try (InputStream script = RealIssuer.class.getResourceAsStream("/oidc/provider.mjs")) {
       return new RealIssuer(
           new ProcessBuilder(
