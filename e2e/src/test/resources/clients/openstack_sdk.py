@@ -5,7 +5,6 @@ Arguments: the cluster's URL, and a directory for its files. It ends with an err
 
 import os
 import sys
-import time
 
 import openstack
 import requests
@@ -21,13 +20,7 @@ def equal(found, expected):
 
 
 def listed(prefix, expected):
-    """Listings follow objects with a delay."""
-    deadline = time.monotonic() + 30
-    while True:
-        found = [each.name for each in store.objects('sdk', prefix=prefix)]
-        if found == expected or time.monotonic() > deadline:
-            return equal(found, expected)
-        time.sleep(0.1)
+    equal([each.name for each in store.objects('sdk', prefix=prefix)], expected)
 
 
 # Containers

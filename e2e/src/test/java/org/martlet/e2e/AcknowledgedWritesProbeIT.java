@@ -132,8 +132,6 @@ class AcknowledgedWritesProbeIT {
             .isTrue();
       }
     }
-    assertThat(attempted.keySet())
-        .as("nothing is listed that nobody wrote")
-        .containsAll(Listings.awaitOnReplicas(client, "probe", acknowledged.keySet()));
+    assertThat(client.list("probe")).containsAll(acknowledged.keySet()).as("nothing is listed that nobody wrote").isSubsetOf(attempted.keySet());
   }
 }

@@ -51,7 +51,6 @@ class JcloudsIT {
       assertThat(read.getMetadata().getUserMetadata()).containsEntry("kind", "cumulus");
       assertThat(read.getMetadata().getContentMetadata().getContentType())
           .isEqualTo("application/x-test");
-      Listings.await(tenant.client(), "clouds", names -> names.size() == 3);
       assertThat(store.list("clouds", ListContainerOptions.Builder.recursive()))
           .extracting(StorageMetadata::getName)
           .containsExactly("a/one", "a/two words", "b/ümlaut");

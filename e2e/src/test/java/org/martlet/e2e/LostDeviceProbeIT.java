@@ -31,7 +31,7 @@ class LostDeviceProbeIT {
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(before.put("/kept/o" + i, content(i)).statusCode()).isEqualTo(201);
       }
-      Listings.await(before, "kept", names -> names.equals(names("o")));
+      assertThat(before.list("kept")).containsExactlyInAnyOrderElementsOf(names("o"));
       assertThat(cluster.stop()).isZero();
       deleteTree(data.resolve("devices").resolve("d2"));
       cluster.start();
@@ -40,7 +40,7 @@ class LostDeviceProbeIT {
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(after.get("/kept/o" + i).body()).as("o%d", i).isEqualTo(content(i));
       }
-      Listings.await(after, "kept", names -> names.equals(names("o")));
+      assertThat(after.list("kept")).containsExactlyInAnyOrderElementsOf(names("o"));
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(after.put("/kept/n" + i, content(-i)).statusCode()).isEqualTo(201);
         assertThat(after.get("/kept/n" + i).body()).as("n%d", i).isEqualTo(content(-i));

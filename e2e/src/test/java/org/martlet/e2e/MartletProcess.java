@@ -27,25 +27,18 @@ public final class MartletProcess implements AutoCloseable {
           + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
-  /// For servers whose clients go on with what they have just stored: a change is acknowledged when
-  /// every replica and every listing has it, also where a busy machine takes seconds for that. With
-  /// the defaults a listing may lack it for a moment then, and a server that is busy for seconds
-  /// refuses requests.
+  /// Timeouts after which a server takes a busy machine for a fault. None of them may change whom a
+  /// response waits for: tests must meet the late replicas and listings that users meet.
   public static final Map<String, String> UNHURRIED =
       Map.ofEntries(
           Map.entry("MARTLET_PROXY_SERVER__BACKEND__CONN_TIMEOUT", "10 s"),
           Map.entry("MARTLET_PROXY_SERVER__BACKEND__NODE_TIMEOUT", "60 s"),
-          // A write waits at least a sixteenth of this for the last replica.
-          Map.entry("MARTLET_PROXY_SERVER__BACKEND__POST_QUORUM_TIMEOUT", "160 s"),
           Map.entry("MARTLET_PROXY_SERVER__OBJECTS__STALL_TIMEOUT", "20 s"),
           Map.entry("MARTLET_OBJECT_SERVER__REQUESTS__QUEUE_WAIT", "10 s"),
-          Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__ANSWER_WAIT", "10 s"),
-          Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__ANSWER_WAIT_MIN", "10 s"),
           Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__CONNECT_TIMEOUT", "10 s"),
           Map.entry("MARTLET_OBJECT_SERVER__OUTBOX__RESPONSE_TIMEOUT", "10 s"),
           Map.entry("MARTLET_CONTAINER_SERVER__REQUESTS__QUEUE_WAIT", "10 s"),
           Map.entry("MARTLET_CONTAINER_SERVER__STORE__BUSY_AFTER", "10 s"),
-          Map.entry("MARTLET_CONTAINER_SERVER__REPORTS__ANSWER_WAIT", "10 s"),
           Map.entry("MARTLET_CONTAINER_SERVER__REPORTS__TIMEOUT", "10 s"));
 
   /// For servers whose devices are on a disk of this machine. They would refuse objects when other

@@ -62,7 +62,7 @@ class SecretChangeProbeIT {
       assertThat(client.get("/c/o0").statusCode()).isEqualTo(401);
       SwiftClient later = cluster.client();
       assertThat(later.put("/c/last", bytes("last")).statusCode()).isEqualTo(201);
-      Listings.await(later, "c", names -> names.contains("last") && names.contains("o0"));
+      assertThat(later.list("c")).contains("last", "o0");
       assertThat(buckets(cluster.url(), accessKey)).contains("c");
     }
   }

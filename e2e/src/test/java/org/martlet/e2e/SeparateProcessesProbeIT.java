@@ -64,7 +64,7 @@ class SeparateProcessesProbeIT {
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(client.get("/c/during" + i).body()).as("during%d", i).isEqualTo(small(-i));
       }
-      Listings.await(client, "c", names -> names.containsAll(all()));
+      assertThat(client.list("c")).containsAll(all());
       assertThat(cluster.process("proxy").stop()).isZero();
       assertThat(cluster.process("node2").stop()).isZero();
     }

@@ -29,7 +29,7 @@ class ShippedDefaultsIT {
       assertThat(
               s3.getObjectAsBytes(request -> request.bucket("photos").key("small")).asByteArray())
           .containsExactly(7);
-      Listings.await(swift, "photos", names -> names.equals(Set.of("large", "small")));
+      assertThat(swift.list("photos")).containsExactly("large", "small");
     }
   }
 }

@@ -33,7 +33,7 @@ class StaleNamesProbeIT {
       cluster.writeHosts("proxy", NodeCluster.trueNames(3));
       client.createContainer("c");
       assertThat(client.put("/c/o", body).statusCode()).isEqualTo(201);
-      Listings.await(client, "c", names -> names.contains("o"));
+      assertThat(client.list("c")).containsExactly("o");
     }
   }
 }

@@ -264,7 +264,6 @@ final class ClusterFiles {
         allow_account_management = true
         [backend]
         node_timeout = "%4$d s"
-        post_quorum_timeout = "%5$d ms"
         error_suppression_interval = "5 s"
         [encryption]
         key = "file/default"
@@ -287,14 +286,7 @@ final class ClusterFiles {
             network.address(member),
             ports.proxy(),
             ports.metrics(),
-            shape.patience(),
-            graceMillis());
-  }
-
-  /// An acknowledgement waits at least a sixteenth of this for the last replica. Tests read from
-  /// any of them afterwards where servers are patient.
-  private int graceMillis() {
-    return shape.patience() < ClusterShape.PATIENT ? 500 : 160_000;
+            shape.patience());
   }
 
   private String objects(int n) {

@@ -155,7 +155,7 @@ class ListingRepairProbeIT {
     Place late = cluster.primaries("/gone").getLast();
     killListings(late);
     cluster.does(204, "DELETE", "/gone/o");
-    awaitDeletable("/gone");
+    cluster.does(204, "DELETE", "/gone");
     cluster.startAll();
     for (Place each : cluster.primaries("/gone")) {
       awaitGone(each);
@@ -213,21 +213,6 @@ class ListingRepairProbeIT {
     assertThat(ObjectReads.header(answer, "X-Object-Version-Id")).isNotIn("", "null");
   }
 
-  /// A container server may hear of the last object's deletion late.
-  private void awaitDeletable(String container) {
-    boolean deleted =
-        Waiting.until(
-            ProbeCluster.PATIENCE,
-            () -> {
-              try {
-                return cluster.send("DELETE", container, new byte[0]).statusCode() == 204;
-              } catch (IOException e) {
-                return false;
-              }
-            });
-    assertThat(deleted).isTrue();
-  }
-
   @Test
   void accountsListWhatWasMadeAndForgetWhatWasDeletedWithoutThem() throws IOException {
     cluster.does(201, "PUT", "/orphan-old");
@@ -238,7 +223,7 @@ class ListingRepairProbeIT {
     killListings(late);
     cluster.does(201, "PUT", "/orphan-new");
     cluster.does(201, "PUT", "/orphan-new/o", BODY);
-    awaitDeletable("/orphan-old");
+    cluster.does(204, "DELETE", "/orphan-old");
     cluster.startAll();
     for (Place each : cluster.primaries("")) {
       awaitListed(each, "orphan-new", true);

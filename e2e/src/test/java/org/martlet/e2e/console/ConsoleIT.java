@@ -259,7 +259,7 @@ class ConsoleIT extends ConsoleCase {
           return true;
         })()""");
     browser.awaitText("1 file arrived");
-    Listings.await(() -> versions(client, "once", "small"), 1L);
+    assertThat(versions(client, "once", "small")).isEqualTo(1L);
 
     // The answer to the last request for a large file is lost. This one has parts of a byte each.
     browser.await(
@@ -282,7 +282,7 @@ class ConsoleIT extends ConsoleCase {
             .formatted(url));
     browser.awaitText("2 files arrived");
     assertThat(client.get("/once/large").body()).hasSize(5);
-    Listings.await(() -> versions(client, "once", "large"), 1L);
+    assertThat(versions(client, "once", "large")).isEqualTo(1L);
     // To ask whether there is a container for the segments is an error to a browser's log.
     assertThat(browser.complaints()).allMatch(line -> line.contains("404"));
   }

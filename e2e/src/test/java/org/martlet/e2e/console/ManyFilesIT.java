@@ -58,10 +58,10 @@ class ManyFilesIT extends ConsoleCase {
       // The browser tells of each request that failed, which is what this is about.
       assertThat(browser.complaints()).allMatch(line -> line.contains("Failed to load resource"));
       SwiftClient after = cluster.client();
-      Listings.await(after, "many", names::equals);
+      assertThat(after.list("many")).containsExactlyInAnyOrderElementsOf(names);
       for (int i = 0; i < FOLDERS; i++) {
         String prefix = "drop/" + i + "/";
-        Listings.await(() -> versions(after, "many", prefix), (long) FILES / FOLDERS);
+        assertThat(versions(after, "many", prefix)).isEqualTo((long) FILES / FOLDERS);
       }
       browser.go(console()); // Signing out may need a new connection.
     }

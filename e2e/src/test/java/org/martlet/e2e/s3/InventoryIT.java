@@ -124,8 +124,7 @@ class InventoryIT {
         .toList();
   }
 
-  /// Sets up inventories like this one until a report has these lines. The replica of the listing
-  /// that a report reads may be late.
+  /// Sets up an inventory like this one. Its first report must have these lines.
   ///
   /// @param shown what to compare of a line
   private void awaitLines(
@@ -134,16 +133,10 @@ class InventoryIT {
       String schema,
       UnaryOperator<String> shown,
       String... wanted) {
-    AtomicInteger number = new AtomicInteger();
-    Listings.await(
-        () -> {
-          String id = inventory.id() + number.incrementAndGet();
-          put(s3, bucket, inventory.toBuilder().id(id).build());
-          List<String> lines = lines("lists/" + bucket + "/" + id + "/", schema);
-          s3.deleteBucketInventoryConfiguration(request -> request.bucket(bucket).id(id));
-          return lines.stream().map(shown).toList();
-        },
-        List.of(wanted));
+    String id = inventory.id() + "-copy";
+put(s3, bucket, inventory.toBuilder().id(id).build());
+assertThat(lines("lists/" + bucket + "/" + id + "/", schema)).map(shown).containsExactly(wanted);
+s3.deleteBucketInventoryConfiguration(request -> request.bucket(bucket).id(id));
   }
 
   /// The lines of the only report below a prefix, once it is complete.

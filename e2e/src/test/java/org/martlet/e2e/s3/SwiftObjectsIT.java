@@ -77,7 +77,7 @@ class SwiftObjectsIT {
     put(PLAIN + "/segment/2", "two");
     put(PLAIN + "/whole", "onetwo");
     make(Kind.STATIC, PLAIN, "large");
-    Waiting.await("the segments' rows", () -> swift.list(PLAIN).size() == 4);
+    assertThat(swift.list(PLAIN)).hasSize(4);
   }
 
   @AfterAll
@@ -154,7 +154,7 @@ class SwiftObjectsIT {
     String key = "listed-" + kind + ".";
     for (String bucket : List.of(PLAIN, VERSIONED)) {
       make(kind, bucket, key);
-      Waiting.await("its row", () -> swift.list(bucket).contains(key));
+      assertThat(swift.list(bucket)).contains(key);
       assertThat(s3.listObjectsV2(in -> in.bucket(bucket).prefix(key)).contents())
           .allSatisfy(row -> assertThat(row.eTag()).isEqualTo(kind.listed));
       assertThat(s3.listObjectVersions(in -> in.bucket(bucket).prefix(key)).versions())

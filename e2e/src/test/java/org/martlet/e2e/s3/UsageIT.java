@@ -74,8 +74,8 @@ class UsageIT {
     return response.headers().firstValueAsLong("X-" + kind + "-Bytes-Used").orElseThrow();
   }
 
-  private void bucketUses(long bytes) {
-    Waiting.await(bytes + " bytes", () -> used(swift.get("/" + BUCKET), "Container") == bytes);
+  private void bucketUses(long bytes) throws IOException {
+ assertThat(used(swift.get("/" + BUCKET), "Container")).isEqualTo(bytes);
   }
 
   private static void overQuota(ThrowingCallable request) {

@@ -248,13 +248,11 @@ class VersionsIT {
     ListObjectVersionsIterable pages =
         s3.listObjectVersionsPaginator(
             request -> request.bucket("pages").prefix("dir/").maxKeys(2));
-    Listings.await(
-        () ->
+    assertThat(
             pages.versions().stream()
                 .filter(version -> version.key().equals("dir/a b"))
                 .map(version -> version.versionId())
-                .toList(),
-        written);
+                .toList()).isEqualTo(written);
     ListObjectVersionsResponse rolled =
         s3.listObjectVersions(request -> request.bucket("pages").delimiter("/"));
     assertThat(rolled.versions()).isEmpty();
@@ -317,8 +315,8 @@ class VersionsIT {
             names.add(key);
           }
         });
-    Listings.await(() -> listedByS3(bucket), all.stream().sorted().toList());
-    Listings.await(() -> listedBySwift(bucket), all);
+    assertThat(listedByS3(bucket)).isEqualTo(all.stream().sorted().toList());
+    assertThat(listedBySwift(bucket)).isEqualTo(all);
     assertThat(s3.listObjectsV2(request -> request.bucket(bucket)).contents())
         .extracting(S3Object::key)
         .isEqualTo(names);

@@ -1,5 +1,6 @@
 package org.martlet.launcher.role;
 
+import org.martlet.common.runtime.Waiting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,7 +108,7 @@ abstract class NodeCase {
           "proxy-server.toml",
           """
           listen = { bind_ip = "%1$s", bind_port = 0, drain_grace = "0 s" }
-          backend = { node_timeout = "60 s", post_quorum_timeout = "160 s" }
+          backend.node_timeout = "60 s"
           client_api.allow_account_management = true
           [encryption]
           key = "file/default"
@@ -328,6 +329,7 @@ abstract class NodeCase {
     send("PUT", "/" + account + "/c", "");
     Place object = devices.place(ObjectPath.object(account, "c", "o"), 0);
     send("PUT", object.path(), BODY, fields);
+    Waiting.await("the first primary, which a majority can leave out", () -> head(object).isLive());
     assertThat(head(object).attributes().get(Attributes.CRYPTO)).isNotNull();
     return object;
   }

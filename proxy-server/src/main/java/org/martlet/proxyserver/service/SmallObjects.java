@@ -37,7 +37,7 @@ public interface SmallObjects extends ChangeMarks {
   /// @return false if there was no such object
   boolean delete(String name) throws InterruptedException;
 
-  /// Names in the order of their bytes. Recent writes and deletions may not be visible yet.
+  /// Names in the order of their bytes.
   ///
   /// @param after only names after it; empty for all
   List<String> list(String prefix, String after, int limit) throws InterruptedException;
