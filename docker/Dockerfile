@@ -20,8 +20,9 @@ COPY console/pom.xml console/
 COPY replicator/pom.xml replicator/
 COPY background/pom.xml background/
 COPY ring-builder/pom.xml ring-builder/
-ARG MAVEN_FLAGS="-B -q -pl launcher -am -DskipTests -Dspotless.check.skip=true -Denforcer.skip=true"
-RUN mvn $MAVEN_FLAGS package
+ARG MAVEN_FLAGS="-B -q -pl launcher -am -Dproduct"
+# Without sources, this only loads the libraries. Maven could later take its empty jars for up to date.
+RUN mvn $MAVEN_FLAGS package && rm -rf ./*/target
 COPY common/src common/src
 COPY container-server/src container-server/src
 COPY cluster-client/src cluster-client/src
