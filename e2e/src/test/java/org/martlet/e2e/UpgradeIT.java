@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.upgrade.OldRelease;
 import org.martlet.keymanager.KeyFile;
 
 /// From a release without encryption and erasure coding to this one, and what its servers do if
@@ -55,13 +55,11 @@ class UpgradeIT {
       """;
 
   @TempDir private Path root;
-  private Path old;
+  private final Path old = OldRelease.of("9d5ba981");
   private NodeCluster cluster;
 
   @Test
-  @EnabledIfSystemProperty(named = "old.release", matches = ".+")
   void noServerOfTheEarlierReleaseHandsOutCiphertext() throws IOException {
-    old = Path.of(System.getProperty("old.release"));
     try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
       cluster = started;
       KeyFile.create(root.resolve("proxy/keys"));
@@ -77,9 +75,7 @@ class UpgradeIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "old.release", matches = ".+")
   void afterARollingUpgradeOldObjectsAreCodedInPlaceWhileClientsWork() throws Exception {
-    old = Path.of(System.getProperty("old.release"));
     try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
       cluster = started;
       storeOldObjects();
