@@ -88,7 +88,7 @@ public final class MartletProcess implements AutoCloseable {
   }
 
   /// The same for a command that runs another copy of the script.
-  static MartletProcess start(Map<String, String> variables, List<String> command) {
+  public static MartletProcess start(Map<String, String> variables, List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     prepare(builder);
     builder.environment().putIfAbsent("MARTLET_HEAP", "320m");
@@ -166,7 +166,7 @@ public final class MartletProcess implements AutoCloseable {
     }
   }
 
-  synchronized String output() {
+  public synchronized String output() {
     return String.join("\n", lines);
   }
 
@@ -198,7 +198,7 @@ public final class MartletProcess implements AutoCloseable {
   }
 
   /// Asks it to drain and stop.
-  int stop() {
+  public int stop() {
     process.destroy();
     return exitCode();
   }

@@ -62,7 +62,7 @@ public final class SwiftClient {
   }
 
   /// The same account as another user sees it.
-  SwiftClient at(String otherStorageUrl) {
+  public SwiftClient at(String otherStorageUrl) {
     return new SwiftClient(http, otherStorageUrl, token);
   }
 

@@ -1,0 +1,164 @@
+package org.martlet.e2e.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.MartletProcess;
+
+/// Three machines of an earlier release get this build one after the other, as
+/// `docs/run/upgrade.md` says, while two tenants work.
+@Tag("gate")
+class RollingUpgradeIT {
+  /// `.ci/run` builds it beforehand.
+  private static final String OLD_COMMIT = "67902676";
+
+  private static final Path NEW = MartletProcess.home();
+
+  private final List<Machine> machines = new ArrayList<>();
+  private final Logins logins = new Logins();
+  @TempDir private Path root;
+  private Path old;
+  private List<String> before;
+  private Upload completed;
+  private Upload open;
+
+  @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES) // with the first build of the old release
+  void clientsNoticeNothingOfARollingUpgrade() throws Exception {
+    old = OldRelease.of(OLD_COMMIT);
+    try {
+      makeCluster();
+      store(machines.getFirst());
+      upgradeUnderLoad();
+    } catch (Exception | AssertionError e) {
+      machines.forEach(machine -> System.err.println(machine.warnings()));
+      throw e;
+    }
+  }
+
+  @AfterEach
+  void endServers() {
+    machines.forEach(Machine::close);
+  }
+
+  private void makeCluster() throws IOException {
+    for (int n = 1; n <= 3; n++) {
+      machines.add(new Machine(root.resolve("m" + n), "127.0.50." + n, 2, old));
+    }
+    Machine first = machines.getFirst();
+    first.init();
+    for (Machine other : without(first)) {
+      other.join(first);
+    }
+    first.must("cluster", "apply", "--yes", "--erasure=4+2", "--default");
+    first.awaitHealth();
+    checkReleases(0);
+  }
+
+  private void store(Machine machine) throws IOException {
+    StoredData.store(machine, logins);
+    try (User ann = logins.at(machine, User.ANN);
+        User eve = logins.at(machine, User.EVE)) {
+      eve.swift().createContainer("plain-load");
+      for (String bucket : List.of("encrypted-load", "films")) {
+        ann.s3().createBucket(create -> create.bucket(bucket));
+        StoredData.encryptByDefault(ann.s3(), bucket);
+      }
+      completed = new Upload(ann.s3(), "films", "completed");
+      completed.add(ann.s3(), new Content(1, Upload.SMALLEST_PART));
+      completed.add(ann.s3(), new Content(2, 1000));
+      completed.complete(ann.s3());
+      open = new Upload(ann.s3(), "films", "open");
+      open.add(ann.s3(), new Content(3, Upload.SMALLEST_PART));
+    }
+    awaitFragments(machine);
+    before = StoredData.check(machine, logins);
+  }
+
+  /// A write is acknowledged before its last fragment is stored.
+  private static void awaitFragments(Machine machine) {
+    Waiting.await(
+        "all fragments",
+        () ->
+            machine
+                .run("where", "/AUTH_photos/album/encrypted-coded")
+                .output()
+                .contains("6 of 6 fragments of its body are sound"));
+  }
+
+  private void upgradeUnderLoad() throws Exception {
+    try (Load photos = Load.start(logins, User.ANN, "encrypted-load", machines);
+        Load books = Load.start(logins, User.EVE, "plain-load", machines)) {
+      List<Load> loads = List.of(photos, books);
+      awaitProgress(loads);
+      for (int n = 0; n < machines.size(); n++) {
+        upgrade(machines.get(n), loads);
+        checkReleases(n + 1);
+        // The proxy that is new now, and an old one while there is one.
+        checkData(machines.get(n));
+        checkData(machines.get((n + 1) % machines.size()));
+      }
+      Machine last = machines.getLast();
+      last.must("finalize");
+      try (User ann = new Logins().at(last, User.ANN)) {
+        open.add(ann.s3(), new Content(4, Content.CODED));
+        open.complete(ann.s3());
+        open.check(ann.s3());
+      }
+      awaitProgress(loads);
+      checkData(last);
+      for (Load load : loads) {
+        load.check(last);
+      }
+    }
+  }
+
+  private void upgrade(Machine machine, List<Load> loads) throws Exception {
+    List<Machine> others = without(machine);
+    loads.forEach(load -> load.use(others));
+    machine.install(NEW);
+    machine.stop();
+    awaitProgress(loads);
+    // Two of each body's six fragments are away.
+    checkData(others.getFirst());
+    machine.serve();
+    machine.awaitHealth();
+    loads.forEach(load -> load.use(machines));
+    awaitProgress(loads);
+  }
+
+  private static void awaitProgress(List<Load> loads) throws Exception {
+    for (Load load : loads) {
+      load.awaitProgress();
+    }
+  }
+
+  private void checkReleases(int upgraded) throws IOException {
+    for (int n = 0; n < machines.size(); n++) {
+      Path dist = n < upgraded ? NEW.resolve("launcher/target/dist") : old;
+      assertThat(machines.get(n).runningJar())
+          .isEqualTo(dist.resolve("lib/martlet.jar").toRealPath());
+    }
+  }
+
+  private void checkData(Machine proxy) throws IOException {
+    assertThat(StoredData.check(proxy, logins)).as(proxy.url()).isEqualTo(before);
+    try (User ann = logins.at(proxy, User.ANN)) {
+      completed.check(ann.s3());
+    }
+  }
+
+  private List<Machine> without(Machine machine) {
+    return machines.stream().filter(other -> !other.equals(machine)).toList();
+  }
+}
