@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.runtime.VectorApi;
 import org.slf4j.Logger;
@@ -20,8 +21,9 @@ import org.slf4j.LoggerFactory;
 final class Md5Trial {
   private static final Logger LOG = LoggerFactory.getLogger(Md5Trial.class);
 
-  private static final int ATTEMPTS = 600;
+  private static final int EARLY_ATTEMPTS = 600;
   private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration LATE_PAUSE = Duration.ofSeconds(30);
 
   /// All lanes together may take this many times as long as the JDK for one body.
   private static final int SLOWEST = 3;
@@ -30,6 +32,11 @@ final class Md5Trial {
     GOOD,
     SLOW,
     WRONG
+  }
+
+  /// How to wait.
+  interface Sleeper {
+    void sleep(Duration duration) throws InterruptedException;
   }
 
   private final Md5Kernel kernel;
@@ -60,21 +67,30 @@ final class Md5Trial {
   }
 
   private boolean passes() {
-    Verdict verdict = attempt();
     try {
-      for (int i = 0; i < ATTEMPTS && verdict == Verdict.SLOW; i++) {
-        Thread.sleep(PAUSE);
-        verdict = attempt();
+      if (repeat(this::attempt, Thread::sleep) == Verdict.GOOD) {
+        LOG.info("concurrent uploads share {} vector lanes for MD5", kernel.lanes());
+        return true;
       }
+      LOG.warn("uploads use the JDK's MD5: vector lanes give wrong digests here");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    switch (verdict) {
-      case GOOD -> LOG.info("concurrent uploads share {} vector lanes for MD5", kernel.lanes());
-      case SLOW -> LOG.info("uploads use the JDK's MD5: vector lanes are not faster here");
-      case WRONG -> LOG.warn("uploads use the JDK's MD5: vector lanes give wrong digests here");
+    return false;
+  }
+
+  /// Returns the first verdict other than SLOW. A busy compiler looks like a slow processor, and a
+  /// trial begins just when the proxy is busy, so it never gives up.
+  static Verdict repeat(Supplier<Verdict> attempt, Sleeper sleeper) throws InterruptedException {
+    Verdict verdict = attempt.get();
+    for (long i = 0; verdict == Verdict.SLOW; i++) {
+      if (i == EARLY_ATTEMPTS) {
+        LOG.info("uploads use the JDK's MD5 until vector lanes prove faster here");
+      }
+      sleeper.sleep(i < EARLY_ATTEMPTS ? PAUSE : LATE_PAUSE);
+      verdict = attempt.get();
     }
-    return verdict == Verdict.GOOD;
+    return verdict;
   }
 
   /// Hashes random bytes in every lane and with the JDK.
