@@ -132,6 +132,9 @@ class AcknowledgedWritesProbeIT {
             .isTrue();
       }
     }
-    assertThat(client.list("probe")).containsAll(acknowledged.keySet()).as("nothing is listed that nobody wrote").isSubsetOf(attempted.keySet());
+    assertThat(client.list("probe"))
+        .containsAll(acknowledged.keySet())
+        .as("nothing is listed that nobody wrote")
+        .isSubsetOf(attempted.keySet());
   }
 }

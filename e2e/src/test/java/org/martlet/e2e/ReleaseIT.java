@@ -24,7 +24,12 @@ class ReleaseIT {
   void theWorkflowsPassTheirLinter() {
     assumeTrue(Files.isExecutable(ACTIONLINT), "actionlint is not installed");
     MartletProcess.Finished linted =
-        MartletProcess.run(List.of(ACTIONLINT.toString(), ".github/workflows/release.yml", ".github/workflows/all-tests.yml"), HOME);
+        MartletProcess.run(
+            List.of(
+                ACTIONLINT.toString(),
+                ".github/workflows/release.yml",
+                ".github/workflows/all-tests.yml"),
+            HOME);
     assertThat(linted.exitCode()).as(linted.output()).isZero();
   }
 

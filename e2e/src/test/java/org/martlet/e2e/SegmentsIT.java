@@ -1,6 +1,5 @@
 package org.martlet.e2e;
 
-import org.martlet.common.runtime.Waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,11 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -90,7 +89,8 @@ class SegmentsIT {
   }
 
   private static void awaitParts(SwiftClient client, String... expected) {
- Waiting.await("the segments " + List.of(expected), () -> client.list("parts").equals(List.of(expected)));
+    Waiting.await(
+        "the segments " + List.of(expected), () -> client.list("parts").equals(List.of(expected)));
   }
 
   private static void manifest(SwiftClient client, String path, String... parts)

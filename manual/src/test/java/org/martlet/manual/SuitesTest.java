@@ -40,12 +40,16 @@ class SuitesTest {
 
   private boolean runs(TestSource source) {
     return source.isFoundByMaven()
-        || sources.stream().anyMatch(heir -> !heir.equals(source) && heir.inherits(source) && runs(heir));
+        || sources.stream()
+            .anyMatch(heir -> !heir.equals(source) && heir.inherits(source) && runs(heir));
   }
 
   @Test
   void everyPathThatASuiteGuardsExists() throws IOException {
-    List<String> files = Checkout.files(".*").stream().map(file -> Checkout.HOME.relativize(file).toString()).toList();
+    List<String> files =
+        Checkout.files(".*").stream()
+            .map(file -> Checkout.HOME.relativize(file).toString())
+            .toList();
     for (String path : String.join(" ", find("(?m)^ *paths = (.*)", suites)).split(" ")) {
       Pattern pattern = Pattern.compile("^" + path.replace(".", "\\.").replace("*", ".*"));
       assertThat(files.stream().anyMatch(pattern.asPredicate())).as(path).isTrue();
@@ -61,7 +65,8 @@ class SuitesTest {
         .containsExactlyInAnyOrderElementsOf(Checkout.files("docs/(use|run)/.*\\.md"));
     String gate = read(".ci/run");
     assertThat(find("(?m)^\\w\\S* +(\\w.*)", features))
-        .allMatch(test -> test.contains("/") ? gate.contains(test) : isInTheGate(test), "in the gate");
+        .allMatch(
+            test -> test.contains("/") ? gate.contains(test) : isInTheGate(test), "in the gate");
   }
 
   private boolean isInTheGate(String test) {

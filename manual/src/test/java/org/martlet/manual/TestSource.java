@@ -14,7 +14,9 @@ record TestSource(String module, String name, String text) {
     List<TestSource> all = new ArrayList<>();
     for (Path file : Checkout.files("[^/]+/src/test/java/.*\\.java")) {
       String name = file.getFileName().toString().replace(".java", "");
-      all.add(new TestSource(Checkout.HOME.relativize(file).getName(0).toString(), name, Files.readString(file)));
+      all.add(
+          new TestSource(
+              Checkout.HOME.relativize(file).getName(0).toString(), name, Files.readString(file)));
     }
     return all;
   }
@@ -25,7 +27,9 @@ record TestSource(String module, String name, String text) {
   }
 
   boolean hasTests() {
-    return Pattern.compile("(?m)^ *@(\\w*Test|TestFactory|Property|Example)\\b").matcher(text).find();
+    return Pattern.compile("(?m)^ *@(\\w*Test|TestFactory|Property|Example)\\b")
+        .matcher(text)
+        .find();
   }
 
   boolean isFoundByMaven() {
@@ -33,7 +37,10 @@ record TestSource(String module, String name, String text) {
   }
 
   boolean inherits(TestSource parent) {
-    return text.contains(parent.name) && Pattern.compile("(extends|implements) [^{]*\\b" + parent.name + "\\b").matcher(text).find();
+    return text.contains(parent.name)
+        && Pattern.compile("(extends|implements) [^{]*\\b" + parent.name + "\\b")
+            .matcher(text)
+            .find();
   }
 
   /// @param method empty for the class
@@ -48,7 +55,10 @@ record TestSource(String module, String name, String text) {
   }
 
   private static Stream<String> tags(String text, String indentation) {
-    return Pattern.compile("(?m)^" + indentation + "@[\\w.]*Tags?\\(\"?([^\")]*)").matcher(text).results().map(tag -> tag.group(1));
+    return Pattern.compile("(?m)^" + indentation + "@[\\w.]*Tags?\\(\"?([^\")]*)")
+        .matcher(text)
+        .results()
+        .map(tag -> tag.group(1));
   }
 
   @Override

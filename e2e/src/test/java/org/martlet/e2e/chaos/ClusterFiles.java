@@ -282,11 +282,7 @@ final class ClusterFiles {
         key = "admin"
         groups = [".reseller_admin"]
         """
-        .formatted(
-            network.address(member),
-            ports.proxy(),
-            ports.metrics(),
-            shape.patience());
+        .formatted(network.address(member), ports.proxy(), ports.metrics(), shape.patience());
   }
 
   private String objects(int n) {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
 
 /// Listings and counts after a failure: every replica of a container and of the account comes to

@@ -22,8 +22,9 @@ class CheckIT {
   void aCheckoutWithoutChanges(@TempDir Path root) throws IOException {
     checkout = new Sandbox(root);
     checkout.copy("check");
-checkout.copy(".ci/suites.sh");
-checkout.write(".ci/suites", "[suite \"engine\"]\npaths = helm/ common/*/kv/\n[suite \"browser\"]\n");
+    checkout.copy(".ci/suites.sh");
+    checkout.write(
+        ".ci/suites", "[suite \"engine\"]\npaths = helm/ common/*/kv/\n[suite \"browser\"]\n");
     List<String> modules = List.of("manual", "common", "proxy-server", "launcher", "e2e");
     StringBuilder parent = new StringBuilder();
     modules.forEach(module -> parent.append("<module>").append(module).append("</module>\n"));

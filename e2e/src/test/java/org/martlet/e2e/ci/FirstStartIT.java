@@ -67,13 +67,18 @@ class FirstStartIT {
   @AfterEach
   void endTraining() throws IOException {
     checkout.write("trained", "");
-    Waiting.await("the end of the training", () -> Files.notExists(root.resolve("launcher/target/training.pid")));
+    Waiting.await(
+        "the end of the training",
+        () -> Files.notExists(root.resolve("launcher/target/training.pid")));
   }
 
   /// Through a pipe, which a process in the background must not keep open.
   private String run(String command) {
     Finished finished =
-        checkout.run("set -o pipefail; env -i BASH_COMPAT=32 PATH=\"$PWD/bin:$PWD/jdk/bin\" " + command + " 2>&1 | cat");
+        checkout.run(
+            "set -o pipefail; env -i BASH_COMPAT=32 PATH=\"$PWD/bin:$PWD/jdk/bin\" "
+                + command
+                + " 2>&1 | cat");
     assertThat(finished.exitCode()).as(finished.output()).isZero();
     assertThat(finished.output()).doesNotContain("not found");
     return finished.output();
@@ -104,14 +109,16 @@ class FirstStartIT {
   }
 
   private void replaceJar() {
-    assertThat(checkout.run("touch -t 209901010000 launcher/target/dist/lib/*").exitCode()).isZero();
+    assertThat(checkout.run("touch -t 209901010000 launcher/target/dist/lib/*").exitCode())
+        .isZero();
   }
 
   @Test
   void sizesAreReadFromFilesAndVariables() throws IOException {
     checkout.write("etc/object-server.toml", "[memory]\r\nincoming = \"1 GiB\"\r\n");
     assertThat(
-            run("MARTLET_HEAP=1g MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=512MiB"
+            run(
+                "MARTLET_HEAP=1g MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=512MiB"
                     + " MARTLET_JVM_OPTS=-XX:ActiveProcessorCount=16 ./martlet node etc"))
         .contains("-Xmx1024m ", "MaxDirectMemorySize=" + (1024 + 512 + 16 * 8) + "m ");
   }
@@ -124,8 +131,10 @@ class FirstStartIT {
         .allSatisfy(
             line ->
                 assertThat(line)
-                    .doesNotContainPattern("\\$\\{\\w+(\\[.])?[\\^,@]|\\[-\\d+]|&>>|\\|&|;&|\\[ -v |=\\(\\)")
-                    .doesNotContainPattern("mapfile|readarray|coproc|BASHPID|(declare|local|wait) -[Agnlu]")
+                    .doesNotContainPattern(
+                        "\\$\\{\\w+(\\[.])?[\\^,@]|\\[-\\d+]|&>>|\\|&|;&|\\[ -v |=\\(\\)")
+                    .doesNotContainPattern(
+                        "mapfile|readarray|coproc|BASHPID|(declare|local|wait) -[Agnlu]")
                     .doesNotContainPattern("readlink -|sed -\\w*[iuzr]|-printf|(stat|date) -"));
   }
 }

@@ -52,7 +52,7 @@ class ReportIT {
     checkout.write("log", "10:00:00 ok      it starts (3 s)\n");
     Finished report = report();
     assertThat(report.output())
-.contains("1200 s  common GoodTest", "skipped e2e DiskIT.rots")
+        .contains("1200 s  common GoodTest", "skipped e2e DiskIT.rots")
         .endsWith("2 passed, 0 failed, 1 skipped\n");
     assertThat(report.exitCode()).isZero();
   }

@@ -22,7 +22,8 @@ class RunIT {
     for (String script : List.of("run", "suites.sh", "new-seeds", "report")) {
       checkout.copy(".ci/" + script);
     }
-    for (String fake : List.of("install", "maven", "shellcheck", "with-docker", "../console/check")) {
+    for (String fake :
+        List.of("install", "maven", "shellcheck", "with-docker", "../console/check")) {
       checkout.write(".ci/" + fake, "#!/bin/sh\necho \"${0##*/} $*\"\n[ \"$0\" != \"$BROKEN\" ]\n");
     }
     checkout.write(".ci/allowed-skips", "");
@@ -70,7 +71,11 @@ class RunIT {
   @Test
   void allLeavesNothingOutAndPrintsItsSeed() {
     assertThat(passing("env -u MARTLET_TEST_SEED .ci/run --all"))
-        .contains("chromium rclone slapd", "maven verify\n", "browser|identity", "left out ----\n  nothing")
+        .contains(
+            "chromium rclone slapd",
+            "maven verify\n",
+            "browser|identity",
+            "left out ----\n  nothing")
         .containsPattern("(?s)the new seed is (\\d+);.*-Dsim.further=\\1 .*-Dchaos.seed=\\1 ");
     assertThat(passing("MARTLET_TEST_SEED=7 .ci/run new-seeds")).contains("-Dproperty.seed=7 ");
   }

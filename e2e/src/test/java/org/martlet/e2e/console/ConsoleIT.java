@@ -16,7 +16,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.martlet.e2e.Listings;
 import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;

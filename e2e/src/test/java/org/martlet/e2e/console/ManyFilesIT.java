@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Forwarder;
-import org.martlet.e2e.Listings;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 

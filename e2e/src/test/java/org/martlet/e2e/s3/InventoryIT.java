@@ -14,7 +14,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
@@ -134,9 +133,11 @@ class InventoryIT {
       UnaryOperator<String> shown,
       String... wanted) {
     String id = inventory.id() + "-copy";
-put(s3, bucket, inventory.toBuilder().id(id).build());
-assertThat(lines("lists/" + bucket + "/" + id + "/", schema)).map(shown).containsExactly(wanted);
-s3.deleteBucketInventoryConfiguration(request -> request.bucket(bucket).id(id));
+    put(s3, bucket, inventory.toBuilder().id(id).build());
+    assertThat(lines("lists/" + bucket + "/" + id + "/", schema))
+        .map(shown)
+        .containsExactly(wanted);
+    s3.deleteBucketInventoryConfiguration(request -> request.bucket(bucket).id(id));
   }
 
   /// The lines of the only report below a prefix, once it is complete.

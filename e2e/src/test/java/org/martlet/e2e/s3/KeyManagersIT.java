@@ -41,15 +41,16 @@ class KeyManagersIT {
     try (TestManager vault = new FakeVault(InstantSource.system());
         TestManager barbican = TestBarbican.fake(InstantSource.system());
         TestManager kmip = new FakeKmip(work)) {
-      Map<String, TestManager> managers = Map.of("vault", vault, "barbican", barbican, "kmip", kmip);
+      Map<String, TestManager> managers =
+          Map.of("vault", vault, "barbican", barbican, "kmip", kmip);
       Map<String, String> keys = new TreeMap<>();
       StringBuilder tables = new StringBuilder(USER);
-StringBuilder ids = new StringBuilder("[encryption.accounts.AUTH_test.kms_keys]\n");
+      StringBuilder ids = new StringBuilder("[encryption.accounts.AUTH_test.kms_keys]\n");
       for (String name : managers.keySet()) {
         tables.append("[encryption.managers.%s]\n%s\n".formatted(name, managers.get(name).table()));
         for (String id : new String[] {name + "-kept", name + "-lost"}) {
           keys.put(id, managers.get(name).newKey());
-ids.append("%s = '%s/%s'\n".formatted(id, name, keys.get(id)));
+          ids.append("%s = '%s/%s'\n".formatted(id, name, keys.get(id)));
         }
       }
       Path etc = Files.createDirectories(work.resolve("data/etc"));
@@ -66,7 +67,9 @@ ids.append("%s = '%s/%s'\n".formatted(id, name, keys.get(id)));
         cluster.start();
         SwiftClient swift = cluster.client();
         for (String name : managers.keySet()) {
-          assertThat(swift.get("/files/" + name + "-kept").body()).asString(UTF_8).isEqualTo(name + "-kept");
+          assertThat(swift.get("/files/" + name + "-kept").body())
+              .asString(UTF_8)
+              .isEqualTo(name + "-kept");
           assertThat(swift.get("/files/" + name + "-lost").statusCode()).as(name).isEqualTo(409);
         }
       }

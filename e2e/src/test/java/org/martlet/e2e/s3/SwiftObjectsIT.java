@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.model.Md5;
-import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;

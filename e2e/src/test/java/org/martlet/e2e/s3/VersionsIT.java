@@ -21,7 +21,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.e2e.Listings;
 import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.Tenant;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -252,7 +251,8 @@ class VersionsIT {
             pages.versions().stream()
                 .filter(version -> version.key().equals("dir/a b"))
                 .map(version -> version.versionId())
-                .toList()).isEqualTo(written);
+                .toList())
+        .isEqualTo(written);
     ListObjectVersionsResponse rolled =
         s3.listObjectVersions(request -> request.bucket("pages").delimiter("/"));
     assertThat(rolled.versions()).isEmpty();

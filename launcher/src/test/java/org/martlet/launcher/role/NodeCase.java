@@ -1,6 +1,5 @@
 package org.martlet.launcher.role;
 
-import org.martlet.common.runtime.Waiting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +49,7 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.audit.AuditConfig;
 import org.martlet.launcher.cluster.Cluster;

@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.service.object;
 
-import org.martlet.common.runtime.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -20,6 +19,7 @@ import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.runtime.Seeds;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Failure;
 
