@@ -366,7 +366,7 @@ class EncryptedLargeObjectsIT {
     assertThat(bytesUsed()).isEqualTo("10");
     refused(403, "quota", () -> upload.with("1"));
     upload.complete();
-    Waiting.await("the object to count in place of its part", () -> bytesUsed().equals("10"));
+    assertThat(bytesUsed()).as("the object in place of its part").isEqualTo("10");
   }
 
   @Test

@@ -274,10 +274,6 @@ final class NodeCluster implements AutoCloseable {
     Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
     variables.putAll(MartletProcess.NO_RESERVE);
     variables.putAll(environment);
-    if (!release.equals(MartletProcess.home())) {
-      // Earlier releases do not know this key.
-      variables.remove("MARTLET_OBJECT_SERVER__OUTBOX__ANSWER_WAIT_MIN");
-    }
     if (named) {
       variables.put(
           "MARTLET_JVM_OPTS", MartletProcess.QUICK_START + " -Djdk.net.hosts.file=" + hosts);

@@ -50,13 +50,24 @@ final class Replay {
     StringBuilder report = new StringBuilder();
     for (int i = 0; i < answers.size(); i++) {
       Step step = scenario.steps().get(i);
-      List<Difference> differences = Comparison.differences(step, answers.get(i));
+      List<Difference> differences =
+          Comparison.differences(step, answers.get(i)).stream()
+              .filter(difference -> !mayLag(step.ask(), difference))
+              .toList();
       if (!differences.isEmpty()) {
         report.append("%s %d: %s\n".formatted(scenario.name(), i + 1, describe(step.ask())));
         differences.forEach(difference -> report.append("    ").append(difference).append('\n'));
       }
     }
     return report.toString();
+  }
+
+  /// A majority confirms only the rows of a page. The counts beside a part of a listing can be
+  /// those of a late replica, as docs/use/consistency.md says.
+  private static boolean mayLag(Ask ask, Difference difference) {
+    return ask.line().matches("GET .*[?&](limit|marker|end_marker|prefix|path|delimiter)=.*")
+        && difference.what().matches("(?i)X-(Container|Account)-.*(Count|Bytes-Used)")
+        && (difference.expected() + difference.actual()).matches("[0-9]+");
   }
 
   private static String describe(Ask ask) {

@@ -75,7 +75,7 @@ class UsageIT {
   }
 
   private void bucketUses(long bytes) throws IOException {
-    assertThat(used(swift.get("/" + BUCKET), "Container")).isEqualTo(bytes);
+    assertThat(used(swift.head("/" + BUCKET), "Container")).isEqualTo(bytes);
   }
 
   private static void overQuota(ThrowingCallable request) {
