@@ -83,6 +83,11 @@ class OldReleaseIT {
   }
 
   @Test
+  void aRepositoryThatGitCannotReadFailsTheTest() {
+    assertThat(run("echo [ >.git/config && e2e/old-release " + commit).exitCode()).isOne();
+  }
+
+  @Test
   void refusesANameThatCanMove() {
     assertThat(run("e2e/old-release HEAD").exitCode()).isEqualTo(2);
   }
