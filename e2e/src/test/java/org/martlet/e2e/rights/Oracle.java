@@ -59,7 +59,9 @@ record Oracle(Bucket bucket, List<Statement> policy, State state) {
     return sender.owns()
         || (sender == Sender.PARTNER && !OF_OWNERS.contains(need.action()))
         || isGranted(sender, need)
-        || (namesTheOnlyVersion(need) && isGranted(sender, need.withoutVersionInAction()))
+        || (namesTheOnlyVersion(need)
+            && !says(false, sender, need.withoutVersionInAction())
+            && isGranted(sender, need.withoutVersionInAction()))
         || isWaived(sender, need);
   }
 
