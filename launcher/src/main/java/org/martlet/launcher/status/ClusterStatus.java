@@ -63,6 +63,7 @@ record ClusterStatus(
   /// @param command does so, on any machine with the rings; null if no single command can
   /// @param localCommand completes the advice, on the machine that has the problem; or null
   record Warning(
+      Problem kind,
       Level level,
       String about,
       String problem,

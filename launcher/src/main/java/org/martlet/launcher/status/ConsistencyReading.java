@@ -61,12 +61,14 @@ record ConsistencyReading(
     if (!reads.olderServers().isEmpty()) {
       notes.add(
           note(
+              Problem.OLDER_RELEASE,
               "an older release runs on " + Findings.some(reads.olderServers()),
               "finish the upgrade: strong consistency begins when the last server is new"));
     }
     if (reads.withoutMajority() != null || (notes.isEmpty() && !reads.current())) {
       notes.add(
           note(
+              Problem.NO_MAJORITY,
               reads.withoutMajority() == null
                   ? "some names have no majority of their replicas online"
                   : "requests went on without a majority, the last at " + reads.withoutMajority(),
@@ -76,8 +78,8 @@ record ConsistencyReading(
     return notes;
   }
 
-  private static Warning note(String cause, String advice) {
+  private static Warning note(Problem kind, String cause, String advice) {
     return new Warning(
-        Level.NOTE, "consistency", "reads may be stale: " + cause, advice, null, null);
+        kind, Level.NOTE, "consistency", "reads may be stale: " + cause, advice, null, null);
   }
 }

@@ -60,7 +60,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     }
   }
 
-  private record Symptom(Disk disk, Level level, String problem, Remedy remedy) {}
+  private record Symptom(Problem kind, Disk disk, Level level, String problem, Remedy remedy) {}
 
   void find() {
     List<Symptom> shortages = new ArrayList<>();
@@ -86,7 +86,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
   }
 
   private void add(String about, Symptom symptom) {
-    found.add(symptom.level(), about, symptom.problem(), symptom.remedy());
+    found.add(symptom.kind(), symptom.level(), about, symptom.problem(), symptom.remedy());
   }
 
   /// Listings belong to the disk of that name in their own process, or else on their machine.
@@ -140,6 +140,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
         .map(
             reason ->
                 critical(
+                    Problem.DISK_IN_DOUBT,
                     disk,
                     "it is online, but its disk reports: " + reason,
                     replace(disk)
@@ -157,21 +158,31 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
             .after("if the disk is only not mounted, mount it. If it is a new one, ");
     if (directory(disk).isEmpty()) {
       return critical(
-          disk, "it is offline: " + directory(disk).path() + " holds no data of Martlet", mount);
+          Problem.DISK_EMPTY,
+          disk,
+          "it is offline: " + directory(disk).path() + " holds no data of Martlet",
+          mount);
     }
     return switch (state) {
       // The server's reason has remedies of its own, and only an older one does not name the place.
       case "not_mounted" ->
           critical(
+              Problem.DISK_NOT_MOUNTED,
               disk,
               "it is offline, because it is not mounted"
                   + (directory(disk).equals(Clues.Directory.UNKNOWN)
                       ? why
                       : " on " + directory(disk).path()),
               mount);
-      case "missing" -> critical(disk, "the rings name it, but its server does not have it", mount);
+      case "missing" ->
+          critical(
+              Problem.DISK_MISSING,
+              disk,
+              "the rings name it, but its server does not have it",
+              mount);
       case "hung", "no_answer" ->
           critical(
+              Problem.DISK_HUNG,
               disk,
               "the disk does not answer" + why,
               replace(disk)
@@ -181,12 +192,14 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
                           + ". If the disk is broken, "));
       case "refused" ->
           critical(
+              Problem.DISK_REFUSED,
               disk,
               "it is offline, because its server refuses it" + why,
               replace(disk)
                   .after("correct that, and " + reopen + ". To give the disk up instead, "));
       default ->
           critical(
+              Problem.DISK_OFFLINE,
               disk,
               subject + (state.isEmpty() ? "in an unknown state" : state) + why,
               replace(disk)
@@ -201,8 +214,8 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     return new Remedies.Disk(Findings.host(disk.node()), disk.name(), directory(disk).path());
   }
 
-  private static Symptom critical(Disk disk, String problem, Remedy remedy) {
-    return new Symptom(disk, Level.CRITICAL, problem, remedy);
+  private static Symptom critical(Problem kind, Disk disk, String problem, Remedy remedy) {
+    return new Symptom(kind, disk, Level.CRITICAL, problem, remedy);
   }
 
   private Clues.Directory directory(Disk disk) {
@@ -225,12 +238,18 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     Remedy remedy = clues.remedies().moreSpace();
     if (disk.state().equals("full")) {
       return Optional.of(
-          critical(disk, "it is full and accepts nothing, not even deletes", remedy));
+          critical(
+              Problem.DISK_FULL, disk, "it is full and accepts nothing, not even deletes", remedy));
     }
     if (disk.state().equals("low_space")) {
       Level level = disk.brokenListings().isPresent() ? Level.CRITICAL : Level.WARNING;
       return Optional.of(
-          new Symptom(disk, level, "it is nearly full and accepts no more objects", remedy));
+          new Symptom(
+              Problem.DISK_NEARLY_FULL,
+              disk,
+              level,
+              "it is nearly full and accepts no more objects",
+              remedy));
     }
     boolean isTooFull = disk.fill() > health.fillWarningPercent() / 100;
     if (!disk.state().equals("online") || !(isTooFull || disk.fill() >= FILL_NOTE)) {
@@ -238,6 +257,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     }
     return Optional.of(
         new Symptom(
+            Problem.DISK_FILLS_UP,
             disk,
             isTooFull ? Level.WARNING : Level.NOTE,
             "it is " + Words.percent(disk.fill()) + " full",
@@ -254,6 +274,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     if (fileSystems.size() > FEW) {
       Symptom worst = sorted.getFirst();
       found.add(
+          worst.kind(),
           worst.level(),
           worst.disk().about(),
           "%s; %d more disks are short of space".formatted(worst.problem(), sorted.size() - 1),
@@ -276,6 +297,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     if (device != null && device.errors() > 0) {
       return Optional.of(
           new Symptom(
+              Problem.DISK_ERRORS,
               disk,
               Level.WARNING,
               "the disk has failed " + device.errors() + " operations since the server started",
@@ -284,6 +306,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     if (device != null && !device.auditAlarms().isEmpty()) {
       return Optional.of(
           new Symptom(
+              Problem.AUDIT_ALARM,
               disk,
               Level.WARNING,
               "its audit reports: " + Findings.some(device.auditAlarms()),
@@ -299,6 +322,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
       if (device.state().equals("online") && device.reason() != null) {
         return Optional.of(
             new Symptom(
+                Problem.LISTINGS_IMPAIRED,
                 disk,
                 Level.WARNING,
                 "its listings are served, but " + device.reason(),
@@ -307,12 +331,13 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
       }
     }
     if (disk.listings().stream().anyMatch(device -> device.state().equals("opening"))) {
-      return note(disk, "its listings are being opened", "wait");
+      return note(Problem.LISTINGS_OPENING, disk, "its listings are being opened", "wait");
     }
     long movedAside = disk.listings().stream().mapToLong(ListingDevice::movedAside).max().orElse(0);
     return movedAside == 0
         ? Optional.empty()
         : note(
+            Problem.LISTINGS_MOVED_ASIDE,
             disk,
             "%d corrupt listing databases were moved aside, to listings.corrupt-…"
                 .formatted(movedAside),
@@ -323,6 +348,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     Device device = disk.objects();
     if (device != null && device.quarantined() > 0) {
       return note(
+          Problem.OBJECTS_DAMAGED,
           disk,
           Words.count(device.quarantined())
               + " objects were found damaged since the server started",
@@ -330,6 +356,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     }
     if (device != null && device.quarantineBytes() > 0) {
       return note(
+          Problem.QUARANTINE,
           disk,
           "its quarantine/ holds " + Words.size(device.quarantineBytes()),
           "nothing to do: the server removes them after quarantine_age (object-server.toml)");
@@ -337,8 +364,8 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     return Optional.empty();
   }
 
-  private static Optional<Symptom> note(Disk disk, String problem, String advice) {
-    return Optional.of(new Symptom(disk, Level.NOTE, problem, Remedy.of(advice)));
+  private static Optional<Symptom> note(Problem kind, Disk disk, String problem, String advice) {
+    return Optional.of(new Symptom(kind, disk, Level.NOTE, problem, Remedy.of(advice)));
   }
 
   private void withoutVote() {
@@ -356,6 +383,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
             .toList();
     if (!names.isEmpty()) {
       found.add(
+          Problem.NO_VOTE,
           wouldAStopFailRequests() ? Level.WARNING : Level.NOTE,
           Findings.some(names),
           "being filled, with no vote yet: a disk counts towards majorities once it has all its data",

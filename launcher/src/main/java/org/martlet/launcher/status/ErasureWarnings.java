@@ -17,6 +17,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     long degraded = policy.bodiesBelow(policy.total());
     if (unreadable > 0) {
       add(
+          Problem.BODIES_UNREADABLE,
           Level.CRITICAL,
           policy,
           have(unreadable) + " too few fragments online, and cannot be read",
@@ -29,6 +30,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     boolean isMoving = !status.rings().stream().allMatch(ClusterStatus.RingState::settled);
     if (!isExplained && (degraded > 0 || (policy.repair().left() > 0 && !isMoving))) {
       add(
+          Problem.FRAGMENTS_MISSING,
           Level.WARNING,
           policy,
           (degraded > 0
@@ -50,6 +52,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     int parity = policy.total() - policy.needed();
     if (weak.crowdedMachine() != null) {
       add(
+          Problem.FRAGMENTS_CROWDED,
           Level.WARNING,
           policy,
           "%s has more than %d of the %d fragments of some bodies: they would be lost with it"
@@ -62,6 +65,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     }
     if (weak.recordsMachine() != null) {
       add(
+          Problem.RECORDS_CROWDED,
           Level.WARNING,
           policy,
           weak.recordsMachine()
@@ -70,6 +74,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     }
     if (!weak.weakPolicies().isEmpty()) {
       add(
+          Problem.TOO_FEW_REPLICAS,
           Level.NOTE,
           policy,
           "buckets of policy %s cannot use it: with fewer than %d replicas, their records would be lost before the bodies"
@@ -78,7 +83,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
     }
   }
 
-  private void add(Level level, Erasure policy, String problem, Remedy remedy) {
-    found.add(level, "policy " + policy.name(), problem, remedy);
+  private void add(Problem kind, Level level, Erasure policy, String problem, Remedy remedy) {
+    found.add(kind, level, "policy " + policy.name(), problem, remedy);
   }
 }

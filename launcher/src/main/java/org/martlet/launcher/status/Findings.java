@@ -35,10 +35,10 @@ final class Findings {
     this.status = status;
   }
 
-  void add(Level level, String about, String problem, Remedy remedy) {
+  void add(Problem kind, Level level, String about, String problem, Remedy remedy) {
     warnings.add(
         new Warning(
-            level, about, problem, remedy.advice(), remedy.command(), remedy.localCommand()));
+            kind, level, about, problem, remedy.advice(), remedy.command(), remedy.localCommand()));
   }
 
   /// The gravest first.

@@ -27,6 +27,7 @@ final class FormatWarnings {
     }
     if (older.size() == formats.size()) {
       found.add(
+          Problem.NOT_FINALIZED,
           ClusterStatus.Level.NOTE,
           "disk format",
           "the devices have a format below 3, so encrypted writes are refused"
@@ -37,6 +38,7 @@ final class FormatWarnings {
               "raise it when all servers are upgraded, and you will not go back", FINALIZE));
     } else {
       found.add(
+          Problem.OLDER_FORMAT,
           ClusterStatus.Level.WARNING,
           Findings.some(older),
           "an older disk format than the other devices: it refuses encrypted writes"

@@ -20,6 +20,7 @@ record KeyWarnings(Map<String, KeyWatch.Report> reports, Findings found) {
         .forEach(
             (problem, proxies) ->
                 found.add(
+                    Problem.KEY_UNAVAILABLE,
                     ClusterStatus.Level.CRITICAL,
                     ABOUT,
                     problem + " (seen by " + Findings.some(proxies) + ")",
@@ -27,20 +28,24 @@ record KeyWarnings(Map<String, KeyWatch.Report> reports, Findings found) {
                         "bring the key manager or the key back; this shows the accounts concerned",
                         "martlet encryption check")));
     differences(
+        Problem.ENCRYPTION_DIFFERS,
         KeyWatch.Report::settings,
         "settings in [encryption], so some may not encrypt what others do",
         "give all proxies the same key, objects, scope and accounts, and restart them");
     differences(
+        Problem.MASTER_KEYS_DIFFER,
         KeyWatch.Report::unusedKey,
         "master keys of the same name",
         "give all proxies the same key file before anything is encrypted");
   }
 
-  private void differences(Function<KeyWatch.Report, String> fact, String what, String advice) {
+  private void differences(
+      Problem kind, Function<KeyWatch.Report, String> fact, String what, String advice) {
     Collection<List<String>> groups = proxiesBy(report -> List.of(fact.apply(report))).values();
     if (groups.size() > 1) {
       String sides = groups.stream().map(Findings::some).collect(Collectors.joining(" against "));
       found.add(
+          kind,
           ClusterStatus.Level.WARNING,
           ABOUT,
           "proxies have different " + what + ": " + sides,

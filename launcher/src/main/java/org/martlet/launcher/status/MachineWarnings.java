@@ -59,6 +59,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     for (Machine machine : machines(node -> Boolean.FALSE.equals(node.ready()))) {
       if (!found.blames(machine.host())) {
         found.add(
+            Problem.NOT_READY,
             Level.WARNING,
             machine.address(),
             "it is not ready",
@@ -99,6 +100,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     cutOff(silent);
     if (areMost(silent, machines(node -> true))) {
       found.add(
+          Problem.MOST_MACHINES_DOWN,
           Level.CRITICAL,
           addresses(silent),
           "these %d machines do not answer: %s"
@@ -112,6 +114,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
               .flatMap(node -> node.services().stream())
               .collect(Collectors.joining(", "));
       found.add(
+          Problem.MACHINE_DOWN,
           Level.CRITICAL,
           machine.address(),
           "it does not answer (" + services + "): " + machine.faults(),
@@ -142,6 +145,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     cutOff(refused);
     for (Machine machine : refused) {
       found.add(
+          Problem.CERTIFICATE_REFUSED,
           Level.CRITICAL,
           machine.address(),
           "its certificate is not accepted: " + machine.faults(),
@@ -176,6 +180,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
       cutOff(machines);
     }
     found.add(
+        Problem.CLOCK_OFF,
         isRefused ? Level.CRITICAL : Level.WARNING,
         machines.isEmpty() ? Warnings.HERE : addresses(machines),
         "its clock is %s %s %s"
@@ -213,6 +218,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
               .flatMap(machine -> machine.processes().stream())
               .anyMatch(node -> !node.reachable());
       found.add(
+          Problem.OTHER_SECRET_HERE,
           isBlind ? Level.CRITICAL : Level.NOTE,
           Warnings.HERE,
           "the servers refuse its secret",
@@ -222,6 +228,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     List<Machine> odd = refusing.size() > accepting.size() ? accepting : refusing;
     cutOff(odd);
     found.add(
+        Problem.OTHER_SECRET,
         Level.CRITICAL,
         addresses(odd),
         "it has another secret than the other servers, so they refuse each other",
@@ -232,6 +239,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
   private void silences(String node, List<Clues.Silence> silences) {
     boolean ofDevices = silences.stream().anyMatch(one -> one.of() == Clues.Silence.Of.DEVICES);
     found.add(
+        Problem.NO_REPORT,
         ofDevices ? Level.CRITICAL : Level.WARNING,
         node,
         "it does not say %s: %s"
@@ -257,6 +265,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     // The note about servers without majorities has the same cause and remedy.
     if (versions.size() > 1 && status.consistency().olderServers().isEmpty()) {
       found.add(
+          Problem.MIXED_VERSIONS,
           Level.NOTE,
           "nodes",
           "they run different versions: " + String.join(", ", versions),

@@ -62,13 +62,18 @@ final class ReplicationWarnings {
     List<String> paused = nodes(pass -> pass.waiting().contains("paused"));
     if (!paused.isEmpty()) {
       found.add(
-          Level.WARNING, some(paused), "replication is paused", Remedy.anywhere(RESUME, RESUME));
+          Problem.REPLICATION_PAUSED,
+          Level.WARNING,
+          some(paused),
+          "replication is paused",
+          Remedy.anywhere(RESUME, RESUME));
     }
     heldRecords();
     localFaults();
     List<String> overdue = nodes(this::isOverdue);
     if (!overdue.isEmpty() && paused.isEmpty() && !found.isHindered()) {
       add(
+          Problem.PASS_OVERDUE,
           Level.WARNING,
           some(overdue),
           "no replication pass has reached all peers for more than a day",
@@ -76,8 +81,8 @@ final class ReplicationWarnings {
     }
   }
 
-  private void add(Level level, String about, String problem, String advice) {
-    found.add(level, about, problem, Remedy.of(advice));
+  private void add(Problem kind, Level level, String about, String problem, String advice) {
+    found.add(kind, level, about, problem, Remedy.of(advice));
   }
 
   /// Nodes that do not answer replication, by the host name or address that peers use for them.
@@ -112,6 +117,7 @@ final class ReplicationWarnings {
           found.hinder();
           boolean sameHost = host(target.node()).equals(target.host());
           add(
+              Problem.PEER_UNREACHABLE,
               Level.WARNING,
               target.node(),
               "it answers, but not to replication%s: %s (according to %s)"
@@ -154,6 +160,7 @@ final class ReplicationWarnings {
     troubles.forEach(
         (server, trouble) ->
             add(
+                Problem.PEER_MISSED,
                 trouble.level(),
                 server,
                 "the last pass of %s could not replicate with it: %s"
@@ -186,6 +193,7 @@ final class ReplicationWarnings {
         .forEach(
             (disk, passes) ->
                 add(
+                    Problem.RECORDS_HELD,
                     Level.WARNING,
                     disk,
                     Words.count(passes.stream().mapToLong(Pass::handoffsHeld).sum())
@@ -205,6 +213,7 @@ final class ReplicationWarnings {
         (disk, reason) -> {
           if (!found.isAiling(disk)) {
             add(
+                Problem.PASS_FAILS,
                 Level.WARNING,
                 disk,
                 "its passes end early, because of " + reason,

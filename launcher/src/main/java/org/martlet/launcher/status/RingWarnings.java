@@ -14,34 +14,40 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
 
   void find() {
     lagging(
+        Problem.RING_DIFFERS,
         Level.CRITICAL,
         Lag::differs,
         "it has another file than the other servers for the same version of the ",
         Remedy.anywhere("give the ring a new version, and send it to all servers", PUSH));
     lagging(
+        Problem.RING_OLD,
         Level.WARNING,
         lag -> !lag.differs() && lag.version() >= 0,
         "it has an old version of the ",
         Remedy.anywhere("wait until it fetches the new one by itself, or send it", PUSH));
     // Normal while an operator adds a storage policy to one server after the other.
     lagging(
+        Problem.RING_UNKNOWN,
         Level.NOTE,
         lag -> !lag.differs() && lag.version() < 0,
         "it does not have the ",
         Remedy.of(
             "give it the ring and a cluster.toml that has its policy, and restart it, before containers use the policy"));
     here(
+        Problem.RING_DIFFERS_HERE,
         Level.WARNING,
         RingState::differsHere,
         "it has another file than the servers for the same version of the ",
         Remedy.anywhere(
             "compare the two with martlet ring-builder, or fetch the servers' file", PULL));
     here(
+        Problem.RING_NEWER_HERE,
         Level.NOTE,
         ring -> ring.here() > ring.version(),
         "it has a newer version than the servers of the ",
         Remedy.anywhere("send it to the servers", PUSH));
     here(
+        Problem.RING_OLDER_HERE,
         Level.NOTE,
         ring -> ring.here() < ring.version(),
         "it has an older version than the servers of the ",
@@ -59,8 +65,9 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
   }
 
   /// A server that is cut off cannot get rings.
-  private void lagging(Level level, Predicate<Lag> kind, String problem, Remedy remedy) {
-    Predicate<Lag> which = kind.and(lag -> !found.isCutOff(lag.node()));
+  private void lagging(
+      Problem kind, Level level, Predicate<Lag> lags, String problem, Remedy remedy) {
+    Predicate<Lag> which = lags.and(lag -> !found.isCutOff(lag.node()));
     List<RingState> rings = rings(ring -> ring.lagging().stream().anyMatch(which));
     List<String> servers =
         rings.stream()
@@ -69,14 +76,15 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
             .map(Lag::node)
             .toList();
     if (!servers.isEmpty()) {
-      found.add(level, Findings.some(servers), problem + names(rings), remedy);
+      found.add(kind, level, Findings.some(servers), problem + names(rings), remedy);
     }
   }
 
-  private void here(Level level, Predicate<RingState> which, String problem, Remedy remedy) {
+  private void here(
+      Problem kind, Level level, Predicate<RingState> which, String problem, Remedy remedy) {
     List<RingState> rings = rings(which);
     if (!rings.isEmpty()) {
-      found.add(level, Warnings.HERE, problem + names(rings), remedy);
+      found.add(kind, level, Warnings.HERE, problem + names(rings), remedy);
     }
   }
 
@@ -84,18 +92,21 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
     List<RingState> moving = rings(ring -> !ring.settled());
     if (moving.isEmpty() && !clues.pending().isEmpty()) {
       found.add(
+          Problem.CHANGES_PENDING,
           Level.NOTE,
           "cluster",
           "changes are pending: " + Findings.some(clues.pending()),
           Remedy.anywhere("this shows the plan, and asks before it moves data", Remedies.APPLY));
     } else if (!clues.pending().isEmpty()) {
       found.add(
+          Problem.DATA_MOVING,
           Level.NOTE,
           "cluster",
           "data is moving; not done yet: " + Findings.some(clues.pending()),
           clues.remedies().awaitMove());
     } else if (!moving.isEmpty()) {
       found.add(
+          Problem.DATA_MOVING,
           Level.NOTE,
           names(moving),
           "not all data is in its place yet. " + status.remaining().text(),

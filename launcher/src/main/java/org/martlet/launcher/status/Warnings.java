@@ -62,6 +62,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
     for (ClusterStatus.Repairs repairs : status.repairs()) {
       if (repairs.lost() > 0) {
         found.add(
+            Problem.OBJECTS_LOST,
             Level.CRITICAL,
             repairs.node() + " " + repairs.device(),
             Words.count(repairs.lost())
@@ -79,6 +80,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
         .forEach(
             (name, failing) ->
                 found.add(
+                    Problem.SERVICE_ERRORS,
                     Level.NOTE,
                     Findings.some(failing.stream().map(ClusterStatus.Service::node).toList())
                         + " "
@@ -95,6 +97,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
     ClusterStatus.Outbox outbox = status.outbox();
     if (outbox.due() > 0 && outbox.oldestSeconds() > OUTBOX_WARNING.toSeconds()) {
       found.add(
+          Problem.LISTINGS_LATE,
           Level.WARNING,
           "listings",
           Words.count(outbox.due())
