@@ -7,6 +7,7 @@ import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.Listening;
 import org.martlet.clusterclient.backend.ReplicaBody;
 import org.martlet.clusterclient.backend.UnwantedBody;
+import org.martlet.clusterclient.fragment.FragmentQuorum.Holder;
 import org.martlet.clusterclient.fragment.UploadPlan.State;
 import org.martlet.common.http.HttpClient;
 
@@ -15,8 +16,7 @@ import org.martlet.common.http.HttpClient;
 ///
 /// - Threads: the writer's; the transport changes its state.
 final class FragmentSink {
-  private final int slot;
-  private final BackendNode node;
+  private final Holder holder;
   private final ReplicaBody queue;
   private final HttpClient.Upload call;
   private final long dueAt;
@@ -28,9 +28,8 @@ final class FragmentSink {
 
   /// @param queue the body of the call
   /// @param dueAt when its consent is overdue
-  FragmentSink(int slot, BackendNode node, ReplicaBody queue, HttpClient.Upload call, long dueAt) {
-    this.slot = slot;
-    this.node = node;
+  FragmentSink(Holder holder, ReplicaBody queue, HttpClient.Upload call, long dueAt) {
+    this.holder = holder;
     this.queue = queue;
     this.call = call;
     this.dueAt = dueAt;
@@ -73,12 +72,12 @@ final class FragmentSink {
     ended.complete(isStored);
   }
 
-  int slot() {
-    return slot;
+  Holder holder() {
+    return holder;
   }
 
   BackendNode node() {
-    return node;
+    return holder.node();
   }
 
   ReplicaBody queue() {
@@ -94,7 +93,7 @@ final class FragmentSink {
   }
 
   UploadPlan.Device device() {
-    return new UploadPlan.Device(new FragmentQuorum.Holder(slot, node.device().ip()), state());
+    return new UploadPlan.Device(holder, state());
   }
 
   /// @return true once, when the consent becomes overdue

@@ -3,25 +3,17 @@ package org.martlet.clusterclient.fragment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.FragmentDevices;
-import org.martlet.clusterclient.backend.FragmentDevices.Health;
 import org.martlet.clusterclient.backend.Listening;
-import org.martlet.clusterclient.backend.ReplicaBody;
 import org.martlet.clusterclient.backend.UploadFanout.UploadLimits;
 import org.martlet.clusterclient.backend.WaitClock;
 import org.martlet.clusterclient.fragment.FragmentCounts.Event;
+import org.martlet.clusterclient.fragment.FragmentQuorum.Holder;
 import org.martlet.clusterclient.fragment.UploadPlan.State;
-import org.martlet.clusterclient.fragment.UploadPlan.Verdict;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
@@ -29,39 +21,46 @@ import org.martlet.common.erasure.Stripes;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentRequests;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Encodes one body while it arrives, and sends each fragment to its device.
+/// Encodes one body while it arrives, and sends each fragment to its device. If devices fail
+/// meanwhile, it reads the body back from the others, and stores the missing fragments elsewhere.
 ///
 /// Call [#open], [#write] each piece, [#finish], store the record, and call [#committed]. Always
 /// [#close] it: no device keeps anything of an upload that was not finished.
 ///
-/// - Bound: [#memory].
+/// - Bound: [#memory], and that of a read while it reads back.
+/// - Source: `docs/adr/0040-uploads-are-completed.md`.
 /// - Threads: one, which is blocked.
 public final class FragmentUpload implements AutoCloseable {
-  /// The patience with a device that is known to be late, and the step of all waits.
-  private static final long MOMENT = Duration.ofMillis(100).toNanos();
+  private static final Logger LOG = LoggerFactory.getLogger(FragmentUpload.class);
 
-  /// Even a needed device is given up after this many times [UploadLimits#stall].
-  private static final int STUCK = 3;
+  /// How often a body is read back at most.
+  private static final int FURTHER_PASSES = 3;
+
+  /// The record of a body that must be read back may come later by its size at this speed.
+  private static final long SLOWEST_BYTES_PER_SECOND = 2 << 20;
 
   private final FragmentWriter writer;
   private final FragmentWriter.NewBody body;
   private final Scheme scheme;
   private final FragmentDevices devices;
-  private final List<BackendNode> primaries;
-  private final WaitClock clock;
+
+  /// Each fragment on its primary, by the ring at the beginning.
+  private final List<Holder> homes;
   private final BodyId id;
-  private final FragmentQuorum quorum;
-  private final StripeEncoder encoder;
-  private final List<FragmentSink> sinks = new ArrayList<>();
-  private final Semaphore wake = new Semaphore(0);
-  private final AtomicBoolean hasNews = new AtomicBoolean();
-  private long stall;
-  private long openedAt;
+  private StripeEncoder encoder;
+
+  /// As announced, and at the end as it is; -1 while unknown.
+  private long length;
+
+  @SuppressWarnings("NullAway.Init") // open sets it
+  private FragmentFanout fanout;
 
   /// Until when to wait for the devices that were not needed.
   private long graceEnd;
@@ -77,110 +76,64 @@ public final class FragmentUpload implements AutoCloseable {
     this.body = body;
     this.scheme = scheme;
     this.devices = devices;
-    this.primaries = primaries;
-    this.clock = devices.clock();
+    this.homes =
+        IntStream.range(0, scheme.fragments())
+            .mapToObj(slot -> new Holder(slot, primaries.get(slot)))
+            .toList();
     this.id = BodyId.create(writer.clock().instant(), writer.random());
-    this.quorum = new FragmentQuorum(scheme, devices.hasTwoMachines());
     this.encoder = new StripeEncoder(scheme, writer.tools());
+    this.length = body.length();
   }
 
   /// The most bytes that it holds with this [UploadLimits#queue].
   public long memory(long queue) {
-    long ofFragment = body.length() < 0 ? queue : Math.min(queue, fragmentLength());
+    long ofFragment = length < 0 ? queue : Math.min(queue, fragmentLength());
     return Math.ceilDiv(ofFragment, Scheme.UNIT) * StripeEncoder.bufferSize(scheme);
   }
 
   private long fragmentLength() {
-    return body.length() < 0 ? -1 : new Stripes(scheme, body.length()).fragmentLength();
+    return length < 0 ? -1 : new Stripes(scheme, length).fragmentLength();
   }
 
   /// Asks the primaries for their consent, and handoffs in place of those that do not give it.
   ///
   /// @return false if too few devices consent
   public boolean open(UploadLimits limits) throws InterruptedException {
-    stall = limits.stall().toNanos();
-    openedAt = clock.nanos();
-    for (int slot = 0; slot < scheme.fragments(); slot++) {
-      ask(slot, primaries.get(slot), limits);
-    }
-    while (true) {
-      long now = clock.nanos();
-      for (FragmentSink sink : sinks) {
-        if (sink.becomesOverdue(now)) {
-          devices.overdue(sink.node(), sink.ended());
-        }
-      }
-      UploadPlan plan = plan(sink -> true);
-      if (askHandoff(plan, limits)) {
-        continue;
-      }
-      boolean hasTime =
-          now - openedAt < MOMENT
-              || (now - openedAt < stall && plan(sink -> !isAway(sink.node())).isPossible());
-      Verdict verdict = plan.begins(hasTime);
-      if (verdict != Verdict.WAIT) {
-        return verdict == Verdict.YES;
-      }
-      sleep(MOMENT);
-    }
+    fanout =
+        new FragmentFanout(
+            devices,
+            new FragmentQuorum(scheme, devices.hasTwoMachines()),
+            limits,
+            (to, slot, bytes) ->
+                to.putStreamed(body.owner(), id, index(slot), fragmentLength(), bytes));
+    return fanout.open(
+        homes,
+        plan ->
+            plan.vacant()
+                .flatMap(slot -> plan.handoff(slot, askable(devices.handoffs()), fanout::isAway)));
   }
 
-  /// Prefers the machine with the fewest fragments.
-  ///
-  /// @return whether one was needed and left
-  private boolean askHandoff(UploadPlan plan, UploadLimits limits) {
-    List<Integer> vacant = plan.vacant();
-    if (vacant.isEmpty()) {
-      return false;
-    }
-    Optional<BackendNode> best =
-        devices.handoffs().stream()
-            .filter(this::mayAsk)
-            .min(
-                Comparator.comparing(this::isAway)
-                    .thenComparingLong(node -> plan.load(node.device().ip())));
-    best.ifPresent(node -> ask(vacant.getFirst(), node, limits));
-    return best.isPresent();
-  }
-
-  private boolean mayAsk(BackendNode node) {
-    return devices.hasRoom(node)
-        && sinks.stream().noneMatch(sink -> sink.node().device().id().equals(node.device().id()));
-  }
-
-  private void ask(int slot, BackendNode node, UploadLimits limits) {
-    if (!mayAsk(node)) {
-      return;
-    }
-    long patience =
-        switch (devices.health(node)) {
-          case FINE -> devices.config().postQuorumTimeout().toNanos();
-          case LATE -> MOMENT;
-          case AWAY -> 0;
-        };
-    ReplicaBody queue = new ReplicaBody(limits.queue(), wake::release);
-    HttpClient.Upload call =
-        devices.open(
-            node, to -> to.putStreamed(body.owner(), id, index(slot), fragmentLength(), queue));
-    FragmentSink sink = new FragmentSink(slot, node, queue, call, clock.nanos() + patience);
-    sinks.add(sink);
-    sink.listen(
-        () -> {
-          hasNews.set(true);
-          wake.release();
-        });
+  private List<BackendNode> askable(List<BackendNode> nodes) {
+    return nodes.stream().filter(devices::hasRoom).toList();
   }
 
   /// Takes the ownership of a piece, and waits until there is room for the next one.
   ///
-  /// @return false if too few devices are left
+  /// @return false if fewer than k devices are left
   public boolean write(Chunk chunk) throws InterruptedException {
+    if (encode(chunk)) {
+      return true;
+    }
+    writer.tools().counts().add(Event.WRITE_FAILED);
+    return false;
+  }
+
+  private boolean encode(Chunk chunk) throws InterruptedException {
     try {
       for (ByteBuffer bytes = chunk.bytes(); bytes.hasRemaining(); ) {
         if (encoder.fill(bytes)) {
-          flush();
-          if (!awaitRoom()) {
-            writer.tools().counts().add(Event.WRITE_FAILED);
+          encoder.flush(fanout::put);
+          if (!fanout.awaitRoom()) {
             return false;
           }
         }
@@ -191,112 +144,106 @@ public final class FragmentUpload implements AutoCloseable {
     }
   }
 
-  private void flush() {
-    encoder.flush(units -> sinks.forEach(sink -> sink.queue().put(units.apply(sink.slot()))));
-  }
-
-  private boolean awaitRoom() throws InterruptedException {
-    long since = clock.nanos();
-    long judged = since;
-    while (!hasNews.getAndSet(false) || plan(sink -> true).isPossible()) {
-      if (sinks.stream().allMatch(sink -> sink.queue().hasRoom())) {
-        return true;
-      }
-      sleep(MOMENT);
-      long now = clock.nanos();
-      if (now - judged >= MOMENT) {
-        dropSlow(now - since, now - judged);
-        judged = now;
-      }
-    }
-    return false;
-  }
-
-  /// The slowest device sets the pace. If the others are enough, it is given up when it stands
-  /// still, or when its long pauses make up most of the upload's time.
-  private void dropSlow(long waited, long sinceLastLook) {
-    List<FragmentSink> standing = sinks.stream().filter(sink -> !sink.queue().hasRoom()).toList();
-    boolean areSpare = plan(sink -> !standing.contains(sink)).begins(false) == Verdict.YES;
-    long tooMuch = Math.max(stall, (clock.nanos() - openedAt) / 2);
-    for (FragmentSink sink : standing) {
-      boolean goes =
-          areSpare
-              ? sink.addLag(sinceLastLook) >= tooMuch || waited >= stall || isAway(sink.node())
-              : waited >= STUCK * stall;
-      if (goes) {
-        devices.failed(sink.node(), new HttpFault(HttpFault.Kind.TIMEOUT, "it accepts no data"));
-        sink.giveUp();
-        hasNews.set(true);
-      }
-    }
-  }
-
-  /// Ends the body, and waits until it is durable. The transport's timeouts end that wait.
+  /// Ends the body, and waits until it is durable.
   ///
-  /// @return what the record must say; empty if too few devices have stored their fragments
-  public Optional<CodedBody> finish() throws InterruptedException {
-    flush();
-    Instant commitBy = writer.clock().instant().plus(writer.tools().times().commitWindow());
-    CodedBody coded = encoder.describe(id, body, commitBy);
-    Headers trailers = FragmentRequests.trailers(coded);
-    long endedAt = clock.nanos();
-    sinks.forEach(sink -> sink.queue().end(trailers.copy()));
-    Verdict verdict;
-    while ((verdict = durability()) == Verdict.WAIT) {
-      sleep(stall);
+  /// @param reader reads it back if too few devices have stored their fragments
+  /// @return what the record must say; empty if the body could not be made durable
+  public Optional<CodedBody> finish(FragmentReader reader) throws InterruptedException {
+    encoder.flush(fanout::put);
+    length = encoder.size();
+    CodedBody coded = encoder.describe(id, body, commitBy());
+    end(coded);
+    for (int pass = 0; pass < FURTHER_PASSES && !isDurable && reopen(); pass++) {
+      if (readBack(reader, coded)) {
+        end(coded);
+      }
     }
-    if (verdict == Verdict.NO) {
+    if (!isDurable) {
       writer.tools().counts().add(Event.WRITE_FAILED);
       return Optional.empty();
     }
-    isDurable = true;
-    long now = clock.nanos();
-    graceEnd = now + devices.config().grace(Duration.ofNanos(now - endedAt)).toNanos();
     return Optional.of(coded);
+  }
+
+  private Instant commitBy() {
+    Instant usual = writer.clock().instant().plus(writer.tools().times().commitWindow());
+    return fanout.plan().isPossible()
+        ? usual
+        : usual.plusSeconds(Math.ceilDiv(length, SLOWEST_BYTES_PER_SECOND));
+  }
+
+  private void end(CodedBody coded) throws InterruptedException {
+    long endedAt = devices.clock().nanos();
+    isDurable = fanout.end(FragmentRequests.trailers(coded), this::isWhereReadsLook);
+    long now = devices.clock().nanos();
+    graceEnd = now + devices.config().grace(Duration.ofNanos(now - endedAt)).toNanos();
   }
 
   /// An upload can outlast changes of the ring. Its devices then hand their fragments over, but
   /// until that, k of them must be where reads look.
-  private Verdict durability() {
-    Verdict verdict = plan(sink -> true).isDurable();
-    if (verdict != Verdict.YES || devices.primaries().equals(primaries)) {
-      return verdict;
+  private boolean isWhereReadsLook(BackendNode node) {
+    return devices.primaries().contains(node)
+        || devices.all().stream().anyMatch(one -> one.key().equals(node.key()));
+  }
+
+  /// Asks the primaries that lack their fragments, and then whatever devices it takes. Only those
+  /// fragments are stored elsewhere: the repair would soon drop a second copy of any other.
+  private boolean reopen() throws InterruptedException {
+    if (!fanout.plan().only(this::isWhereReadsLook).isReadable()) {
+      return false;
     }
-    List<String> searched = devices.all().stream().map(BackendNode::key).toList();
-    return plan(sink -> searched.contains(sink.node().key())).isReadable();
+    List<Holder> missing = missing();
+    List<Integer> slots = missing.stream().map(Holder::slot).toList();
+    LOG.info("{} lacks the fragments {}: completing it from the others", body.owner(), slots);
+    return fanout.reopen(
+        missing, plan -> plan.standIn(slots, askable(devices.all()), fanout::isAway));
+  }
+
+  private List<Holder> missing() {
+    List<Holder> stored = fanout.plan().stored();
+    return homes.stream()
+        .filter(
+            home ->
+                stored.stream()
+                    .noneMatch(one -> one.slot() == home.slot() && one.isOn(home.node())))
+        .toList();
+  }
+
+  /// Encodes the body again. The devices compare the result with the checksums of the first pass.
+  private boolean readBack(FragmentReader reader, CodedBody coded) throws InterruptedException {
+    encoder.close();
+    encoder = new StripeEncoder(scheme, writer.tools());
+    try (Body bytes =
+        reader.open(body.owner(), coded, new ByteRange(0, length), body.transactionId())) {
+      WaitClock clock = devices.clock();
+      for (Chunk chunk = clock.next(bytes); chunk.size() > 0; chunk = clock.next(bytes)) {
+        if (!encode(chunk)) {
+          return false;
+        }
+      }
+      encoder.flush(fanout::put);
+      return true;
+    } catch (HttpFault e) {
+      LOG.warn("{} cannot be read back: {}", body.owner(), e.getMessage());
+      return false;
+    }
   }
 
   /// Call this when the record is stored. Gives the remaining devices a short time, so that they
   /// keep pace. When they have ended, the repair hears what is missing.
   public void committed() throws InterruptedException {
-    for (FragmentSink sink : sinks) {
-      if (sink.state() == State.RECEIVING
-          && devices.health(sink.node()) == Health.FINE
-          && !clock.await(sink.ended(), Duration.ofNanos(graceEnd - clock.nanos()))) {
-        devices.overdue(sink.node(), sink.ended());
-      }
-    }
-    Listening.to(
-        CompletableFuture.allOf(
-            sinks.stream().map(FragmentSink::ended).toArray(CompletableFuture<?>[]::new)),
-        (all, problem) -> hint());
+    Listening.to(fanout.awaitRest(graceEnd), (all, problem) -> hint());
   }
 
   private void hint() {
-    List<FragmentSink> stored =
-        sinks.stream().filter(sink -> sink.state() == State.STORED).toList();
     List<FragmentName> missed =
-        IntStream.range(0, scheme.fragments())
-            .filter(
-                slot ->
-                    stored.stream()
-                        .noneMatch(sink -> sink.slot() == slot && !sink.node().handoff()))
-            .mapToObj(slot -> new BodyName(devices.hash(), id).fragment(index(slot)))
+        missing().stream()
+            .map(home -> new BodyName(devices.hash(), id).fragment(index(home.slot())))
             .distinct()
             .toList();
     writer.tools().counts().add(missed.isEmpty() ? Event.WRITE_COMPLETE : Event.WRITE_DEGRADED);
     if (!missed.isEmpty()) {
-      devices.ask(stored.getFirst().node(), to -> to.missed(missed), heard -> {});
+      devices.ask(fanout.plan().stored().getFirst().node(), to -> to.missed(missed), heard -> {});
     }
   }
 
@@ -304,27 +251,11 @@ public final class FragmentUpload implements AutoCloseable {
     return scheme.isCopies() ? 0 : slot;
   }
 
-  private boolean isAway(BackendNode node) {
-    return devices.health(node) == Health.AWAY;
-  }
-
-  private UploadPlan plan(Predicate<FragmentSink> counts) {
-    return new UploadPlan(quorum, sinks.stream().filter(counts).map(FragmentSink::device).toList());
-  }
-
-  private void sleep(long nanos) throws InterruptedException {
-    if (wake.drainPermits() == 0) {
-      clock.sleep(wake, nanos);
-    }
-  }
-
   @Override
   public void close() {
     encoder.close();
-    for (FragmentSink sink : sinks) {
-      if (!isDurable || sink.state() != State.RECEIVING) {
-        sink.giveUp();
-      }
+    if (fanout != null) {
+      fanout.giveUp(state -> !isDurable || state != State.RECEIVING);
     }
   }
 }

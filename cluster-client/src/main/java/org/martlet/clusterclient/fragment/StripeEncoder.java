@@ -90,6 +90,11 @@ final class StripeEncoder implements AutoCloseable {
     }
   }
 
+  /// The bytes that were flushed.
+  long size() {
+    return size;
+  }
+
   /// Describes all that was flushed.
   CodedBody describe(BodyId id, FragmentWriter.NewBody body, Instant commitBy) {
     List<Integer> crcs = sums.stream().map(sum -> (int) sum.getValue()).toList();

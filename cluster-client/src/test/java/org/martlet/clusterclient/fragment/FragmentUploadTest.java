@@ -3,6 +3,7 @@ package org.martlet.clusterclient.fragment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.protocol.ErasureTimes;
 
 class FragmentUploadTest {
   private static final Scheme SCHEME = new Scheme(4, 2);
@@ -69,14 +71,95 @@ class FragmentUploadTest {
 
   @ParameterizedTest
   @EnumSource(names = {"BREAKS", "STALLS"})
-  void itFailsAndStoresNothingIfOnlyKDevicesAreLeft(Fault fault) throws Exception {
+  void itFailsAndStoresNothingIfFewerThanKDevicesAreLeft(Fault fault) throws Exception {
     devices.run(
         () -> {
           devices.get(1).fails(fault, 100_000);
+          devices.get(2).fails(fault, 200_000);
           devices.get(5).fails(fault, 300_000);
           assertThat(devices.write(BYTES)).isEmpty();
           devices.time.sleep(Duration.ofSeconds(1));
           assertThat(devices.all).allMatch(one -> one.fragments.isEmpty());
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS", "STALLS"})
+  void withOnlyKDevicesLeftHandoffsGetTheMissingFragments(Fault fault) throws Exception {
+    devices.run(
+        () -> {
+          devices.get(1).dies(fault, 100_000);
+          devices.get(5).dies(fault, 300_000);
+          assertThat(devices.write(BYTES)).isPresent();
+          assertThat(devices.all.subList(6, 8)).anyMatch(one -> !one.fragments.isEmpty());
+          assertThat(devices.all).allMatch(one -> one.fragments.size() <= 1);
+          devices.time.sleep(Duration.ofSeconds(11));
+          assertThat(devices.hinted).containsExactly(1, 5);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BREAKS, 100000", "STALLS, 100000", "BREAKS, 786434", "STALLS, 786434"})
+  void ifOneOfThreeMachinesDiesBothOthersGetItsFragments(Fault fault, int offset) throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.get(0).dies(fault, offset);
+          devices.get(3).dies(fault, offset);
+          assertThat(devices.timeOf(() -> assertThat(devices.write(BYTES)).isPresent()))
+              .isLessThan(Duration.ofSeconds(12));
+          assertThat(devices.indexesOn(1, 4)).containsExactlyInAnyOrder(0, 1, 3, 4);
+          assertThat(devices.indexesOn(2, 5)).containsExactlyInAnyOrder(0, 2, 3, 5);
+          assertThat(devices.all).allMatch(one -> one.fragments.size() <= 2);
+          assertThat(devices.counts.of(Event.WRITE_FAILED)).isZero();
+        });
+  }
+
+  @Test
+  void ifOneOfSixDisksDiesItsNeighbourGetsItsFragment() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.get(0).dies(Fault.BREAKS, 100_000);
+          assertThat(devices.write(BYTES)).isPresent();
+          assertThat(devices.get(3).fragments).containsOnlyKeys(0, 3);
+          assertThat(devices.indexesOn(1, 2, 4, 5)).hasSize(4);
+        });
+  }
+
+  @Test
+  void aPrimaryThatIsBackGetsItsOwnFragment() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.get(0).fails(Fault.BREAKS, 0);
+    devices.time.after(Duration.ofMillis(5), () -> devices.get(0).fault = Fault.NONE);
+    devices.run(
+        () -> {
+          assertThat(devices.write(BYTES)).isPresent();
+          assertThat(devices.all).allMatch(one -> one.fragments.size() == 1);
+          assertThat(devices.counts.of(Event.WRITE_COMPLETE)).isOne();
+        });
+  }
+
+  @Test
+  void itFailsIfNoDeviceTakesTheMissingFragments() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.all.forEach(one -> one.room = 1);
+          devices.get(0).dies(Fault.BREAKS, 100_000);
+          assertThat(devices.write(BYTES)).isEmpty();
+          assertThat(devices.counts.of(Event.WRITE_FAILED)).isOne();
+        });
+  }
+
+  @Test
+  void theRecordOfABodyThatMustBeCompletedMayComeLater() throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.get(0).dies(Fault.BREAKS, 100_000);
+          assertThat(devices.write(BYTES).orElseThrow().commitBy())
+              .isAfter(Instant.EPOCH.plus(ErasureTimes.DEFAULT.commitWindow()).plusSeconds(1));
         });
   }
 

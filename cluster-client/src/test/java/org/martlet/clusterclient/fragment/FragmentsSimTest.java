@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.erasure.Stripes;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.runtime.Seeds;
@@ -57,17 +58,47 @@ class FragmentsSimTest {
         () -> {
           damage(devices, random.nextInt(4), bytes.length / scheme.data(), random);
           Optional<CodedBody> body = devices.write(bytes);
-          var acknowledged =
-              devices.all.stream().map(device -> Map.copyOf(device.fragments)).toList();
-          devices.time.sleep(Duration.ofMinutes(1));
-          for (int lost = 0; body.isPresent() && lost < domains; lost++) {
-            for (int i = 0; i < count; i++) {
-              devices.get(i).fragments.keySet().retainAll(acknowledged.get(i).keySet());
-              devices.get(i).fails(i % domains == lost ? Fault.DOWN : Fault.NONE, 0);
-            }
-            assertThat(Arrays.mismatch(devices.read(body.get()), bytes)).isEqualTo(-1);
+          if (body.isPresent()) {
+            assertSurvivesAnyOf(domains, devices, body.get(), bytes);
           }
         });
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void anUploadSurvivesTheDeathOfAMachineOrADeviceAtAnyByte(int seed) throws Exception {
+    var random = new SplittableRandom(seed);
+    Scheme scheme = SCHEMES.get(1 + seed % (SCHEMES.size() - 1));
+    int fewest = Math.max(3, Math.ceilDiv(scheme.fragments(), scheme.parity()));
+    int machines = random.nextInt(fewest, scheme.fragments() + 1);
+    int count = scheme.fragments() + random.nextInt(2) * random.nextInt(7);
+    var devices = new SimulatedDevices(scheme, count, machines, seed);
+    byte[] bytes = content(size(scheme, random));
+    int length = (int) new Stripes(scheme, bytes.length).fragmentLength();
+    int offset = random.nextInt(4) == 0 ? length : random.nextInt(length);
+    Fault fault = random.nextBoolean() ? Fault.BREAKS : Fault.STALLS;
+    int step = random.nextInt(3) == 0 ? count : machines;
+    for (int i = random.nextInt(machines); i < count; i += step) {
+      // A handoff has no body in which it could die.
+      devices.get(i).dies(i < scheme.fragments() ? fault : Fault.HUNG, offset);
+    }
+    devices.run(
+        () -> assertSurvivesAnyOf(machines, devices, devices.write(bytes).orElseThrow(), bytes));
+  }
+
+  /// Counts only the fragments that are there now.
+  private static void assertSurvivesAnyOf(
+      int domains, SimulatedDevices devices, CodedBody body, byte[] bytes)
+      throws InterruptedException {
+    var acknowledged = devices.all.stream().map(device -> Map.copyOf(device.fragments)).toList();
+    devices.time.sleep(Duration.ofMinutes(1));
+    for (int lost = 0; lost < domains; lost++) {
+      for (int i = 0; i < devices.all.size(); i++) {
+        devices.get(i).fragments.keySet().retainAll(acknowledged.get(i).keySet());
+        devices.get(i).fails(i % domains == lost ? Fault.DOWN : Fault.NONE, 0);
+      }
+      assertThat(Arrays.mismatch(devices.read(body), bytes)).isEqualTo(-1);
+    }
   }
 
   @ParameterizedTest

@@ -88,12 +88,26 @@ final class SimulatedDevices implements HttpClient {
     Duration patience = Duration.ofMinutes(1);
     Runnable beforeLook = () -> {};
 
+    /// How many fragments it takes.
+    int room = Integer.MAX_VALUE;
+    private boolean isForGood;
+
     void fails(Fault how, int offset) {
       fault = how;
       from = offset;
+      isForGood = false;
+    }
+
+    /// Breaks or stalls in a body, and is down or hung from then on.
+    void dies(Fault how, int offset) {
+      fails(how, offset);
+      isForGood = true;
     }
 
     private Fault at(int offset) {
+      if (isForGood && offset >= from) {
+        fails(fault == Fault.BREAKS ? Fault.DOWN : Fault.HUNG, 0);
+      }
       return offset >= from ? fault : Fault.NONE;
     }
   }
@@ -167,6 +181,10 @@ final class SimulatedDevices implements HttpClient {
     return all.get(device);
   }
 
+  List<Integer> indexesOn(int... devices) {
+    return Arrays.stream(devices).boxed().flatMap(i -> get(i).fragments.keySet().stream()).toList();
+  }
+
   long requests(String kind) {
     return all.stream().mapToLong(device -> Collections.frequency(device.requests, kind)).sum();
   }
@@ -215,7 +233,7 @@ final class SimulatedDevices implements HttpClient {
         at += piece.size();
         goesOn = upload.write(piece);
       }
-      Optional<CodedBody> body = goesOn ? upload.finish() : Optional.empty();
+      Optional<CodedBody> body = goesOn ? upload.finish(reader) : Optional.empty();
       if (body.isPresent()) {
         upload.committed();
       }
@@ -325,10 +343,12 @@ final class SimulatedDevices implements HttpClient {
         case BUSY -> respond(Response.empty(503));
         case HUNG -> time.after(TIMEOUT, () -> fail(HttpFault.Kind.TIMEOUT));
         default -> {
-          if (kind.equals("PUT fragment")) {
+          if (!kind.equals("PUT fragment")) {
+            respond(answer());
+          } else if (device.fragments.size() < device.room) {
             consent.complete(true);
           } else {
-            respond(answer());
+            respond(Response.empty(507));
           }
         }
       }

@@ -116,7 +116,7 @@ final class CodedWrites {
   /// Devices commit their fragments only after the content has shown its ETag and checksums.
   ///
   /// @return the attributes of the record
-  private static Headers send(FragmentUpload upload, NewObject object, Content content)
+  private Headers send(FragmentUpload upload, NewObject object, Content content)
       throws InterruptedException {
     for (Chunk chunk = content.read(); chunk.size() > 0; chunk = content.read()) {
       if (!upload.write(chunk)) {
@@ -125,7 +125,8 @@ final class CodedWrites {
     }
     Headers attributes = object.attributes().copy();
     object.completed(content.etag()).forEach(attributes::set);
-    CodedBody body = upload.finish().orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+    CodedBody body =
+        upload.finish(coding.reader()).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
     return attributes.set(Attributes.CODED, body.text());
   }
 
