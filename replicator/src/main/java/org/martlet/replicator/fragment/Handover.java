@@ -20,7 +20,8 @@ import org.martlet.common.ring.RingDevice;
 /// Brings a misplaced fragment to its primary, or a whole copy to all primaries, and then drops it.
 ///
 /// A primary counts only if its own ring makes it one, and a device never drops what its own ring
-/// gives it. So two devices with different rings cannot each rely on the other.
+/// gives it. So two devices with different rings cannot each rely on the other. A fragment that
+/// a primary has already counts only when it was read: it may have rotted there.
 ///
 /// - Threads: any that may block.
 final class Handover {
@@ -88,18 +89,45 @@ final class Handover {
 
   private boolean bring(FragmentName name, Described described, RingDevice home) throws LocalFault {
     FragmentsHere there = peers.look(home, name.body()).orElse(null);
+    if (there != null && isAtHome(name, there)) {
+      if (isSound(name, described, home)) {
+        return true;
+      }
+      // A device that finds damage removes the fragment, which makes room for this one.
+      there = peers.look(home, name.body()).orElse(null);
+    }
     if (there == null) {
       return false;
     }
     if (!there.home().equals(OptionalInt.of(name.index()))) {
       site.progress().ringsDiffer(home);
-    } else if (there.indexes().contains(name.index())) {
-      return true;
+    } else if (isAtHome(name, there)) {
+      return false;
     } else if (!refusing.contains(home)) {
       return push(name, described, home);
     }
     inVain.add(new Target(partitionOf(name), home));
     return false;
+  }
+
+  private static boolean isAtHome(FragmentName name, FragmentsHere there) {
+    return there.home().equals(OptionalInt.of(name.index()))
+        && there.indexes().contains(name.index());
+  }
+
+  private boolean isSound(FragmentName name, Described described, RingDevice home)
+      throws LocalFault {
+    Body bytes =
+        peers
+            .ask(home, device -> device.read(site.policy(), name))
+            .flatMap(read -> read)
+            .orElse(null);
+    if (bytes == null) {
+      return false;
+    }
+    try (Source source = new Source(described.body(), name.index(), bytes)) {
+      return LocalFault.in(() -> source.isSound(site.environment().budget()));
+    }
   }
 
   private boolean push(FragmentName name, Described described, RingDevice home) throws LocalFault {

@@ -4,11 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
 import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.replicator.run.Prepayment;
 
-/// A fragment that a [Transfer] reads, checked against the CRC in its body's description.
+/// A fragment that is being read, checked against the CRC in its body's description.
 ///
 /// - Bound: one chunk.
 /// - Threads: one reads, and blocks; any may close.
@@ -50,6 +53,22 @@ final class Source implements AutoCloseable {
     left -= to.remaining();
     if (left == 0 && (unread.hasRemaining() || pull() || (int) crc.getValue() != expectedCrc)) {
       throw fail("does not have the length and the checksum of its description");
+    }
+  }
+
+  /// Reads all of it, only to check it.
+  boolean isSound(Prepayment.Payment budget) throws ReplicaFault {
+    Prepayment prepayment = new Prepayment(budget, left);
+    ByteBuffer unit = ByteBuffer.allocate((int) Math.min(left, Scheme.UNIT));
+    try {
+      while (left > 0) {
+        unit.limit((int) Math.min(left, Scheme.UNIT));
+        prepayment.use(unit.limit());
+        read(unit);
+      }
+      return true;
+    } catch (HttpFault e) {
+      return false;
     }
   }
 

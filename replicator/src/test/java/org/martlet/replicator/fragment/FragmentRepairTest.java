@@ -152,6 +152,34 @@ class FragmentRepairTest {
   }
 
   @Test
+  void aHandoverReplacesARottenFragmentOnItsPrimary() throws Exception {
+    start(new Scheme(2, 1));
+    SimBody body = commit(upload("o", LONG, 1));
+    body.write(0, node(4).fragments);
+    node(0).fragments.rotten.add(body.inRow(0));
+
+    pass(4);
+
+    node(0).fragments.scrub();
+    assertThat(node(0).fragments.stored).containsKey(body.inRow(0));
+    assertThat(node(4).fragments.stored).isEmpty();
+  }
+
+  @Test
+  void aHandoverKeepsItsFragmentWhileThePrimaryKeepsWrongBytes() throws Exception {
+    start(new Scheme(2, 1));
+    SimBody body = commit(upload("o", LONG));
+    body.write(0, node(4).fragments);
+    node(0).fragments.stored.get(body.inRow(0)).bytes()[7] ^= 1;
+
+    pass(4);
+
+    assertThat(node(4).fragments.stored).containsKey(body.inRow(0));
+    assertThat(node(4).paid).isEqualTo(LONG);
+    assertThat(node(0).fragments.openReads).isZero();
+  }
+
+  @Test
   void aFragmentThatIsHandedOverDuringItsRepairIsNotRebuilt() throws Exception {
     start(new Scheme(2, 2));
     store(5);

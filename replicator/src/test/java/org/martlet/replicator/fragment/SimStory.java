@@ -173,8 +173,7 @@ final class SimStory {
     }
   }
 
-  /// Whether a loss is within what the scheme promises. Unnoticed rot counts against an index even
-  /// if it has a good copy, which may be dropped as handed over.
+  /// Whether a loss is within what the scheme promises.
   private boolean survives(BodyName body, SimNode losing) {
     Set<Integer> left = new HashSet<>();
     Set<Integer> lost = new HashSet<>();
@@ -184,7 +183,7 @@ final class SimStory {
             .add(identity(node, name));
       }
     }
-    left.removeAll(lost);
+    lost.removeAll(left);
     return losing.fragments.of(body).isEmpty()
         || (left.size() >= cluster.scheme.data() && lost.size() <= cluster.scheme.parity());
   }
@@ -203,8 +202,9 @@ final class SimStory {
     assertThat(
             cluster.nodes.stream()
                 .filter(other -> other.fragments.stored.containsKey(name))
+                .filter(other -> !other.fragments.rotten.contains(name))
                 .count())
-        .as("other copies of %s, which is live and was dropped by %s", name, node)
+        .as("other sound copies of %s, which is live and was dropped by %s", name, node)
         .isGreaterThanOrEqualTo(cluster.scheme.isCopies() ? cluster.scheme.writeQuorum() : 1);
   }
 
