@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -66,7 +68,8 @@ class CodingStoreIT extends LayersCase {
   private static final int SMALLEST = 100_000;
   private static final byte[] BODY = content(LARGEST - 1);
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final List<ObjectPath> misplaced = new ArrayList<>();
+  /// With the number of requests to devices before the first report.
+  private final Map<ObjectPath, Integer> misplaced = new HashMap<>();
   private final FragmentCounts counts = new FragmentCounts();
   private volatile String refused = "";
   private int format = 3;
@@ -106,7 +109,7 @@ class CodingStoreIT extends LayersCase {
         new FragmentReader(
             cluster, tools, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1)), never),
         new Finalization(() -> OptionalInt.of(format), Ticker.systemTicker()),
-        (object, written) -> misplaced.add(object));
+        (object, written) -> misplaced.putIfAbsent(object, requests.size()));
   }
 
   @BeforeEach
@@ -220,11 +223,11 @@ class CodingStoreIT extends LayersCase {
 
     assertThat(bytes(read(Reading.content()))).isEqualTo(BODY);
     assertThat(fragments("GET")).isZero();
-    assertThat(misplaced).containsExactly(path);
+    assertThat(misplaced).containsOnlyKeys(path);
   }
 
   @Test
-  void anUploadThatOutlastsAChangeOfPolicyIsReported() throws Exception {
+  void anUploadThatOutlastsAChangeOfPolicyIsReportedBeforeItsRecordIsSent() throws Exception {
     write(
         clear(),
         during(
@@ -232,7 +235,9 @@ class CodingStoreIT extends LayersCase {
               bodyPolicy(2);
               return null;
             }));
-    assertThat(misplaced).containsExactly(path);
+    assertThat(misplaced).containsOnlyKeys(path);
+    assertThat(requests.subList(0, misplaced.get(path)))
+        .noneMatch(request -> request.matches("PUT /d./[0-9]+/a/c/.*"));
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.martlet.proxyserver.service.object.Mover;
 /// The jobs that move bodies between storage policies: one record for each bucket that has work.
 /// Any process can ask for them; only proxies [#resume] to do the work.
 ///
-/// - Threads: any; calls block, but for [#misplaced].
+/// - Threads: any; calls block.
 public final class BucketMoves implements PolicyChanges, AutoCloseable {
   public static final String ACCOUNT = ".moves";
 
@@ -37,7 +37,7 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   /// How long the record of a complete job stays.
   private static final Duration KEPT = Duration.ofMinutes(10);
 
-  /// A walk for a misplaced body also finds earlier ones, whose proxy has died before its note.
+  /// A walk for a misplaced body also finds earlier ones, so that one request serves many.
   private static final Duration MARGIN = Duration.ofDays(1);
 
   private final Supplier<SmallObjects> records;
@@ -59,7 +59,9 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
     this.policies = policies;
     this.clock = clock;
     this.beat = beat;
-    this.revisits = new Revisits(this::revisit, beat.dividedBy(2));
+    this.revisits =
+        new Revisits(
+            this::revisit, beat.dividedBy(2), beat.multipliedBy(Worker.SILENT_BEATS / 2), clock);
   }
 
   /// From now on, this proxy takes turns at the jobs. Call it once.
@@ -109,13 +111,14 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
     return change(bucket, job -> job.continued(budget));
   }
 
-  /// Notes that a body was not stored where it belongs. Call it after the write. It never fails.
+  /// Notes that a body is not stored where it belongs. Call it just before the commit, which the
+  /// proxy may not survive, and after it, since it may have been slow. It never fails.
   ///
   /// @param object an object or a part
   /// @param written its date, which after a rewrite may be years ago
   public void misplaced(ObjectPath object, Timestamp written) {
-    revisits.add(
-        UploadNames.bucketOf(object), Math.max(1, written.secondsRoundedUp() - MARGIN.toSeconds()));
+    long second = Math.max(1, written.secondsRoundedUp());
+    revisits.ask(UploadNames.bucketOf(object), second, Math.max(1, second - MARGIN.toSeconds()));
   }
 
   /// It wakes no worker: the devices have only just been away, and more uploads will follow.
@@ -124,7 +127,7 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
         .update(
             old ->
                 old.isEmpty()
-                    ? Optional.of(fresh(bucket, since))
+                    ? Optional.of(fresh(bucket, since).revisiting(since))
                     : old.map(job -> job.revisiting(since)).filter(job -> !job.equals(old.get())));
   }
 

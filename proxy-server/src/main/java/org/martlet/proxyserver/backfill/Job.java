@@ -27,6 +27,10 @@ record Job(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long again) {
   static final int MAX_BYTES = 256 << 10;
   private static final int FORMAT = 1;
+
+  /// The [#worker] before a walk that follows another. Proxies wait as they do for a dead one, and
+  /// so give the writes that have asked for the walk the time to end.
+  private static final String RESTING = "resting";
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -101,24 +105,24 @@ record Job(
   ///
   /// @param by its [#worker]
   Job startedOver(String by) {
-    return of(order.from(0), Progress.START)
-        .with(state == State.STOPPED ? state : State.RUNNING, by, Progress.START);
+    State next = state == State.STOPPED ? state : State.RUNNING;
+    return new Job(FORMAT, order.from(0), next, by, 1, Progress.START, again);
   }
 
-  /// Asks for one more walk, since the present one may have passed a version.
+  /// Asks for a walk after the present one, which may pass a version before it is written. A job
+  /// that is done gets both.
   ///
   /// @param since 1 or more
   Job revisiting(long since) {
-    Job next =
-        new Job(
-            format,
-            order,
-            state,
-            worker,
-            beat,
-            progress,
-            again == 0 ? since : Math.min(again, since));
-    return state == State.DONE ? next.walked(progress) : next;
+    Job present = state == State.DONE ? nextWalk(since, progress) : this;
+    return new Job(
+        format,
+        present.order,
+        present.state,
+        present.worker,
+        present.beat,
+        present.progress,
+        again == 0 ? since : Math.min(again, since));
   }
 
   /// After the last pass: done, or at the start of the next walk, which also covers failures.
@@ -126,8 +130,13 @@ record Job(
     if (again == 0) {
       return with(State.DONE, worker, made);
     }
+    Job next = nextWalk(again, made);
+    return next.with(State.RUNNING, RESTING, next.progress);
+  }
+
+  private Job nextWalk(long since, Progress made) {
     return of(
-        order.from(made.tally().failed() > 0 ? Math.min(again, order.since) : again),
+        order.from(made.tally().failed() > 0 ? Math.min(since, order.since) : since),
         made.restarted());
   }
 

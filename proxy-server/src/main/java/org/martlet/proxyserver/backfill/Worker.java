@@ -28,7 +28,7 @@ final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
   /// After so long without a change of its record, a job's worker counts as dead.
-  private static final int SILENT_BEATS = 8;
+  static final int SILENT_BEATS = 8;
 
   /// Between two rounds that found nothing to do.
   private static final int REST_BEATS = 5;

@@ -62,6 +62,7 @@ class BucketMovesTest {
   private final List<BucketMoves> proxies = new ArrayList<>();
   private final BucketMoves node = process();
   private volatile Duration ahead = Duration.ZERO;
+  private volatile Optional<Instant> stopped = Optional.empty();
 
   private final class Cluster extends MemoryCatalog implements Mover {
     final Map<String, Integer> places = new ConcurrentHashMap<>();
@@ -110,7 +111,10 @@ class BucketMovesTest {
     var policies = new StoragePolicies(List.of(ONE.byDefault().withErasure(new Scheme(4, 2))));
     proxies.add(
         new BucketMoves(
-            most -> own, policies, () -> Instant.now().plus(ahead), Duration.ofMillis(5)));
+            most -> own,
+            policies,
+            () -> stopped.orElseGet(Instant::now).plus(ahead),
+            Duration.ofMillis(5)));
     return proxies.getLast();
   }
 
@@ -276,6 +280,38 @@ class BucketMovesTest {
 
     await(BUCKET, Job::isComplete);
     assertThat(cluster.places).containsKey("a/b/big1");
+  }
+
+  @Test
+  void aLateBodyMovesThoughItsProxyDiesWithTheCommit() throws Exception {
+    ObjectPath late = ObjectPath.object("a", "b", "big-late");
+    stopped = Optional.of(Instant.now());
+    BucketMoves dying = process();
+    dying.misplaced(late, Timestamp.of(Instant.now()));
+    dying.close();
+    assertThat(node.progress(BUCKET)).as("stored before the commit").isPresent();
+
+    proxy();
+    await(BUCKET, job -> job.again() == 0);
+    assertThat(node.progress(BUCKET)).as("not done by a walk before the commit").isPresent();
+    cluster.stored.add("a/b/big-late");
+    stopped = Optional.empty();
+
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsKey("a/b/big-late");
+  }
+
+  @Test
+  void manyLateBodiesShareOneRequest() {
+    stopped = Optional.of(Instant.now());
+    node.misplaced(ObjectPath.object("a", "b", "first"), Timestamp.of(Instant.now()));
+    long reads = own.reads;
+
+    node.misplaced(ObjectPath.object("a", "b", "second"), Timestamp.of(Instant.now()));
+    assertThat((long) own.reads).isEqualTo(reads);
+
+    node.misplaced(ObjectPath.object("a", "b", "old"), Timestamp.of(Instant.ofEpochSecond(9)));
+    assertThat((long) own.reads).isGreaterThan(reads);
   }
 
   @Test

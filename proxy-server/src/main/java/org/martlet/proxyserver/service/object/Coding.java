@@ -23,8 +23,8 @@ import org.martlet.proxyserver.service.container.Finalization;
 
 /// What a proxy needs to keep bodies apart from their records.
 ///
-/// @param misplaced gets the path and date of each object whose body was not stored where it
-///     belongs; must not block
+/// @param misplaced gets the path and date of each object whose body is not stored where it
+///     belongs, before its commit and after it; may block briefly
 public record Coding(
     BodyPolicies policies,
     FragmentWriter writer,

@@ -3,7 +3,9 @@ package org.martlet.proxyserver.service.object;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.martlet.clusterclient.fragment.FragmentCounts;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
@@ -37,33 +39,46 @@ public final class CodingStore implements BodyStore {
   private final CodedWrites writes;
   private final boolean fallsBack;
 
+  /// Gives about the date that a write will have.
+  private final Supplier<Timestamp> date;
+
   public CodingStore(
       ReplicatedStore records,
       Coding coding,
       ObjectConfig config,
       TimestampSource timestamps,
       SharedMemory heap) {
-    this(records, coding, new CodedWrites(coding, config, timestamps, heap), true);
+    this(
+        records, coding, new CodedWrites(coding, config, timestamps, heap), true, timestamps::next);
   }
 
   private CodingStore(
-      ReplicatedStore records, Coding coding, CodedWrites writes, boolean fallsBack) {
+      ReplicatedStore records,
+      Coding coding,
+      CodedWrites writes,
+      boolean fallsBack,
+      Supplier<Timestamp> date) {
     this.records = records;
     this.coding = coding;
     this.writes = writes;
     this.fallsBack = fallsBack;
+    this.date = date;
   }
 
   /// A store that writes the next form of a version, see [RewriteRound]. It throws [FragmentsAway]
   /// where a new body would stay with its record for now.
   CodingStore rewriting(ObjectHead read) {
     return new CodingStore(
-        records.with(RewriteRound.of(coding.writer().cluster(), read)), coding, writes, false);
+        records.with(RewriteRound.of(coding.writer().cluster(), read)),
+        coding,
+        writes,
+        false,
+        read::data);
   }
 
   /// The same store, which keeps a body with its record while it cannot store fragments.
   CodingStore fallingBack() {
-    return new CodingStore(records, coding, writes, true);
+    return new CodingStore(records, coding, writes, true, date);
   }
 
   /// The policy in whose body ring a body belongs; empty if it belongs with its record.
@@ -113,11 +128,13 @@ public final class CodingStore implements BodyStore {
       throws InterruptedException {
     NewObject object = storable(wanted);
     Optional<StoragePolicy> policy = destination(target, object.attributes(), content.length());
+    BooleanSupplier isLate = () -> !stillBelongsIn(policy, target, object, content);
+    NewObject reported = reportedIf(isLate, target, object);
     Stored stored =
         policy.isEmpty()
-            ? records.put(target, object, content)
-            : put(target, object, content, policy.get());
-    if (!stillBelongsIn(policy, target, object, content)) {
+            ? records.put(target, reported, content)
+            : put(target, reported, content, policy.get());
+    if (isLate.getAsBoolean()) {
       coding.misplaced().accept(target.path(), stored.at());
     }
     return stored;
@@ -132,12 +149,26 @@ public final class CodingStore implements BodyStore {
         if (!fallsBack) {
           throw away;
         }
-        Stored stored = records.put(target, object, peeked);
+        // A write whose condition is expected to fail comes here, too.
+        BooleanSupplier isPlain = () -> object.condition().isEmpty() && !object.creationOnly();
+        Stored stored = records.put(target, reportedIf(isPlain, target, object), peeked);
         coding.writer().tools().counts().add(FragmentCounts.Event.WRITE_DEFERRED);
         coding.misplaced().accept(target.path(), stored.at());
         return stored;
       }
     }
+  }
+
+  /// Reports a misplaced body between its last byte and its commit, in case this proxy dies then.
+  private NewObject reportedIf(BooleanSupplier isMisplaced, ObjectTarget target, NewObject object) {
+    return object.withLater(
+        () -> {
+          Headers later = object.later().get();
+          if (isMisplaced.getAsBoolean()) {
+            coding.misplaced().accept(target.path(), date.get());
+          }
+          return later;
+        });
   }
 
   private NewObject storable(NewObject wanted) {
