@@ -394,8 +394,17 @@ public final class LogDeviceStore implements DeviceStore {
     return queue.depth();
   }
 
+  /// With its path, unless that is damaged, too: nothing else tells operators what was lost.
+  private String named(ObjectKey key, IndexEntry found) {
+    try {
+      return parts.records().readEnvelope(key, found.record()).record().path() + " (" + key + ")";
+    } catch (IOException e) {
+      return key.toString();
+    }
+  }
+
   private void quarantine(ObjectKey key, IndexEntry found, IOException reason) {
-    LOG.error("{} is damaged and goes to quarantine", key, reason);
+    LOG.error("{} is damaged and goes to quarantine", named(key, found), reason);
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     if (queue.add(new Request.Quarantine(key, found, answer)) == null && answer.join()) {
       quarantineListener.accept(key);
