@@ -224,12 +224,32 @@ public final class Cluster {
 
   /// The same as addresses, with the machines of the cluster's record.
   public List<URI> ringUrls() {
-    String scheme = config.tls().betweenServers() ? "https://" : "http://";
     return Stream.concat(
             ringSources().urls().stream(),
-            members().map(member -> RingSources.url(scheme + member.endpoint() + "/rings")))
+            members().map(member -> ringsOf(member.endpoint(), config)))
         .distinct()
         .toList();
+  }
+
+  /// The same for sources on a command line. It reads no ring.
+  ///
+  /// @param sources URLs, or storage servers as `HOST:PORT`
+  /// @throws IllegalArgumentException if a URL is not valid
+  public static List<URI> ringUrls(Path clusterFile, List<String> sources) throws ConfigException {
+    ClusterConfig config =
+        ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config();
+    return sources.stream()
+        .map(
+            one ->
+                one.contains("/")
+                    ? RingSources.url(one)
+                    : ringsOf(NodeClient.endpoint(one), config))
+        .toList();
+  }
+
+  private static URI ringsOf(Endpoint server, ClusterConfig config) {
+    return RingSources.url(
+        (config.tls().betweenServers() ? "https://" : "http://") + server + "/rings");
   }
 
   /// The proxies, as far as the cluster's file or its record names them.

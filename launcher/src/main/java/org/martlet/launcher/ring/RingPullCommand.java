@@ -12,7 +12,6 @@ import org.martlet.common.tls.Trust;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.cluster.RingPuller;
-import org.martlet.launcher.cluster.RingSources;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,8 +33,8 @@ final class RingPullCommand extends RingServersCommand {
       paramLabel = "SOURCE",
       arity = "0..*",
       description = {
-        "Where to look, e.g. http://10.0.0.1:6200/rings; the newest ring of all places wins."
-            + " Default: ring_sources of the cluster's file."
+        "Where to look: a storage server such as 10.0.0.1:6200, or a URL. The newest ring of all"
+            + " places wins. Default: ring_sources of the cluster's file."
       })
   private List<String> sources = List.of();
 
@@ -96,8 +95,8 @@ final class RingPullCommand extends RingServersCommand {
 
   private List<URI> urls() {
     try {
-      return sources.stream().map(RingSources::url).toList();
-    } catch (IllegalArgumentException e) {
+      return sources.isEmpty() ? List.of() : Cluster.ringUrls(options.clusterFile(), sources);
+    } catch (ConfigException | IllegalArgumentException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
   }
