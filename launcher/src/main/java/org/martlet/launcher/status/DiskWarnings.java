@@ -143,7 +143,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
                     Problem.DISK_IN_DOUBT,
                     disk,
                     "it is online, but its disk reports: " + reason,
-                    replace(disk)
+                    retire(disk)
                         .after(
                             "look at the kernel's log and at its mount. If the disk is broken, ")));
   }
@@ -179,7 +179,11 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
               Problem.DISK_MISSING,
               disk,
               "the rings name it, but its server does not have it",
-              mount);
+              clues
+                  .remedies()
+                  .initialize(named(disk))
+                  .after(
+                      "if the disk is sound, mount it and " + reopen + ". If it is a new one, "));
       case "hung", "no_answer" ->
           critical(
               Problem.DISK_HUNG,
@@ -220,6 +224,10 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
 
   private Clues.Directory directory(Disk disk) {
     return clues.directories().getOrDefault(disk.about(), Clues.Directory.UNKNOWN);
+  }
+
+  private Remedy retire(Disk disk) {
+    return clues.remedies().retire(named(disk));
   }
 
   private Remedy replace(Disk disk) {
@@ -301,7 +309,9 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
               disk,
               Level.WARNING,
               "the disk has failed " + device.errors() + " operations since the server started",
-              replace(disk).after("look at the kernel's log and at smartctl. If it fails more, ")));
+              retire(disk)
+                  .after(
+                      "look at the kernel's log and at smartctl. If it is sound, a restart of the server clears this. If it fails more, ")));
     }
     if (device != null && !device.auditAlarms().isEmpty()) {
       return Optional.of(
@@ -311,7 +321,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
               Level.WARNING,
               "its audit reports: " + Findings.some(device.auditAlarms()),
               Remedy.locally(
-                  "rebuild its index: stop the server, and run this there as its user",
+                  "rebuild its index: stop the server, run this there as its user, and start it again",
                   "martlet object-server rebuild-index " + directory(disk).path())));
     }
     return Optional.empty();
@@ -352,7 +362,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           disk,
           Words.count(device.quarantined())
               + " objects were found damaged since the server started",
-          "replication restores them; if their number keeps growing, replace the disk");
+          "replication restores them; if their number keeps growing, add a new disk and remove this one");
     }
     if (device != null && device.quarantineBytes() > 0) {
       return note(

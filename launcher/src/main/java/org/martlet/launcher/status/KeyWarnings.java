@@ -36,7 +36,7 @@ record KeyWarnings(Map<String, KeyWatch.Report> reports, Findings found) {
         Problem.MASTER_KEYS_DIFFER,
         KeyWatch.Report::unusedKey,
         "master keys of the same name",
-        "give all proxies the same key file before anything is encrypted");
+        "give all proxies the same key file before anything is encrypted, and keep the others in a safe place");
   }
 
   private void differences(

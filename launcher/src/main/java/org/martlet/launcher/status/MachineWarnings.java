@@ -137,7 +137,9 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
         + "; meanwhile the other machines serve its data. If it is gone for good, "
         + clues
             .remedies()
-            .giveUp(machine.address().replaceFirst(":" + Ports.USUAL.object() + "$", ""));
+            .giveUp(
+                machine.address().replaceFirst(":" + Ports.USUAL.object() + "$", ""),
+                status.erasure().stream().anyMatch(policy -> policy.scheme() != null));
   }
 
   private void certificates() {
@@ -232,7 +234,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
         Level.CRITICAL,
         addresses(odd),
         "it has another secret than the other servers, so they refuse each other",
-        Remedy.of(copy));
+        Remedy.of(copy + ", and reload or restart its servers"));
   }
 
   /// This is the first sign of a disk that hangs: a server that has to read it does not answer.

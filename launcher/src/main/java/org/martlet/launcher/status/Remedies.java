@@ -17,6 +17,20 @@ enum Remedies {
     return initialize(disk).after("mount an empty one in its place, and ");
   }
 
+  /// For a disk that still serves. Its replicas may be needed, so it hands them over.
+  Remedy retire(Disk disk) {
+    return switch (this) {
+      case BY_HAND ->
+          Remedy.of(
+              "add a new one to the rings, remove this one from them, and keep it until martlet ring wait has ended");
+      case BY_RECORD ->
+          Remedy.locally(
+              "add a new one (martlet disk add DIR), and let this one hand over its data; run this on "
+                  + disk.host(),
+              "martlet disk remove " + disk.name());
+    };
+  }
+
   /// For an empty disk.
   Remedy initialize(Disk disk) {
     return Remedy.locally("run this on " + disk.host(), "martlet disk replace " + disk.name());
@@ -24,7 +38,8 @@ enum Remedies {
 
   /// How a server takes a disk again that is sound after all.
   String reopen(Disk disk) {
-    return "run martlet disk add " + disk.directory();
+    boolean isKnown = !disk.directory().equals(Clues.Directory.UNKNOWN.path());
+    return "run martlet disk add " + (isKnown ? disk.directory() : disk.name());
   }
 
   Remedy moreSpace() {
@@ -39,10 +54,16 @@ enum Remedies {
   }
 
   /// What to do if a machine does not come back.
-  String giveUp(String machine) {
+  ///
+  /// @param isCoded whether a policy has erasure coding, which needs a number of machines
+  String giveUp(String machine, boolean isCoded) {
     return switch (this) {
       case BY_HAND -> "remove it from the rings";
-      case BY_RECORD -> "run martlet cluster remove " + machine + " --dead, then " + APPLY;
+      case BY_RECORD ->
+          (isCoded
+                  ? "let a new one join (martlet cluster invite) unless the others are enough for erasure coding, and "
+                  : "")
+              + "run martlet cluster remove %s --dead, then %s".formatted(machine, APPLY);
     };
   }
 

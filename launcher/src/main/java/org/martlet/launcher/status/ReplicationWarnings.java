@@ -72,12 +72,14 @@ final class ReplicationWarnings {
     localFaults();
     List<String> overdue = nodes(this::isOverdue);
     if (!overdue.isEmpty() && paused.isEmpty() && !found.isHindered()) {
-      add(
+      found.add(
           Problem.PASS_OVERDUE,
           Level.WARNING,
           some(overdue),
           "no replication pass has reached all peers for more than a day",
-          "martlet status --all says what the passes wait for");
+          Remedy.anywhere(
+              "martlet status --all says what the passes wait for. If there is nothing, start one",
+              "martlet replication pass"));
     }
   }
 
@@ -198,7 +200,8 @@ final class ReplicationWarnings {
                     disk,
                     Words.count(passes.stream().mapToLong(Pass::handoffsHeld).sum())
                         + " old records that no primary knows are kept here and not handed over",
-                    "see docs/run/alerts.md: their objects may have been deleted while the device was away"));
+                    "they may be the last replicas, or deleted while the device was away. To keep them, raise reclaim_age in [deletions]"
+                        + " of that machine's cluster.toml above their age, restart it, and set it back when this message is gone. To give them up, see docs/run/alerts.md"));
   }
 
   /// Passes that fail on their own disk, unless that has a warning.

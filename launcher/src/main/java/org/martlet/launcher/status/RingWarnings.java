@@ -1,7 +1,9 @@
 package org.martlet.launcher.status;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.martlet.launcher.status.ClusterStatus.Lag;
 import org.martlet.launcher.status.ClusterStatus.Level;
 import org.martlet.launcher.status.ClusterStatus.RingState;
@@ -10,7 +12,7 @@ import org.martlet.launcher.status.ClusterStatus.RingState;
 /// one warning.
 record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
   private static final String PUSH = "martlet ring push";
-  private static final String PULL = "martlet ring pull";
+  private static final String MOVE = "move that file away from the ring directory, and ";
 
   void find() {
     lagging(
@@ -18,7 +20,9 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
         Level.CRITICAL,
         Lag::differs,
         "it has another file than the other servers for the same version of the ",
-        Remedy.anywhere("give the ring a new version, and send it to all servers", PUSH));
+        Remedy.locally(
+            MOVE + "fetch the others' there",
+            pull(ring -> ring.lagging().stream().anyMatch(Lag::differs))));
     lagging(
         Problem.RING_OLD,
         Level.WARNING,
@@ -39,7 +43,10 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
         RingState::differsHere,
         "it has another file than the servers for the same version of the ",
         Remedy.anywhere(
-            "compare the two with martlet ring-builder, or fetch the servers' file", PULL));
+            "compare the two with martlet ring-builder. To take the servers' file, "
+                + MOVE
+                + "run this",
+            pull(RingState::differsHere)));
     here(
         Problem.RING_NEWER_HERE,
         Level.NOTE,
@@ -49,14 +56,38 @@ record RingWarnings(ClusterStatus status, Clues clues, Findings found) {
     here(
         Problem.RING_OLDER_HERE,
         Level.NOTE,
-        ring -> ring.here() < ring.version(),
+        RingWarnings::isOlderHere,
         "it has an older version than the servers of the ",
-        Remedy.anywhere("fetch theirs, so that commands here ask the right devices", PULL));
+        Remedy.anywhere(
+            "fetch theirs, so that commands here ask the right devices",
+            pull(RingWarnings::isOlderHere)));
     changes();
+  }
+
+  private static boolean isOlderHere(RingState ring) {
+    return ring.here() < ring.version();
   }
 
   private List<RingState> rings(Predicate<RingState> which) {
     return status.rings().stream().filter(which).toList();
+  }
+
+  /// Names a server that has the right file of each of these rings: `ring_sources` may be empty, or
+  /// have the wrong one.
+  private String pull(Predicate<RingState> which) {
+    return rings(which).stream()
+        .flatMap(ring -> source(ring).stream())
+        .distinct()
+        .map(" "::concat)
+        .collect(Collectors.joining("", "martlet ring pull", ""));
+  }
+
+  private Optional<String> source(RingState ring) {
+    return status.nodes().stream()
+        .filter(node -> node.reachable() && !found.isCutOff(node.address()))
+        .map(ClusterStatus.Node::address)
+        .filter(node -> ring.lagging().stream().noneMatch(lag -> lag.node().equals(node)))
+        .findFirst();
   }
 
   private static String names(List<RingState> rings) {

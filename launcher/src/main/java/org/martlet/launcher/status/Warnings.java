@@ -68,7 +68,8 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
             Words.count(repairs.lost())
                 + " damaged objects have no other replica on their primaries",
             Remedy.of(
-                "look for replicas with martlet where: a handoff or a device that is away may have one"));
+                "martlet log quarantine names them. Bring back the disks that are away, and look for replicas with martlet where --all."
+                    + " If there is none, store them again from a backup. Then a restart of the server clears this"));
       }
     }
   }
@@ -90,7 +91,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
                         + Optional.ofNullable(failing.getFirst().lastError())
                             .map(", the last: "::concat)
                             .orElse(""),
-                    Remedy.of("it will try again; look at the devices that the error names")));
+                    Remedy.of("it will try again; look at what the error names")));
   }
 
   private void outbox(Findings found) {
@@ -104,7 +105,8 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
               + " listing updates are due, the oldest for "
               + Words.duration((long) outbox.oldestSeconds())
               + ": new objects may not be listed yet",
-          Remedy.of("look at the container servers: they, or their devices, do not answer"));
+          Remedy.of(
+              "container servers do not take them, and martlet log says why. Correct that: the updates are sent again by themselves"));
     }
   }
 }
