@@ -313,6 +313,27 @@ class ObjectGetTest {
   }
 
   @Test
+  void aLongDownloadOutlastsSeveralRestartsOfEachDevice() throws Exception {
+    byte[] body = pattern(6_000_000);
+    fixture.put(body);
+    fixture.primaries().forEach(device -> device.always(new Trick.CutBody(1 << 20)));
+
+    assertThat(Arrays.mismatch(bytes(fixture.call("GET")), body)).isEqualTo(-1);
+  }
+
+  /// The fake device sends the whole body in place of the parts.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1000, 5500})
+  void resumesSeveralRanges(int cut) throws Exception {
+    byte[] body = pattern(10_000);
+    fixture.put(body);
+    bytes(fixture.call("GET"));
+    lastAsked(fixture).once(new Trick.CutBody(cut));
+
+    assertThat(bytes(fixture.call("GET", "Range", "bytes=0-1,5-"))).isEqualTo(body);
+  }
+
+  @Test
   void resumesARangeWhereItBrokeOff() throws Exception {
     byte[] body = pattern(10_000);
     fixture.put(body);

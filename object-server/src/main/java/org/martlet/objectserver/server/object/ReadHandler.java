@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.object;
 
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendFields;
@@ -212,18 +214,18 @@ public final class ReadHandler {
         yield new Response(416, headers, Body.empty());
       }
       case RangeSelection.Parts parts ->
-          body(206, headers, call, object, layout(parts.ranges(), headers, size));
+          body(206, headers, call, object, layout(call, parts.ranges(), headers, size));
     };
   }
 
-  private BodyLayout layout(List<ByteRange> ranges, Headers headers, long size) {
+  private BodyLayout layout(ObjectCall call, List<ByteRange> ranges, Headers headers, long size) {
     if (ranges.size() == 1) {
       headers.set("Content-Range", ranges.getFirst().contentRange(size));
       return BodyLayout.of(ranges.getFirst());
     }
-    String boundary =
-        HexFormat.of().toHexDigits(random.nextLong())
-            + HexFormat.of().toHexDigits(random.nextLong());
+    // No writer can foresee it, and all devices agree on it: another one can continue the body.
+    String seed = call.headers().getOr(BackendHeaders.TRANSACTION, "" + random.nextLong());
+    String boundary = Md5.hex(seed.getBytes(StandardCharsets.UTF_8));
     String type = headers.getOr("Content-Type", "application/octet-stream");
     headers.set("Content-Type", "multipart/byteranges;boundary=" + boundary);
     return BodyLayout.multipart(ranges, boundary, type, size);

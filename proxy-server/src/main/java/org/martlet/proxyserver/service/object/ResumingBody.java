@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 /// The body of an object. If a device breaks off, another one continues.
 ///
 /// - Another device's copy is taken only if data timestamp, ETag and size are the same.
+/// - Several ranges are asked for again, and what was passed on is skipped. Devices agree on the
+///   boundary between them.
 /// - A whole object's CRC-32C is checked before its last piece is passed on. If it is wrong, the
 ///   body fails, so that the client sees a broken transfer instead of wrong content. That is left
 ///   out if all replicas are in this process, whose devices verify the very same buffers, and if
@@ -36,14 +38,21 @@ import org.slf4j.LoggerFactory;
 final class ResumingBody implements Body {
   private static final Logger LOG = LoggerFactory.getLogger(ResumingBody.class);
 
+  /// After a device has sent so much, those that failed before it may be back.
+  private static final long PROGRESS = 1 << 20;
+
   private final StorageCluster cluster;
   private final Placement placement;
   private final BackendRequest request;
   private final ObjectHead first;
   private final ContentRange range;
+  private final boolean isOfParts;
+  private final String contentType;
   private final @Nullable CRC32C crc;
   private BackendNode node;
   private long given;
+  private long resumedAt;
+  private long toSkip;
 
   /// Null until a device breaks off.
   private @Nullable NodeIterator others;
@@ -63,6 +72,8 @@ final class ResumingBody implements Body {
     this.request = request;
     this.first = answer.head();
     this.range = range;
+    this.isOfParts = isOfParts(answer);
+    this.contentType = answer.headers().getOr("Content-Type", "");
     this.node = node;
     this.current = answer.body();
     boolean checked =
@@ -73,8 +84,7 @@ final class ResumingBody implements Body {
     this.crc = checked ? new CRC32C() : null;
   }
 
-  /// Wraps the body of an answer to GET; one that cannot be resumed (several ranges, no clock)
-  /// stays as it is.
+  /// Wraps the body of an answer to GET; one that cannot be resumed stays as it is.
   static BackendAnswer protect(
       StorageCluster cluster, Placement placement, BackendRequest request, BackendAnswer answer) {
     Optional<ContentRange> range = rangeOf(answer);
@@ -88,11 +98,15 @@ final class ResumingBody implements Body {
 
   private static Optional<ContentRange> rangeOf(BackendAnswer answer) {
     long length = answer.body().length();
-    if (answer.status() == 206) {
+    if (answer.status() == 206 && !isOfParts(answer)) {
       return ContentRange.parse(answer.headers().get("Content-Range"))
           .filter(range -> range.length() == length);
     }
     return length > 0 ? Optional.of(new ContentRange(0, length - 1, length)) : Optional.empty();
+  }
+
+  private static boolean isOfParts(BackendAnswer answer) {
+    return answer.status() == 206 && !answer.headers().contains("Content-Range");
   }
 
   @Override
@@ -103,10 +117,29 @@ final class ResumingBody implements Body {
   @Override
   public CompletableFuture<Chunk> next() {
     CompletableFuture<Chunk> next = current.next();
-    if (next.isDone() && !next.isCompletedExceptionally()) {
-      return take(next.join());
+    for (; next.isDone() && !next.isCompletedExceptionally(); next = current.next()) {
+      if (!skips(next.join())) {
+        return take(next.join());
+      }
     }
-    return after(next, (chunk, problem) -> chunk == null ? resume(problem) : take(chunk));
+    return after(
+        next,
+        (chunk, problem) -> {
+          if (chunk == null) {
+            return resume(problem);
+          }
+          return skips(chunk) ? next() : take(chunk);
+        });
+  }
+
+  /// Releases a chunk if all of it was passed on before.
+  private boolean skips(Chunk chunk) {
+    if (chunk.size() == 0 || chunk.size() > toSkip) {
+      return false;
+    }
+    toSkip -= chunk.size();
+    chunk.release();
+    return true;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // the inner future is the result
@@ -122,6 +155,12 @@ final class ResumingBody implements Body {
       return given == range.length()
           ? CompletableFuture.completedFuture(chunk)
           : resume(new HttpFault(HttpFault.Kind.CLOSED, "the body ended early"));
+    }
+    if (toSkip > 0) {
+      Chunk rest = chunk.slice((int) toSkip, size - (int) toSkip);
+      toSkip = 0;
+      chunk.release();
+      return take(rest);
     }
     if (given + size > range.length()) {
       chunk.release();
@@ -154,6 +193,10 @@ final class ResumingBody implements Body {
     }
     current.close();
     cluster.client().note(node, why);
+    if (given - resumedAt >= PROGRESS) {
+      others = null;
+    }
+    resumedAt = given;
     return given == range.length() ? ended() : tryNext(why);
   }
 
@@ -175,7 +218,8 @@ final class ResumingBody implements Body {
     }
     BackendNode candidate = next.get();
     ContentRange rest = range.from(given);
-    Headers headers = Selection.ofStoredBytes(request.headers(), rest.request());
+    Headers headers =
+        isOfParts ? request.headers() : Selection.ofStoredBytes(request.headers(), rest.request());
     HttpClient.Call call = cluster.client().send(candidate, 0, request.withHeaders(headers));
     return after(
         call.response(),
@@ -194,7 +238,7 @@ final class ResumingBody implements Body {
       BackendNode candidate, ContentRange rest, Response response, Throwable why) {
     boolean same =
         response.status() == 206
-            && ContentRange.parse(response.headers().get("Content-Range")).equals(Optional.of(rest))
+            && continues(response, rest)
             && first.hasSameBody(ObjectHead.of(response.status(), response.headers()));
     if (!same || closed) {
       response.body().close();
@@ -202,11 +246,20 @@ final class ResumingBody implements Body {
     }
     LOG.info("{} continues from {} at byte {}", request.path(), candidate.key(), rest.first());
     node = candidate;
+    toSkip = isOfParts ? given : 0;
     current = response.body();
     if (closed) {
       current.close();
     }
     return next();
+  }
+
+  private boolean continues(Response response, ContentRange rest) {
+    Headers headers = response.headers();
+    return isOfParts
+        ? response.body().length() == range.length()
+            && headers.getOr("Content-Type", "").equals(contentType)
+        : ContentRange.parse(headers.get("Content-Range")).equals(Optional.of(rest));
   }
 
   private static CompletableFuture<Chunk> failed(Throwable why) {
