@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.martlet.clusterclient.quorum.DurabilityRule;
 import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.clusterclient.quorum.MajorityRule;
-import org.martlet.clusterclient.quorum.UploadDecision;
 import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Headers;
@@ -39,14 +38,16 @@ import org.martlet.common.protocol.Standing;
 /// - Source: `docs/adr/0012-exclusive-writes.md`.
 /// - Threads: any; blocks.
 public final class ExclusiveWrites {
+  private final StorageCluster cluster;
   private final BackendClient client;
   private final BackendConfig config;
   private final MissedCopies missed;
   private final Function<Placement, Confirmation> confirmation;
 
   ExclusiveWrites(
-      BackendClient client, MissedCopies missed, Function<Placement, Confirmation> confirmation) {
-    this.client = client;
+      StorageCluster cluster, MissedCopies missed, Function<Placement, Confirmation> confirmation) {
+    this.cluster = cluster;
+    this.client = cluster.client();
     this.config = client.config();
     this.confirmation = confirmation;
     this.missed = missed;
@@ -147,6 +148,19 @@ public final class ExclusiveWrites {
   /// Has the state that a claim found brought to the primaries that lack it; returns at once.
   public void settle(Claim claim, int policy) {
     missed.missed(claim.promises.witness, policy, claim.promises.placement.hash());
+  }
+
+  /// Copies that state between the devices that have promised, as a read would. It needs no
+  /// replicator, which may be busy or cut off.
+  ///
+  /// @param request of the claim
+  public void writeBack(Claim claim, BackendRequest request) throws InterruptedException {
+    Promises promises = claim.promises;
+    cluster
+        .agreedReads()
+        .copy(
+            new ObjectQuery(promises.placement, policy(request), request, cluster.listingHedging()),
+            promises.promisers);
   }
 
   private AllAnswers.Patience until(Predicate<List<BackendAnswer>> enough) {
@@ -348,7 +362,9 @@ public final class ExclusiveWrites {
                 promises.placement.replicas(),
                 witness -> missed.missed(witness, policy(request), promises.placement.hash())),
             new Conversation.Aftermath(() -> {}, confirmation.apply(promises.placement)));
-    return new UploadFanout(talk, new UploadDecision(promises.rules), limits);
+    UploadCompletion completion =
+        new UploadCompletion(cluster, promises.placement, promises.rules.majority(), limits);
+    return new UploadFanout(talk, promises.rules, limits, Optional.of(completion));
   }
 
   /// Devices would take any other request without regard to their promises.

@@ -15,7 +15,6 @@ import org.martlet.clusterclient.quorum.DurabilityRule;
 import org.martlet.clusterclient.quorum.MajorityRule;
 import org.martlet.clusterclient.quorum.ReadDecision;
 import org.martlet.clusterclient.quorum.ReadRules;
-import org.martlet.clusterclient.quorum.UploadDecision;
 import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.WriteDecision;
 import org.martlet.clusterclient.quorum.WriteRules;
@@ -247,10 +246,24 @@ public final class StorageCluster {
       Function<Timestamp, Headers> outbid,
       UploadFanout.UploadLimits limits) {
     return new UploadFanout(
-        conversation(placement, request, rules, outbid), new UploadDecision(rules), limits);
+        conversation(placement, request, rules, outbid), rules, limits, Optional.empty());
   }
 
-  private Conversation conversation(
+  /// The same for a new body, which is completed if too few devices are left in the end.
+  public UploadFanout uploadToCompletion(
+      Placement placement,
+      BackendRequest request,
+      WriteRules rules,
+      Function<Timestamp, Headers> outbid,
+      UploadFanout.UploadLimits limits) {
+    return new UploadFanout(
+        conversation(placement, request, rules, outbid),
+        rules,
+        limits,
+        Optional.of(new UploadCompletion(this, placement, rules.majority(), limits)));
+  }
+
+  Conversation conversation(
       Placement placement,
       BackendRequest request,
       WriteRules rules,
@@ -332,7 +345,7 @@ public final class StorageCluster {
 
   /// Makes exclusive changes of objects.
   public ExclusiveWrites exclusiveWrites() {
-    return new ExclusiveWrites(client, missed, lateWrites::after);
+    return new ExclusiveWrites(this, missed, lateWrites::after);
   }
 
   /// Counts only copies of objects: replicas of accounts and containers find their gaps by

@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Effect;
 import org.martlet.clusterclient.quorum.Slots;
 import org.martlet.clusterclient.quorum.UploadDecision;
 import org.martlet.clusterclient.quorum.UploadEffect;
 import org.martlet.clusterclient.quorum.Vote;
+import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
@@ -26,6 +29,8 @@ import org.martlet.common.http.Response;
 ///
 /// Call [#open]. If it returns no answer, [#write] each piece, then [#finish]. Always call
 /// [#close]: it gives up an unfinished upload, and no device keeps anything.
+///
+/// If it loses its quorum in the middle of the body, an [UploadCompletion] may still store it.
 ///
 /// - Bounds: [UploadLimits#queue] bytes and a chunk for each device; chunks are shared, not copied.
 ///   The slowest device sets the pace, until it accepts nothing for [UploadLimits#stall], or for
@@ -44,6 +49,7 @@ public final class UploadFanout implements AutoCloseable {
   private final Conversation talk;
   private final UploadDecision decision;
   private final UploadLimits limits;
+  private final Optional<UploadCompletion> completion;
 
   /// Empty when the body may begin; the result if that comes first.
   private final CompletableFuture<Optional<BackendAnswer>> opened;
@@ -51,6 +57,8 @@ public final class UploadFanout implements AutoCloseable {
   private final Semaphore room = new Semaphore(0);
   private final Map<Integer, Replica> replicas = new HashMap<>();
   private volatile Map<Integer, ReplicaBody> live = Map.of();
+  private final List<BackendNode> holders = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean isInDoubt = new AtomicBoolean();
   private boolean finishing;
 
   private record Replica(BackendNode node, HttpClient.Upload call, ReplicaBody body) {
@@ -70,9 +78,15 @@ public final class UploadFanout implements AutoCloseable {
     }
   }
 
-  UploadFanout(Conversation talk, UploadDecision decision, UploadLimits limits) {
+  UploadFanout(
+      Conversation talk,
+      WriteRules rules,
+      UploadLimits limits,
+      Optional<UploadCompletion> completion) {
     this.talk = talk;
-    this.decision = decision;
+    this.decision =
+        completion.isPresent() ? UploadDecision.completable(rules) : new UploadDecision(rules);
+    this.completion = completion;
     this.limits = limits;
     this.opened = talk.result().thenApply(Optional::of);
     Listening.to(talk.result(), (answer, problem) -> room.release());
@@ -118,7 +132,25 @@ public final class UploadFanout implements AutoCloseable {
         stalledAt = clock.nanos() + limits.stall().toNanos();
       }
     }
+    settleDoubt();
     return !talk.result().isDone();
+  }
+
+  /// Spares the client the rest of a body that would be stored in vain.
+  private void settleDoubt() throws InterruptedException {
+    if (isInDoubt.getAndSet(false) && !completion.orElseThrow().isPossible(talk.request())) {
+      talk.event(() -> apply(decision.abandoned()));
+    }
+  }
+
+  /// Whether any device may still take the body.
+  boolean wantsBody() {
+    return !live.isEmpty();
+  }
+
+  /// The devices that have stored the body.
+  List<BackendNode> holders() {
+    return List.copyOf(holders);
   }
 
   private boolean haveRoom() {
@@ -166,10 +198,26 @@ public final class UploadFanout implements AutoCloseable {
 
   /// Ends the body and waits for the decision.
   public BackendAnswer finish(Headers trailers) throws InterruptedException {
+    settleDoubt();
     finishing = true;
     Map<Integer, ReplicaBody> last = live;
     talk.event(this::bodyEnded);
     last.values().forEach(body -> body.end(trailers.copy()));
+    BackendAnswer answer = talk.answer(this::alarmWentOff);
+    return decision.isIncomplete()
+        ? completion.orElseThrow().run(talk.request(), holders(), trailers)
+        : answer;
+  }
+
+  /// Gives up the devices that need the body, and waits for the decision by the others.
+  BackendAnswer finishWithoutBody() throws InterruptedException {
+    talk.event(
+        () -> {
+          Set<Integer> needy = live.keySet();
+          giveUpAll();
+          needy.forEach(slot -> apply(decision.failed(decision.round(), slot)));
+          bodyEnded();
+        });
     return talk.answer(this::alarmWentOff);
   }
 
@@ -221,6 +269,7 @@ public final class UploadFanout implements AutoCloseable {
         case UploadEffect.Join join -> proceed(join.slot());
         case UploadEffect.Await late -> await(late.slot());
         case UploadEffect.Drop drop -> drop(drop.slot());
+        case UploadEffect.Doubt doubt -> isInDoubt.set(true);
         case Effect.Finish finish -> {
           if (finish.abort()) {
             giveUpAll();
@@ -308,12 +357,16 @@ public final class UploadFanout implements AutoCloseable {
       return;
     }
     replica.body().close();
+    replicas.remove(slot);
     leave(slot);
     if (response == null) {
       apply(decision.failed(round, slot));
     } else {
       Vote vote = talk.vote(replica.node(), response);
       talk.keep(vote, response);
+      if (vote.status() == 201) {
+        holders.add(replica.node());
+      }
       apply(decision.answered(round, slot, vote));
     }
   }

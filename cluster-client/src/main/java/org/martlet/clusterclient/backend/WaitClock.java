@@ -7,6 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
@@ -35,22 +36,28 @@ public interface WaitClock {
     return work.isDone();
   }
 
-  /// Blocks until a body gives its next piece, which the caller owns. The body's own timeouts end
-  /// the wait.
-  default Chunk next(Body body) throws InterruptedException, HttpFault {
-    CompletableFuture<Chunk> next = body.next();
+  /// Blocks until the transport has a result, or fails by a timeout of its own.
+  ///
+  /// @param unwanted frees a result that comes after an interruption
+  default <T> T get(CompletableFuture<T> result, Consumer<T> unwanted)
+      throws InterruptedException, HttpFault {
     try {
-      while (!next.isDone()) {
-        await(next, Duration.ofMinutes(1));
+      while (!result.isDone()) {
+        await(result, Duration.ofMinutes(1));
       }
     } catch (InterruptedException e) {
-      Listening.to(next, (late, problem) -> Optional.ofNullable(late).ifPresent(Chunk::release));
+      Listening.to(result, (late, problem) -> Optional.ofNullable(late).ifPresent(unwanted));
       throw e;
     }
-    if (next.isCompletedExceptionally()) {
-      throw HttpFault.of(next.exceptionNow());
+    if (result.isCompletedExceptionally()) {
+      throw HttpFault.of(result.exceptionNow());
     }
-    return next.join();
+    return result.join();
+  }
+
+  /// Blocks until a body gives its next piece, which the caller owns.
+  default Chunk next(Body body) throws InterruptedException, HttpFault {
+    return get(body.next(), Chunk::release);
   }
 
   /// Real time, with a timer thread of its own.

@@ -35,9 +35,9 @@ public final class ExclusiveWriter {
   /// How often a writer whose change is half done tries again without a pause.
   private static final int HURRIED = 6;
 
-  /// How often a writer finds a change half done before it asks for a repair, and before it writes
-  /// over that change.
-  private static final int LOOKS_BEFORE_REPAIR = 4;
+  /// How often a writer finds a change half done before it copies it to the other devices, and
+  /// before it writes over it.
+  private static final int LOOKS_BEFORE_WRITE_BACK = 4;
 
   private static final int LOOKS_BEFORE_WRITE = 6;
   static final DeviceCommand.Claim CLAIM = new DeviceCommand.Claim(Optional.empty(), true, false);
@@ -151,14 +151,14 @@ public final class ExclusiveWriter {
 
     /// Whether to write over what the devices have. Ends the operation if the condition does not
     /// hold of a settled state.
-    private boolean mayReplace(Claim seen) {
+    private boolean mayReplace(Claim seen) throws InterruptedException {
       Optional<RuntimeException> objection = condition.objection(seen.current());
       if (seen.isSettled() && objection.isPresent()) {
         throw objection.get();
       }
       foundHalfDone = seen.isSettled() ? 0 : foundHalfDone + 1;
-      if (foundHalfDone >= LOOKS_BEFORE_REPAIR) {
-        writes.settle(seen, target.policy());
+      if (foundHalfDone >= LOOKS_BEFORE_WRITE_BACK) {
+        writes.writeBack(seen, target.request(LOOK.at(seen.at())));
       }
       looksFirst =
           !seen.isSettled() && (objection.isPresent() || foundHalfDone < LOOKS_BEFORE_WRITE);

@@ -131,7 +131,8 @@ public final class PlainWriter {
 
     /// Prepares to send its body piece by piece. The caller must close the result.
     public UploadFanout upload(UploadFanout.UploadLimits limits) {
-      return cluster.upload(placement, target.request(change), rules(), this::outbid, limits);
+      return cluster.uploadToCompletion(
+          placement, target.request(change), rules(), this::outbid, limits);
     }
 
     /// The clock of a version is its name, so a first attempt that one replica has taken would

@@ -21,8 +21,8 @@ import org.martlet.common.model.Timestamp;
 ///   body begins when a majority has consented, and the others have answered or their grace is
 ///   over. If enough consented, but on too few servers, a further device is asked.
 /// - Sending: a device that fails or is too slow is given up as long as the others can still make
-///   the change durable. Otherwise, the whole upload is given up. A device that consents late
-///   joins the others, and is awaited if they have become too few.
+///   the change durable. A device that consents late joins the others, and is awaited if they have
+///   become too few. Otherwise the upload is given up, unless it is [#completable].
 /// - Committing: a 409 means that a concurrent write has won, so the device counts: one that had
 ///   ended before would have made a device of the majority refuse its consent. A device that
 ///   refuses because of a promise does not count: the exclusive write has not seen this one.
@@ -51,6 +51,7 @@ public final class UploadDecision {
 
   private final WriteRules rules;
   private final Ballot<Slot> ballot;
+  private final boolean isCompletable;
 
   /// The last word of each device that has consented, or counts without the body.
   private final Map<Integer, Vote> agreed = new HashMap<>();
@@ -61,10 +62,27 @@ public final class UploadDecision {
   private boolean goesOnWithout;
 
   private boolean wentOnWithout;
+  private boolean isIncomplete;
 
   public UploadDecision(WriteRules rules) {
+    this(rules, false);
+  }
+
+  private UploadDecision(WriteRules rules, boolean isCompletable) {
     this.rules = rules;
     this.ballot = new Ballot<>(rules, Slot.ASKED);
+    this.isCompletable = isCompletable;
+  }
+
+  /// For an upload that goes on as long as any device takes its body, from which the others can get
+  /// it afterwards: see [#isIncomplete].
+  public static UploadDecision completable(WriteRules rules) {
+    return new UploadDecision(rules, true);
+  }
+
+  /// Whether the outcome is 503 only because too few devices have stored the whole body.
+  public boolean isIncomplete() {
+    return isIncomplete;
   }
 
   public Slots slots() {
@@ -91,7 +109,10 @@ public final class UploadDecision {
     if (phase == Phase.OPENING) {
       return openOrWait();
     }
-    return phase == Phase.COMMITTING || canGoOn(Set.of()) || !awaitLate().isEmpty()
+    return phase == Phase.COMMITTING
+            || canGoOn(Set.of())
+            || !awaitLate().isEmpty()
+            || mayBeCompleted()
         ? List.of(new UploadEffect.Join(slot))
         : finish(failure(), true);
   }
@@ -152,6 +173,10 @@ public final class UploadDecision {
     if (phase != Phase.SENDING || inRound != round() || !canSucceed(standing)) {
       return List.of();
     }
+    return drop(standing);
+  }
+
+  private List<UploadEffect> drop(Set<Integer> standing) {
     List<UploadEffect> drops = new ArrayList<>(standing.size());
     for (int slot : standing) {
       if (ballot.state(slot) == Slot.CONSENTED || ballot.state(slot) == Slot.ASKED) {
@@ -168,12 +193,33 @@ public final class UploadDecision {
     return standing.stream().allMatch(ballot::isOptional) ? stalled(inRound, standing) : List.of();
   }
 
-  /// Gives up devices that have stalled for too long. The upload fails if the rest are no quorum.
+  /// Gives up devices that have stalled for too long, even if the rest are no quorum.
   public List<UploadEffect> stuck(int inRound, Set<Integer> standing) {
     if (phase != Phase.SENDING || inRound != round() || standing.isEmpty()) {
       return List.of();
     }
-    return canGoOn(standing) ? stalled(inRound, standing) : finish(failure(), true);
+    return canGoOn(standing) ? stalled(inRound, standing) : withoutQuorum(standing);
+  }
+
+  /// The devices that are left in the middle of the body are too few.
+  private List<UploadEffect> withoutQuorum(Set<Integer> standing) {
+    if (votesIn(ABLE, standing).isEmpty() || !mayBeCompleted()) {
+      return finish(failure(), true);
+    }
+    return Stream.concat(drop(standing).stream(), Stream.of(new UploadEffect.Doubt())).toList();
+  }
+
+  /// Whether nothing but a lack of devices speaks against the change.
+  private boolean mayBeCompleted() {
+    return isCompletable
+        && ballot.promise().isEmpty()
+        && ballot.votes().stream().noneMatch(vote -> vote.status() == 412)
+        && failure().status() == 503;
+  }
+
+  /// No other devices would take the body: see [UploadEffect.Doubt].
+  public List<UploadEffect> abandoned() {
+    return phase == Phase.SENDING ? finish(Outcome.UNAVAILABLE, true) : List.of();
   }
 
   /// The whole body was passed to every remaining slot.
@@ -284,7 +330,7 @@ public final class UploadDecision {
       return List.of();
     }
     List<UploadEffect> late = awaitLate();
-    return late.isEmpty() ? finish(failure(), true) : late;
+    return late.isEmpty() ? withoutQuorum(Set.of()) : late;
   }
 
   /// Empty if the devices that have not answered cannot complete a quorum, or a promise is in the
@@ -315,7 +361,11 @@ public final class UploadDecision {
       return finish(new Outcome(rules.done(), null, wentOnWithout), false);
     }
     List<UploadEffect> late = awaitLate();
-    return late.isEmpty() ? finish(failure(), false) : late;
+    if (!late.isEmpty()) {
+      return late;
+    }
+    isIncomplete = ballot.has(Slot.DONE) && mayBeCompleted();
+    return finish(isIncomplete ? Outcome.UNAVAILABLE : failure(), false);
   }
 
   /// A refusal that enough devices agree on, or 503.

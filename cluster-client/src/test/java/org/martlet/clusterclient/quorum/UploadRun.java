@@ -135,6 +135,7 @@ final class UploadRun {
           others.forEach(sending::remove);
         }
         case UploadEffect.Drop drop -> sending.remove(drop.slot());
+        case UploadEffect.Doubt doubt -> throw new AssertionError("it is not completable");
         case Effect.Finish finish -> outcome = finish.outcome();
       }
     }

@@ -37,6 +37,7 @@ import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -91,6 +92,9 @@ final class ObjectDevices implements AutoCloseable {
 
   /// The devices that answer 507.
   final Set<Integer> away = ConcurrentHashMap.newKeySet();
+
+  /// The devices that read the body of their next request, store nothing, and answer 500.
+  final Set<Integer> failsAtTheEnd = ConcurrentHashMap.newKeySet();
 
   /// Sees the method and target of each request, and says whether it gets a 503.
   volatile Predicate<String> refuses = request -> false;
@@ -201,6 +205,10 @@ final class ObjectDevices implements AutoCloseable {
     if (away.contains(device)) {
       return CompletableFuture.completedFuture(Response.empty(507));
     }
+    if (failsAtTheEnd.remove(device)) {
+      return Bodies.readAll(exchange.request().body(), 1 << 20)
+          .thenApply(body -> Response.empty(500));
+    }
     if (exchange.request().method().equals("UPDATE")) {
       Body stored = Body.of(UpdateBatch.encodeResults(List.of(201)));
       return CompletableFuture.completedFuture(new Response(200, new Headers(), stored));
@@ -238,6 +246,7 @@ final class ObjectDevices implements AutoCloseable {
   /// All devices answer, and `d0` to `d2` are the primaries.
   void reset() {
     away.clear();
+    failsAtTheEnd.clear();
     refuses = request -> false;
     replication.clear();
     hints.clear();

@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Answer;
@@ -28,12 +33,15 @@ import org.martlet.clusterclient.backend.ObjectQuery;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.clusterclient.backend.UploadFanout;
+import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
@@ -62,6 +70,8 @@ class PlainWritesIT {
   private static final Duration LONG = Duration.ofHours(1);
 
   private static final Checksums EMPTY = new Checksums("d41d8cd98f00b204e9800998ecf8427e", 0);
+
+  private static final byte[] BYTES = "a body".repeat(20_000).getBytes(StandardCharsets.UTF_8);
 
   private static final DeviceCommand CLAIM = new DeviceCommand.Claim(Optional.empty(), true, false);
 
@@ -272,6 +282,71 @@ class PlainWritesIT {
     assertThat(write.send(Body::empty).status()).isEqualTo(503);
 
     assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("conditional");
+  }
+
+  /// These devices have no replicator.
+  @Test
+  void aConditionIsJudgedThoughOneOfTwoPrimariesHasMissedTheObject() throws Exception {
+    store(List.of(0, 2), put(Versioning.NEVER, "old").at(ahead(-50)));
+    devices.away.add(2);
+    var exists = new IllegalStateException("it exists");
+    var writer =
+        new ExclusiveWriter(
+            devices.proxy(Consistency.STRONG),
+            new TimestampSource(InstantSource.fixed(NOW)),
+            attempt -> {});
+
+    assertThatThrownBy(() -> writer.run(name, current -> Optional.of(exists), true, claim -> null))
+        .isSameAs(exists);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NEVER, false", "ON, false", "SUSPENDED, false", "NEVER, true", "ON, true"})
+  void anUploadThatOnlyOnePrimaryHasTakenIsCompletedFromIt(
+      Versioning versioning, boolean isConditional) throws Exception {
+    assertThat(uploadToOnePrimary(versioning, isConditional, () -> null)).isEqualTo(201);
+
+    devices.away.add(0);
+    devices.away.remove(1);
+    assertThat(head(2).headers().get("ETag")).isEqualTo(Md5.hex(BYTES));
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("long");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void suchAnUploadIsNotCompletedPastAPromise(boolean isConditional) throws Exception {
+    Callable<?> rival = () -> offer(2, CLAIM.at(ahead(50)));
+
+    assertThat(uploadToOnePrimary(Versioning.NEVER, isConditional, rival)).isEqualTo(503);
+
+    assertThat(head(2).status()).isEqualTo(404);
+  }
+
+  /// The third primary misses the beginning, and the second fails at the end.
+  private int uploadToOnePrimary(Versioning versioning, boolean isConditional, Callable<?> atTheEnd)
+      throws Exception {
+    devices.away.addAll(List.of(2, 3));
+    Put put = put(versioning, "long", Transfer.streamed(BYTES.length));
+    var limits = new UploadFanout.UploadLimits(1000, LONG);
+    Claim claim = isConditional ? claim(ahead(0)) : null;
+    try (UploadFanout upload =
+        isConditional
+            ? devices
+                .proxy(Consistency.STRONG)
+                .exclusiveWrites()
+                .upload(claim, name.request(claim.change(put)), limits)
+            : writer(4).begin(name, put, Optional.empty()).upload(limits)) {
+      devices.failsAtTheEnd.add(1);
+      assertThat(upload.open()).isEmpty();
+      upload.write(Chunk.of(BYTES));
+      devices.away.add(1);
+      devices.away.remove(2);
+      atTheEnd.call();
+      var crc = new CRC32C();
+      crc.update(BYTES);
+      var sums = new Checksums(Md5.hex(BYTES), (int) crc.getValue());
+      return upload.finish(CommandCodec.encodeTrailers(sums, new Headers())).status();
+    }
   }
 
   @Test

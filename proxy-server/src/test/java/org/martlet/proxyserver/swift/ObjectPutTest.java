@@ -204,11 +204,27 @@ class ObjectPutTest {
     ObjectFixture hasty = ObjectFixture.hasty(FakeCluster.simulated());
     hasty.primaries().get(0).once(new Trick.Stall(100_000, never));
     hasty.primaries().get(1).once(new Trick.Stall(100_000, never));
+    hasty.primaries().subList(0, 2).forEach(FakeDevice::dead);
+    hasty.handoffs().forEach(FakeDevice::dead);
 
     assertThat(hasty.call("PUT", "c/o", new SlowBody(body, body.length, null)).status())
         .isEqualTo(503);
     assertThat(hasty.copies(body)).isZero();
     assertThat(hasty.fake.waits.elapsed()).isEqualTo(Duration.ofSeconds(3));
+    never.complete(null);
+  }
+
+  @Test
+  void twoStalledDevicesThatAnswerAgainGetTheBodyAtTheEnd() throws Exception {
+    byte[] body = pattern(2 << 20);
+    CompletableFuture<Void> never = new CompletableFuture<>();
+    ObjectFixture hasty = ObjectFixture.hasty(FakeCluster.simulated());
+    hasty.primaries().get(0).once(new Trick.Stall(100_000, never));
+    hasty.primaries().get(1).once(new Trick.Stall(100_000, never));
+
+    assertThat(hasty.call("PUT", "c/o", new SlowBody(body, body.length, null)).status())
+        .isEqualTo(201);
+    assertThat(hasty.copies(body)).isGreaterThanOrEqualTo(2);
     never.complete(null);
   }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
@@ -139,6 +141,29 @@ class ObjectsSimTest {
       unavailable += clients.unavailable.size();
     }
     assertThat(unavailable).isLessThanOrEqualTo(plain / (weather == Weather.STORM ? 2 : 25));
+  }
+
+  /// Four in ten devices fail at the end of a streamed body, before or after they have stored it.
+  @Test
+  void uploadsThatAreCompletedAreLinearizable() throws InterruptedException {
+    var readBack = new AtomicInteger();
+    for (long seed : seeds()) {
+      Random random = new Random(seed);
+      Function<RegisterDevices, Answers> failing =
+          devices ->
+              (device, request, body) -> {
+                if (isRead(request) && request.headers().contains(BackendHeaders.OPEN_EXPIRED)) {
+                  readBack.incrementAndGet();
+                }
+                int dice =
+                    request.headers().contains(BackendHeaders.COMMIT) ? random.nextInt(10) : 9;
+                Response response = dice < 3 ? null : devices.answer(device, request, body);
+                return dice < 4 ? Response.empty(500) : response;
+              };
+      var clients = new SimulatedClients(seed, Weather.STORM, failing).mixingWrites().run();
+      assertThat(clients.history.violations()).as("-Dsim.seed=%d", seed).isEmpty();
+    }
+    assertThat(readBack).hasPositiveValue();
   }
 
   @Test

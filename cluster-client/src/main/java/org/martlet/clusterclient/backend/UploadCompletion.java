@@ -1,0 +1,164 @@
+package org.martlet.clusterclient.backend;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.martlet.clusterclient.backend.UploadFanout.UploadLimits;
+import org.martlet.clusterclient.quorum.MajorityRule;
+import org.martlet.clusterclient.quorum.WriteRules;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Response;
+import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Selection;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Completes an upload that has lost its quorum in the middle of its body: reads the body back from
+/// a device that has stored it, and sends it to the others in a further pass.
+///
+/// That pass has the same timestamp, so the write takes effect once. A majority has consented to
+/// that timestamp, or promised it. So it needs no condition any more, and a device that has it or a
+/// later one counts. It heeds promises, because a later claim may have missed the write.
+///
+/// - Source: `docs/adr/0040-uploads-are-completed.md`.
+/// - Threads: that of the upload, which is blocked.
+record UploadCompletion(
+    StorageCluster cluster, Placement placement, MajorityRule majority, UploadLimits limits) {
+  private static final Logger LOG = LoggerFactory.getLogger(UploadCompletion.class);
+
+  /// How often a body is read back at most.
+  private static final int PASSES = 3;
+
+  /// Whether enough devices would take a further pass now.
+  ///
+  /// @param upload the request of the first pass
+  boolean isPossible(BackendRequest upload) throws InterruptedException {
+    try (UploadFanout trial = pass(upload)) {
+      return trial.open().isEmpty();
+    }
+  }
+
+  /// @param holders the devices that have stored the body; none if a later write has replaced it
+  /// @param trailers those of the first pass, by which devices verify the body
+  BackendAnswer run(BackendRequest upload, List<BackendNode> holders, Headers trailers)
+      throws InterruptedException {
+    LOG.info("{} is on too few devices: completing it from these", upload.path());
+    List<BackendNode> sources = new ArrayList<>(holders);
+    for (int passes = 1; ; passes++) {
+      try (UploadFanout pass = pass(upload)) {
+        Optional<BackendAnswer> refusal = pass.open();
+        if (refusal.isPresent()) {
+          return BackendAnswer.withoutBody(503, null);
+        }
+        BackendAnswer answer =
+            copy(upload, sources, pass) ? pass.finish(trailers) : pass.finishWithoutBody();
+        if (answer.status() == 201) {
+          return answer;
+        }
+        if (passes == PASSES || sources.isEmpty()) {
+          return BackendAnswer.withoutBody(503, null);
+        }
+        sources.addAll(pass.holders());
+      }
+    }
+  }
+
+  private UploadFanout pass(BackendRequest upload) {
+    DeviceChange first = CommandCodec.decode(upload.method(), upload.headers());
+    Put put = (Put) first.command();
+    DeviceChange again =
+        new Put(
+                put.versioning(),
+                put.version(),
+                put.attributes(),
+                put.registers(),
+                put.transfer(),
+                Optional.empty())
+            .at(first.at())
+            .withEvent(first.event())
+            .withOpenExpired(first.opensExpired())
+            .withHeedsPromises(true);
+    BackendRequest request =
+        BackendRequest.of(again, upload.path(), cluster.policy(upload), upload.transactionId());
+    WriteRules rules =
+        new WriteRules(
+            cluster.durability(placement),
+            majority,
+            WriteRules.Conflicts.OVERTAKEN,
+            WriteRules.Missing.ANSWER,
+            201,
+            1);
+    return new UploadFanout(
+        cluster.conversation(placement, request, rules, above -> request.headers()),
+        rules,
+        limits,
+        Optional.empty());
+  }
+
+  /// Removes the sources that no longer have the body, or fail.
+  ///
+  /// @return whether the pass has got all of it
+  private boolean copy(BackendRequest upload, List<BackendNode> sources, UploadFanout pass)
+      throws InterruptedException {
+    WaitClock clock = cluster.client().clock();
+    while (!sources.isEmpty() && pass.wantsBody()) {
+      Optional<Body> stored = open(upload, sources.getFirst());
+      if (stored.isEmpty()) {
+        sources.removeFirst();
+        continue;
+      }
+      try (Body body = stored.get()) {
+        for (Chunk chunk = clock.next(body); chunk.size() > 0; chunk = clock.next(body)) {
+          if (!pass.write(chunk) || !pass.wantsBody()) {
+            return false;
+          }
+        }
+        return true;
+      } catch (HttpFault e) {
+        cluster.client().note(sources.removeFirst(), e);
+        return false;
+      }
+    }
+    return false;
+  }
+
+  private Optional<Body> open(BackendRequest upload, BackendNode source)
+      throws InterruptedException {
+    DeviceChange change = CommandCodec.decode(upload.method(), upload.headers());
+    Versioning versioning = ((Put) change.command()).versioning();
+    Optional<VersionId> version =
+        switch (versioning) {
+          case NEVER -> Optional.empty();
+          case ON -> Optional.of(new VersionId(change.at()));
+          case SUSPENDED -> Optional.of(VersionId.NULL);
+        };
+    BackendRequest get =
+        BackendRequest.read(
+            true,
+            Selection.ALL.withVersion(version).encode(change.at(), true, versioning),
+            upload.path(),
+            cluster.policy(upload),
+            upload.transactionId());
+    CompletableFuture<Response> asked = cluster.client().send(source, 0, get).response();
+    try {
+      Response response = cluster.client().clock().get(asked, late -> late.body().close());
+      ObjectHead head = ObjectHead.of(response.status(), response.headers());
+      if (response.status() == 200 && head.data().equals(change.at())) {
+        return Optional.of(response.body());
+      }
+      response.body().close();
+    } catch (HttpFault e) {
+      cluster.client().note(source, e);
+    }
+    return Optional.empty();
+  }
+}

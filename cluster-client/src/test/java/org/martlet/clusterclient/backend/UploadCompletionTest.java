@@ -1,0 +1,154 @@
+package org.martlet.clusterclient.backend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.clusterclient.backend.FakeDevice.Trick;
+import org.martlet.clusterclient.object.PlainWriter;
+import org.martlet.clusterclient.object.PlainWriter.Write;
+import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.Transfer;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.common.runtime.TimestampSource;
+
+/// An upload has left a slow primary behind, and then loses a second one.
+@Timeout(20)
+class UploadCompletionTest {
+  private static final String PATH = "/a/c/o";
+  private static final int QUEUE = 1000;
+  private static final int PIECE = 100;
+  private static final byte[] BODY = new byte[10 * QUEUE];
+
+  private final FakeCluster fake = FakeCluster.simulated(Duration.ofMillis(500));
+  private final List<FakeDevice> primaries = fake.primaries("a", "c", "o");
+  private final FakeDevice sound = primaries.get(0);
+  private final FakeDevice slow = primaries.get(1);
+  private final FakeDevice dying = primaries.get(2);
+  private final CompletableFuture<Void> killed = new CompletableFuture<>();
+  private Write write;
+  private int sent;
+
+  UploadCompletionTest() {
+    new SplittableRandom(1).nextBytes(BODY);
+    fake.handoffs("a", "c", "o").forEach(FakeDevice::dead);
+    slow.once(new Trick.Hang());
+    dying.once(new Trick.Stall(5 * QUEUE, killed));
+    dying.dead();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSlowOneGetsTheBodyFromTheSoundOneBeforeTheResponse(boolean hangs) throws Exception {
+    assertThat(upload(hangs ? () -> {} : this::kill)).isEqualTo(201);
+
+    assertThat(List.of(sound, slow))
+        .allSatisfy(
+            device -> {
+              assertThat(device.kept(PATH).orElseThrow().body()).isEqualTo(BODY);
+              assertThat(device.kept(PATH).orElseThrow().clock()).isEqualTo(write.at());
+            });
+    assertThat(fake.cluster.withoutMajority().count(WithoutMajority.Work.WRITE, true)).isZero();
+  }
+
+  @Test
+  void withoutASecondDeviceItEndsEarlyAndStoresNothing() throws Exception {
+    slow.dead();
+
+    assertThat(upload(this::kill)).isEqualTo(503);
+
+    assertThat(sent).isLessThan(BODY.length);
+    assertThat(sound.kept(PATH)).isEmpty();
+  }
+
+  @Test
+  void aBodyThatIsReadBackWronglyIsNotAcknowledged() throws Exception {
+    assertThat(
+            upload(
+                () -> {
+                  sound.always(new Trick.FlipBit());
+                  kill();
+                }))
+        .isEqualTo(503);
+
+    assertThat(slow.kept(PATH)).isEmpty();
+  }
+
+  @Test
+  void aLaterWriteOnAMajorityMakesTheBodyNeedless() throws Exception {
+    assertThat(
+            upload(
+                () -> {
+                  sound.keep(PATH, write.at().ticks() + 1, "rival");
+                  slow.keep(PATH, write.at().ticks() + 1, "rival");
+                  kill();
+                }))
+        .isEqualTo(201);
+
+    assertThat(sound.methods()).doesNotContain("GET");
+  }
+
+  @Test
+  void aLaterWriteOnOneDeviceDoesNot() throws Exception {
+    assertThat(
+            upload(
+                () -> {
+                  sound.keep(PATH, write.at().ticks() + 1, "rival");
+                  kill();
+                }))
+        .isEqualTo(503);
+
+    assertThat(slow.kept(PATH)).isEmpty();
+  }
+
+  private void kill() {
+    killed.completeExceptionally(new IOException("killed"));
+  }
+
+  /// @param inMidBody happens when the slow primary can no longer join
+  private int upload(Runnable inMidBody) throws Exception {
+    Put put =
+        new Put(
+            Versioning.NEVER,
+            Optional.empty(),
+            Headers.of("Content-Type", "text/plain"),
+            Map.of(),
+            Transfer.streamed(BODY.length),
+            Optional.empty());
+    write =
+        new PlainWriter(fake.cluster, new TimestampSource(fake.clock()), 4)
+            .begin(new NamedTarget(ObjectPath.object("a", "c", "o")), put, Optional.empty());
+    try (UploadFanout upload =
+        write.upload(new UploadFanout.UploadLimits(QUEUE, Duration.ofSeconds(3)))) {
+      assertThat(upload.open()).isEmpty();
+      for (boolean goesOn = true; goesOn && sent < BODY.length; sent += PIECE) {
+        if (sent == 3 * QUEUE) {
+          inMidBody.run();
+        }
+        goesOn = upload.write(Chunk.of(Arrays.copyOfRange(BODY, sent, sent + PIECE)));
+        fake.servers.awaitIdle();
+      }
+      Headers trailers =
+          Headers.of(
+              BackendHeaders.ETAG,
+              FakeDevice.md5(BODY),
+              BackendHeaders.CRC32C,
+              FakeDevice.crc(BODY));
+      return upload.finish(trailers).status();
+    }
+  }
+}
