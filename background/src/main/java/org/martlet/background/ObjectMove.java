@@ -8,11 +8,14 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.Deletion;
+import org.martlet.background.backend.MajorityCall;
 import org.martlet.background.backend.ObjectReader;
 import org.martlet.background.backend.ObjectView;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
+import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -24,6 +27,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
@@ -83,8 +87,10 @@ final class ObjectMove {
   private final ObjectReader reader;
   private final Deletion deletion;
   private final CodedBodies coded;
+  private final Ledgers ledgers;
 
-  ObjectMove(Backends backends, CodedBodies coded) {
+  ObjectMove(Backends backends, CodedBodies coded, Ledgers ledgers) {
+    this.ledgers = ledgers;
     this.coded = coded;
     this.backends = backends;
     this.reader = new ObjectReader(backends);
@@ -277,6 +283,7 @@ final class ObjectMove {
 
   /// Whether a majority in the right policy now has the copy, with the newest metadata.
   private boolean isCopied(ReplicaState copy, Route route, ObjectView there) throws ReplicaFault {
+    leavePartsToScan(copy.head());
     Timestamp at = after(copy.head().data(), REMOVED);
     int stored = 0;
     for (RingDevice device : route.to.primaries()) {
@@ -289,6 +296,16 @@ final class ObjectMove {
       }
     }
     return stored >= route.to.majority();
+  }
+
+  /// The ledger of a multipart upload would take the removal from the wrong policy for the end.
+  private void leavePartsToScan(ObjectHead moved) throws ReplicaFault {
+    Optional<LedgerMark> mark = LedgerMark.in(moved.attributes());
+    if (mark.isPresent()) {
+      MajorityCall.about(
+          LedgerMark.ledgerOf(mark.get().upload()),
+          () -> ledgers.change(mark.get(), Ledger::abandoning));
+    }
   }
 
   private static boolean has(ObjectView view, RingDevice device, Timestamp at, ReplicaState copy) {
@@ -312,7 +329,7 @@ final class ObjectMove {
           new DeviceCommand.Put(
               Versioning.NEVER,
               Optional.of(route.version),
-              head.attributes().copy().remove(Attributes.CODED),
+              LedgerMark.removedFrom(head.attributes()).remove(Attributes.CODED),
               Register.in(head.attributes()),
               checksums(head, copy.device()),
               Optional.empty());

@@ -46,7 +46,7 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
       InstantSource clock) {
     super("reconciler", config.interval(), devices, clock);
     this.backends = backends;
-    this.move = new ObjectMove(backends, coded);
+    this.move = new ObjectMove(backends, coded, backends.ledgers(clock));
     this.workers = new Workers(config.concurrency());
   }
 

@@ -1,9 +1,11 @@
 package org.martlet.background.backend;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
@@ -11,6 +13,9 @@ import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.MissedCopies;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.fragment.FragmentReader;
+import org.martlet.clusterclient.object.Backoff;
+import org.martlet.clusterclient.parts.ClusterLedgers;
+import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
@@ -33,6 +38,7 @@ import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.TimestampSource;
 
 /// The servers of a cluster for the services. Its [StorageCluster] places names and runs the
 /// protocols of majorities. This class adds one blocking request to one device, for services that
@@ -77,8 +83,19 @@ public final class Backends {
     return cluster.policies();
   }
 
+  /// The cluster, for those who pay for each request with [#paid].
+  public StorageCluster cluster() {
+    return cluster;
+  }
+
+  /// The ledgers of multipart uploads.
+  public Ledgers ledgers(InstantSource clock) {
+    return new ClusterLedgers(cluster, new TimestampSource(clock), new Random(), new Backoff());
+  }
+
   /// The cluster, once the budget allows so many requests.
-  StorageCluster paid(int requests) throws ReplicaFault {
+  @CanIgnoreReturnValue
+  public StorageCluster paid(int requests) throws ReplicaFault {
     for (int i = 0; i < requests; i++) {
       budget.takeRequest();
     }

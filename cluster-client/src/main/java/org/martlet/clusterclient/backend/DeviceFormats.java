@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.model.PartitionId;
@@ -41,6 +42,25 @@ public final class DeviceFormats {
         .mapToInt(CompletableFuture::join)
         .filter(format -> format != UNKNOWN)
         .min();
+  }
+
+  /// Whether most primaries of a name have at least this format. It waits for no device that
+  /// cannot change the result.
+  public boolean isOnMost(Placement placement, int format) {
+    AtomicInteger lacking = new AtomicInteger(placement.replicas() / 2 + 1);
+    AtomicInteger spare = new AtomicInteger(placement.replicas() - lacking.get());
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    for (RingDevice device : placement.primaries()) {
+      Listening.to(
+          ask(device),
+          (found, problem) -> {
+            boolean has = found != null && found >= format;
+            if (has ? lacking.decrementAndGet() == 0 : spare.decrementAndGet() < 0) {
+              result.complete(has);
+            }
+          });
+    }
+    return result.join();
   }
 
   private CompletableFuture<Integer> ask(RingDevice device) {

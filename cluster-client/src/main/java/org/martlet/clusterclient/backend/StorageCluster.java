@@ -326,6 +326,16 @@ public final class StorageCluster {
                 new FragmentDevices(client, ring, hasher.hash(owner), bodyPolicy, transactionId));
   }
 
+  /// The devices for an object's record, for the requests about holds.
+  public FragmentDevices records(ObjectPath object, int policy, String transactionId) {
+    RingHolder ring = rings.object(policy).orElseThrow();
+    return new FragmentDevices(client, ring, hasher.hash(object), policy, transactionId);
+  }
+
+  public DeviceFormats formats() {
+    return new DeviceFormats(rings, client);
+  }
+
   /// The fewest replicas that a record of this policy has.
   public int recordReplicas(int policy) {
     return rings.object(policy).map(ring -> (int) ring.current().replicaCount()).orElse(0);

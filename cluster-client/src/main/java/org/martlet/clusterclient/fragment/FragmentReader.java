@@ -37,6 +37,11 @@ public final class FragmentReader {
     this.delays = delays;
   }
 
+  /// The timer of its holds.
+  public Delays delays() {
+    return delays;
+  }
+
   /// For services that read few bodies at once, and are in no hurry.
   public FragmentReader(StorageCluster cluster, Codecs codecs, ErasureTimes times) {
     this(

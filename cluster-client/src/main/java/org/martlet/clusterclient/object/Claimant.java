@@ -10,19 +10,24 @@ import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.runtime.TimestampSource;
 
 /// Gets promises for one operation, each time with a clock above those that have outbid it.
-final class Claimant {
+public final class Claimant {
   private final ExclusiveWrites writes;
   private final TimestampSource timestamps;
   private final Target target;
   private Timestamp above = Timestamp.ZERO;
 
-  Claimant(ExclusiveWrites writes, TimestampSource timestamps, Target target) {
+  public Claimant(ExclusiveWrites writes, TimestampSource timestamps, Target target) {
     this.writes = writes;
     this.timestamps = timestamps;
     this.target = target;
   }
 
   /// The promise of most primaries; empty if the claim must be repeated.
+  public Optional<Claim> claim(Placement placement) throws InterruptedException, Refusal {
+    return claim(placement, ExclusiveWriter.CLAIM);
+  }
+
+  /// The same with a claim of the caller's choice.
   Optional<Claim> claim(Placement placement, DeviceCommand.Claim command)
       throws InterruptedException, Refusal {
     Timestamp at = target.unique(timestamps.nextAfter(above));

@@ -22,7 +22,7 @@ public final class Refusal extends Exception {
     OLD_SERVERS
   }
 
-  Refusal(Reason reason) {
+  public Refusal(Reason reason) {
     super(reason.name(), null, false, false);
     this.reason = reason;
   }

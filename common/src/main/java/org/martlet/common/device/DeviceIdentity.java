@@ -24,7 +24,10 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param formatVersion the format of everything below the device's directory
 public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   /// The newest format that this program reads and writes.
-  public static final int FORMAT_VERSION = 3;
+  public static final int FORMAT_VERSION = 4;
+
+  /// The first format that only releases open which keep the ledgers of multipart uploads.
+  public static final int LEDGER_FORMAT = 4;
 
   /// The first format in which a device may hold encrypted records.
   public static final int ENCRYPTION_FORMAT = 3;
@@ -139,13 +142,13 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
     }
   }
 
-  /// Raises the format to the newest one. Programs that do not know it refuse the device from then
+  /// Raises the format. Programs that do not know it refuse the device from then
   /// on.
   ///
   /// - Durability: on stable storage on return; after an earlier crash, the old or the new format
   ///   is there.
-  public DeviceIdentity upgrade(Disk disk, Path root) throws IOException {
-    DeviceIdentity raised = new DeviceIdentity(device, clusterId, FORMAT_VERSION);
+  public DeviceIdentity upgrade(Disk disk, Path root, int format) throws IOException {
+    DeviceIdentity raised = new DeviceIdentity(device, clusterId, format);
     raised.write(disk, root);
     return raised;
   }

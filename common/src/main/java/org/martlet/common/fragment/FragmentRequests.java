@@ -24,6 +24,9 @@ public record FragmentRequests(String device, int policy) {
   /// Follows the device's name in every path.
   public static final String PREFIX = "/fragments/";
 
+  /// A header of a response: `true` or `false`.
+  public static final String HELD = "X-Backend-Held";
+
   /// Stores a fragment whose description is known. 201: it is durable, perhaps since an earlier
   /// request; 422: its length or CRC is not that of the description; 507: the device is full.
   public Request put(ObjectPath owner, CodedBody body, int index, Body bytes) {
@@ -72,6 +75,11 @@ public record FragmentRequests(String device, int policy) {
   /// 204: for the time of grace, the device drops no fragment of the body as garbage.
   public Request hold(BodyName body) {
     return ask("POST", "hold", "&name=" + body);
+  }
+
+  /// 204 with [#HELD]: whether a hold keeps the body. An older release answers 400.
+  public Request isHeld(BodyName body) {
+    return ask("GET", "hold", "&name=" + body);
   }
 
   /// 202: the device's repair hears that these fragments are not on their primaries.

@@ -49,6 +49,12 @@ public final class Attributes {
   /// The multipart upload that made the object.
   public static final String UPLOAD_ID = UPLOAD + "Id";
 
+  /// Leads to the ledger of that upload: see [LedgerMark].
+  public static final String UPLOAD_LEDGER = UPLOAD + "Ledger";
+
+  /// The fingerprint of the parts that the manifest of such an object names.
+  public static final String UPLOAD_PARTS = UPLOAD + "Parts";
+
   /// The condition with which a multipart upload was created.
   public static final String UPLOAD_CONDITION = S3 + "Upload-Condition";
 
@@ -157,7 +163,8 @@ public final class Attributes {
     boolean isOfWhole =
         FieldName.startsWith(name, LISTED)
             || FieldName.startsWith(name, S3)
-            || FieldName.startsWith(name, UPLOAD);
+            || FieldName.startsWith(name, UPLOAD)
+            || FieldName.same(name, QUEUE_IF_REPLACED);
     return isOfWhole ? Kind.OF_WHOLE : Kind.DATA;
   }
 

@@ -1,8 +1,11 @@
 package org.martlet.common.protocol;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 
@@ -100,6 +103,28 @@ public final class UploadNames {
     return ownerOf(parts.account())
         .filter(owner -> end > 0)
         .map(owner -> ObjectPath.container(owner, name.substring(0, end)));
+  }
+
+  /// The storage policy of a container for parts; empty if it is not one.
+  public static OptionalInt policyOfParts(ObjectPath parts) {
+    String name = String.valueOf(parts.container());
+    String index = name.substring(name.lastIndexOf('-') + 1);
+    return containerOfParts(parts).isPresent() && index.matches("[0-9]{1,9}")
+        ? OptionalInt.of(Integer.parseInt(index))
+        : OptionalInt.empty();
+  }
+
+  /// The container of parts that the record of an open upload names.
+  public static Optional<ObjectPath> partsOfUpload(ObjectPath record, Headers attributes) {
+    return PercentCoding.decodeName(attributes.getOr(Attributes.DLO_MANIFEST, ""))
+        .filter(prefix -> prefix.indexOf('/') > 0)
+        .map(prefix -> prefix.substring(0, prefix.indexOf('/')))
+        .map(container -> ObjectPath.container(record.account(), container));
+  }
+
+  /// The id of the upload to which an object in a container for parts belongs.
+  public static String uploadOfPart(String name) {
+    return name.substring(0, Math.max(0, name.indexOf('/')));
   }
 
   /// The client's container for which a container, or an object in it, holds data.

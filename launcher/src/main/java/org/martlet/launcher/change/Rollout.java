@@ -111,7 +111,8 @@ final class Rollout {
     servers.removeAll(cluster.separateProxies());
     return Reports.of(client, servers, "martlet/node").entrySet().stream()
         .filter(
-            node -> node.getValue().path("known_format").asInt(0) < DeviceIdentity.FORMAT_VERSION)
+            node ->
+                node.getValue().path("known_format").asInt(0) < DeviceIdentity.ENCRYPTION_FORMAT)
         .map(node -> node.getKey() + " runs a release without erasure coding: upgrade it first")
         .toList();
   }

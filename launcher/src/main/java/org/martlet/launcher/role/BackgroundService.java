@@ -38,7 +38,12 @@ import org.martlet.background.lifecycle.LifecycleExpirer;
 import org.martlet.background.lifecycle.LifecycleTransitions;
 import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.HttpClearedContainers;
+import org.martlet.background.segments.HttpPartNotes;
+import org.martlet.background.segments.PartNotes;
+import org.martlet.background.segments.PartRemover;
 import org.martlet.background.segments.SegmentRemover;
+import org.martlet.clusterclient.fragment.Delays;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.peer.Budget;
@@ -275,11 +280,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
           cluster.eventReceivers().isEmpty()
               ? EventNotes.NONE
               : new ContainerEventNotes(backends, Ticker.systemTicker(), runtime.clock());
+      PartHolds holds =
+          new PartHolds(backends.cluster(), cluster.erasureTimes().grace(), Delays.system());
       List<Service> made = new ArrayList<>();
       LocalServer objects = services.objects();
       if (objects != null) {
         Iterable<LocalDevice<ExpiringSource>> devices = devices(objects, HttpExpiringSource::new);
         made.add(new Expirer(config.expirer(), backends, notes, devices, runtime.clock()));
+        Iterable<LocalDevice<PartNotes>> ended = devices(objects, HttpPartNotes::new);
+        made.add(PartRemover.over(config.segments(), backends, holds, ended, runtime.clock()));
         made.addAll(
             EventServices.of(
                 cluster.eventReceivers(),

@@ -17,27 +17,19 @@ record DetailSheet(ClusterStatus status) {
 
   /// What the background services do, by the first word of their names.
   private static final Map<String, String> SERVICES =
-      Map.of(
-          "account-reaper",
-          "empties deleted accounts",
-          "events",
-          "sends event notifications to that receiver",
-          "expirer",
-          "deletes objects that have expired",
-          "inventory",
-          "writes S3 Inventory reports",
-          "lifecycle",
-          "applies the lifecycle rules of buckets",
-          "transitions",
-          "moves objects to other storage classes",
-          "reconciler",
-          "moves objects that were written under the wrong storage policy",
-          "segment-remover",
-          "removes segments that no large object needs",
-          "sweeper",
-          "removes fragments that no object needs",
-          "unclaimed",
-          "drops event notifications whose receiver is no longer configured");
+      Map.ofEntries(
+          Map.entry("account-reaper", "empties deleted accounts"),
+          Map.entry("events", "sends event notifications to that receiver"),
+          Map.entry("expirer", "deletes objects that have expired"),
+          Map.entry("inventory", "writes S3 Inventory reports"),
+          Map.entry("lifecycle", "applies the lifecycle rules of buckets"),
+          Map.entry("transitions", "moves objects to other storage classes"),
+          Map.entry("part-remover", "removes the parts of multipart uploads that nothing needs"),
+          Map.entry("reconciler", "moves objects that were written under the wrong storage policy"),
+          Map.entry("segment-remover", "removes segments that no large object needs"),
+          Map.entry("sweeper", "removes fragments that no object needs"),
+          Map.entry(
+              "unclaimed", "drops event notifications whose receiver is no longer configured"));
 
   void addTo(Sheet sheet) {
     consistency(sheet);

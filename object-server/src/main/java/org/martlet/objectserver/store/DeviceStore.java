@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
@@ -46,7 +47,12 @@ public interface DeviceStore extends AutoCloseable {
 
   /// Raises the format to the newest, durably. Call this only when all servers know that format: an
   /// older server can no longer open the device.
-  void raiseFormat() throws StoreFault;
+  default void raiseFormat() throws StoreFault {
+    raiseFormat(DeviceIdentity.FORMAT_VERSION);
+  }
+
+  /// The same for a format that may be an older one.
+  void raiseFormat(int to) throws StoreFault;
 
   /// Begins a full compaction, unless one is running; never blocks.
   void compactFully();

@@ -18,6 +18,7 @@ import org.martlet.proxyserver.service.container.ConditionFailure;
 import org.martlet.proxyserver.service.container.CustomerKeyFailure;
 import org.martlet.proxyserver.service.container.DeletedContainerFailure;
 import org.martlet.proxyserver.service.container.DigestFailure;
+import org.martlet.proxyserver.service.container.EndedUploadFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.KeyFailure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
@@ -69,6 +70,7 @@ final class ErrorAnswers {
       case StorageClassFailure unknown ->
           new S3Exception(ErrorCode.INVALID_STORAGE_CLASS, String.valueOf(unknown.text()))
               .with("StorageClassRequested", unknown.requested());
+      case EndedUploadFailure ended -> new S3Exception(ErrorCode.NO_SUCH_UPLOAD);
       case KeyFailure key -> EncryptionErrors.of(key);
       case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);

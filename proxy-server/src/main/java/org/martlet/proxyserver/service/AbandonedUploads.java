@@ -27,13 +27,11 @@ public final class AbandonedUploads implements ContainerListener {
 
   private final Objects objects;
   private final Containers containers;
-  private final UploadStore store;
 
   /// @param containers containers whose changes do not call this object
   public AbandonedUploads(Objects objects, Containers containers) {
     this.objects = objects;
     this.containers = containers;
-    this.store = new ContainerUploads(containers);
   }
 
   @Override
@@ -72,7 +70,9 @@ public final class AbandonedUploads implements ContainerListener {
   private List<String> page(Caller caller, ObjectPath records, String after)
       throws InterruptedException {
     ListingPart part = new ListingPart(PAGE, after, "", "", "", Optional.empty(), false);
-    return store.list(caller, records, part).stream().map(UploadStore.Row::name).toList();
+    return ContainerUploads.list(containers, caller, records, part).stream()
+        .map(UploadStore.Row::name)
+        .toList();
   }
 
   private void abort(Caller caller, ObjectPath records, String name) throws InterruptedException {

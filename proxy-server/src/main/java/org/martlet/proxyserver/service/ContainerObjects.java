@@ -42,7 +42,6 @@ public final class ContainerObjects implements SmallObjects {
 
   private final Objects objects;
   private final Containers containers;
-  private final UploadStore listings;
   private final ObjectPath container;
   private final InstantSource clock;
   private final int maxBytes;
@@ -61,7 +60,6 @@ public final class ContainerObjects implements SmallObjects {
     }
     this.objects = objects;
     this.containers = containers;
-    this.listings = new ContainerUploads(containers);
     this.container = ObjectPath.container(account, container);
     this.clock = clock;
     this.maxBytes = maxBytes;
@@ -162,7 +160,9 @@ public final class ContainerObjects implements SmallObjects {
   @Override
   public List<String> list(String prefix, String after, int limit) throws InterruptedException {
     ListingPart part = ListingPart.first(limit).withPrefix(prefix).after(after);
-    return listings.list(itself(), container, part).stream().map(UploadStore.Row::name).toList();
+    return ContainerUploads.list(containers, itself(), container, part).stream()
+        .map(UploadStore.Row::name)
+        .toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
@@ -19,9 +20,19 @@ import tools.jackson.databind.JsonNode;
 /// Stores the containers of uploads in the cluster.
 final class ContainerUploads implements UploadStore {
   private final Containers containers;
+  private final PartHolds holds;
 
-  ContainerUploads(Containers containers) {
+  ContainerUploads(Containers containers, PartHolds holds) {
     this.containers = containers;
+    this.holds = holds;
+  }
+
+  @Override
+  @SuppressWarnings("try") // the hold only has to last
+  public <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException {
+    try (PartHolds.Hold hold = holds.hold(upload.text())) {
+      return work.run();
+    }
   }
 
   @Override
@@ -43,6 +54,12 @@ final class ContainerUploads implements UploadStore {
 
   @Override
   public List<Row> list(Caller caller, ObjectPath container, ListingPart part)
+      throws InterruptedException {
+    return list(containers, caller, container, part);
+  }
+
+  static List<Row> list(
+      Containers containers, Caller caller, ObjectPath container, ListingPart part)
       throws InterruptedException {
     Listing listing;
     try {

@@ -7,6 +7,9 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ObjectLockProtocol;
+import org.martlet.clusterclient.parts.ClusterLedgers;
+import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.runtime.TimestampSource;
@@ -59,6 +62,7 @@ import org.martlet.proxyserver.service.usage.OpenPartsCache;
 /// @param encrypter encrypts what is stored
 /// @param mover moves what is stored between policies
 /// @param coding keeps large bodies as fragments
+/// @param holds keeps the parts of uploads that requests use
 /// @param hedging decides when reads ask one more device
 /// @param heap the memory for all requests of the proxy
 public record ObjectLayers(
@@ -73,6 +77,7 @@ public record ObjectLayers(
     Encrypter encrypter,
     Mover mover,
     Coding coding,
+    PartHolds holds,
     Hedging hedging,
     SharedMemory heap) {
   /// For a cluster with one replicated policy.
@@ -117,7 +122,11 @@ public record ObjectLayers(
     ObjectReader reader = new ObjectReader(cluster, hedging);
     ExclusiveWriter exclusive = new ExclusiveWriter(cluster, timestamps, new Backoff());
     ObjectWriter writer = new ObjectWriter(cluster, reader, exclusive, timestamps, config);
-    ReplicatedStore replicated = new ReplicatedStore(reader, writer, config, heap);
+    PartHolds holds =
+        new PartHolds(cluster, coding.writer().tools().times().grace(), coding.reader().delays());
+    Ledgers ledgers = new ClusterLedgers(cluster, timestamps, new SecureRandom(), new Backoff());
+    ReplicatedStore replicated =
+        new ReplicatedStore(reader, writer, config, heap).keeping(ledgers, holds, timestamps);
     CodingStore coded = new CodingStore(replicated, coding, config, timestamps, heap);
     DefaultEncryption defaults = new DefaultEncryption(access, keys);
     EncryptingStore store =
@@ -131,8 +140,13 @@ public record ObjectLayers(
     Objects archiving = new VersionedWrites(linked, pages, access, classes(coding));
     Objects dynamic =
         new DynamicLargeObjects(
-            archiving, new StaticLargeObjects(archiving, heap), pages, access, listingLimit, heap);
-    StaticLargeObjects joined = new StaticLargeObjects(dynamic, heap);
+            archiving,
+            new StaticLargeObjects(archiving, heap, holds::during),
+            pages,
+            access,
+            listingLimit,
+            heap);
+    StaticLargeObjects joined = new StaticLargeObjects(dynamic, heap, holds::during);
     Objects uppermost = new MarkedEtags(joined, access);
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 
@@ -149,6 +163,7 @@ public record ObjectLayers(
         new InPlaceEncrypter(coded, store, defaults, intake.hashing(), timestamps),
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         coding,
+        holds,
         hedging,
         heap);
   }
@@ -181,6 +196,7 @@ public record ObjectLayers(
         encrypter,
         mover,
         coding,
+        holds,
         hedging,
         heap);
   }

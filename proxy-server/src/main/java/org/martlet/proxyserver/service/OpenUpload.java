@@ -30,6 +30,11 @@ public record OpenUpload(
     return encryption instanceof Encryption.Customer customer && customer.key().isEmpty();
   }
 
+  /// Whether its parts are removed minutes after its end, and not by a scan.
+  boolean hasLedger() {
+    return attributes.contains(Attributes.UPLOAD_LEDGER);
+  }
+
   /// Something to store for this upload, with its encryption and the keys of its bucket.
   NewObject newObject(Headers stored, Optional<String> md5) {
     return new NewObject(stored, md5, false).encrypted(encryption).inScopeOf(path);

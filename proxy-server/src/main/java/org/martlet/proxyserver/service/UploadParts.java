@@ -24,6 +24,7 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.CustomerKeyFailure;
+import org.martlet.proxyserver.service.container.EndedUploadFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
 import org.martlet.proxyserver.service.container.ListingPart;
@@ -114,6 +115,11 @@ final class UploadParts {
     Optional.ofNullable(upload.attributes().get(Attributes.STORAGE_CLASS))
         .ifPresent(name -> ofBytes.set(Attributes.STORAGE_CLASS, name));
     Stored stored = objects.write(caller, bytes, upload.newObject(ofBytes, md5), counted);
+    if (upload.hasLedger() && hasEnded(caller, upload)) {
+      // The upload's parts may have been removed already. No record names this attempt yet.
+      remove(caller, bytes);
+      throw new EndedUploadFailure();
+    }
     UploadedPart part =
         new UploadedPart(
             number, stored.etag(), size.get(), stored.at().secondsRoundedUp(), facts.get().copy());
@@ -135,6 +141,24 @@ final class UploadParts {
           Body.empty());
     }
     return part;
+  }
+
+  private boolean hasEnded(Caller caller, OpenUpload upload) throws InterruptedException {
+    Reading how = Reading.head().newest().withoutKeys().asStored(Reading.Reference.MANIFEST);
+    try {
+      objects.read(caller, UploadKeys.record(upload.path(), upload.token()), how).discard();
+      return false;
+    } catch (Failure failure) {
+      return failure.kind() == Failure.Kind.MISSING;
+    }
+  }
+
+  private void remove(Caller caller, ObjectPath attempt) throws InterruptedException {
+    try {
+      objects.delete(caller, attempt);
+    } catch (Failure goneOrAway) {
+      // The scan finds it, if it is still there.
+    }
   }
 
   /// The attempt that counts now.

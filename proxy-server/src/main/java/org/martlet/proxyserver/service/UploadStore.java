@@ -21,6 +21,14 @@ interface UploadStore {
   /// @param policy the container's storage policy
   void open(Caller caller, ObjectPath container, int policy) throws InterruptedException;
 
+  /// Work with the parts of an upload.
+  interface Work<T> {
+    T run() throws InterruptedException;
+  }
+
+  /// Keeps the parts of an upload during some work, even if the upload ends.
+  <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException;
+
   /// A part of a container's listing, in order; empty if the container does not exist.
   List<Row> list(Caller caller, ObjectPath container, ListingPart part) throws InterruptedException;
 }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.martlet.clusterclient.parts.PartList;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.FieldName;
@@ -46,9 +47,9 @@ import org.martlet.proxyserver.service.seal.Encryption;
 /// Multipart uploads. Clients may send parts in any order and more than once. Completing an upload
 /// copies nothing.
 ///
-/// This class never removes parts. The service that removes unreferenced segments does. So whatever
-/// the order of requests, and even if a proxy dies between two of them, no part is left for good
-/// and no finished object loses one. docs/adr/0011-multipart-uploads.md has the reasons.
+/// Background services remove the parts to which nothing refers. So whatever the order of requests,
+/// and even if a proxy dies between two of them, no part is left for good and no finished object
+/// loses one. docs/adr/0011-multipart-uploads.md and 0038-ledgers-of-uploads.md have the reasons.
 ///
 /// - Errors: a [Failure], or the caller's own exception if a right is missing. `MISSING` means the
 ///   container.
@@ -97,7 +98,7 @@ public final class Uploads {
         layers.objects(),
         layers.large(),
         access,
-        new ContainerUploads(containers),
+        new ContainerUploads(containers, layers.holds()),
         clock,
         random,
         AT_ONCE);
@@ -229,7 +230,7 @@ public final class Uploads {
     record TooSmall(UploadedPart part) implements Completion {}
   }
 
-  /// Completes an upload. The service that removes unreferenced segments removes the other parts.
+  /// Completes an upload. Background services remove the other parts.
   ///
   /// @param etags by the parts' numbers, in ascending order; at least one
   /// @param least the least size of every part but the last
@@ -251,7 +252,8 @@ public final class Uploads {
     Caller inner = new FollowUp(caller);
     int last = Collections.max(etags.keySet());
     Predicate<UploadedPart> isLargeEnough = part -> part.size() >= least || part.number() == last;
-    Map<Integer, UploadParts.Recorded> found = parts.find(inner, upload, etags, isLargeEnough);
+    Map<Integer, UploadParts.Recorded> found =
+        store.holding(upload.token(), () -> parts.find(inner, upload, etags, isLargeEnough));
     List<ManifestEntry> entries = new ArrayList<>();
     List<UploadedPart> listed = new ArrayList<>();
     long size = 0;
@@ -271,6 +273,10 @@ public final class Uploads {
     Headers attributes =
         upload.attributes().copy().set(Attributes.UPLOAD_ID, upload.token().text());
     attributes.set(Attributes.LISTED_SIZE, size);
+    if (upload.hasLedger()) {
+      List<String> names = found.values().stream().map(UploadParts.Recorded::name).toList();
+      attributes.set(Attributes.UPLOAD_PARTS, PartList.of(names).text());
+    }
     summary.apply(listed).forEach(attributes::set);
     String etag = etag(List.copyOf(etags.values()));
     NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);

@@ -52,7 +52,8 @@ public final class MemoryUploads {
   }
 
   MemoryUploads(Between between) {
-    this.objects = new StaticLargeObjects(between.over(memory), new SharedMemory(1 << 30));
+    this.objects =
+        new StaticLargeObjects(between.over(memory), new SharedMemory(1 << 30), (id, body) -> body);
     this.uploads = uploads(Duration.ZERO);
   }
 
@@ -109,6 +110,11 @@ public final class MemoryUploads {
   private final class Store implements UploadStore {
     @Override
     public void open(Caller caller, ObjectPath container, int policy) {}
+
+    @Override
+    public <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException {
+      return work.run();
+    }
 
     @Override
     public List<Row> list(Caller caller, ObjectPath container, ListingPart part) {

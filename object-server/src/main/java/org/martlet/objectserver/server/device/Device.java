@@ -73,12 +73,12 @@ public record Device(
     checkAnswers(store.lastStatus());
   }
 
-  /// A peer's data of the newest format shows that the cluster is finalized. A disk that was added
+  /// A peer's data of format 3 shows that the cluster is finalized. A disk that was added
   /// later with an older format follows, or it would never be repaired. Blocks.
   public void followFormat(int needed) {
-    if (needed == DeviceIdentity.FORMAT_VERSION && store.format() < needed) {
+    if (needed >= DeviceIdentity.ENCRYPTION_FORMAT && store.format() < needed) {
       try {
-        store.raiseFormat();
+        store.raiseFormat(needed);
         LOG.info("device {} now has disk format {}, like its peers", name, needed);
       } catch (StoreFault e) {
         LOG.debug("device {} keeps its format, and so refuses the record", name, e);

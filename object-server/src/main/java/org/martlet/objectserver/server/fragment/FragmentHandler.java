@@ -8,6 +8,8 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.FragmentRequests;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -100,6 +102,7 @@ public final class FragmentHandler {
               some -> lane.callAsync(() -> drops.handedOver(call, some)));
       case "POST missed" -> with(call, FragmentLists.NAMES, some -> missed(call, some));
       case "POST hold" -> hold(call);
+      case "GET hold" -> isHeld(call);
       default -> throw new Refused(400, "Fragments have no request " + asked);
     };
   }
@@ -107,6 +110,12 @@ public final class FragmentHandler {
   private static CompletableFuture<Response> hold(FragmentCall call) {
     call.holds().hold(call.query().parsed("name", BodyName::parse));
     return CompletableFuture.completedFuture(Response.empty(204));
+  }
+
+  private static CompletableFuture<Response> isHeld(FragmentCall call) {
+    boolean isHeld = call.holds().isHeld(call.query().parsed("name", BodyName::parse));
+    return CompletableFuture.completedFuture(
+        Response.empty(204, Headers.of(FragmentRequests.HELD, Boolean.toString(isHeld))));
   }
 
   private static CompletableFuture<Response> missed(FragmentCall call, List<FragmentName> names) {

@@ -11,6 +11,7 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.Rewrite;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
 import org.martlet.objectserver.state.Etag;
@@ -32,6 +33,10 @@ record PutRequest(
   static PutRequest of(ChangeCall call, Put put) {
     if (!put.attributes().contains(TYPE) && !put.transfer().hasTrailers()) {
       throw new Refused(400, "No content type");
+    }
+    if (LedgerMark.isForeign(put.attributes(), call.path(), call.key().policy())) {
+      throw new Refused(
+          400, "The ledger of this multipart upload does not know the object: upgrade the proxy");
     }
     long declared = call.object().server().declaredLength();
     ObjectHeaders kept = ObjectHeaders.ofPut(put.attributes(), new Headers());

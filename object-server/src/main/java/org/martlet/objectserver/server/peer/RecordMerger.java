@@ -10,6 +10,7 @@ import java.util.zip.CRC32C;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
@@ -106,6 +107,7 @@ public final class RecordMerger {
     // A claim is stored as a tombstone: its row would hide the object.
     boolean tell =
         head.name().facet() != Facet.CLAIM
+            && !LedgerMark.isLedger(decoded.record().path())
             && (head.listingDue() || clocks.deleted() || isYoung(clocks));
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
     DataVersion data = decoded.record().state().data();

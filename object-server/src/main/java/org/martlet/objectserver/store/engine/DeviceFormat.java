@@ -29,7 +29,7 @@ final class DeviceFormat {
     return identity.formatVersion();
   }
 
-  /// The version of new volumes. Those of format 3 are the same as those of format 2.
+  /// The version of new volumes. Those of formats 3 and 4 are the same as those of format 2.
   int volumeVersion() {
     return Math.min(version(), 2);
   }
@@ -43,10 +43,10 @@ final class DeviceFormat {
     return version() >= 2;
   }
 
-  /// Raises it to the newest version, durably, before anything is written in that version.
-  synchronized void raise() throws IOException {
-    if (version() < DeviceIdentity.FORMAT_VERSION) {
-      identity = identity.upgrade(disk, root);
+  /// Raises it to a version, durably, before anything is written in that version.
+  synchronized void raise(int to) throws IOException {
+    if (version() < to) {
+      identity = identity.upgrade(disk, root, to);
     }
   }
 }

@@ -270,14 +270,14 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public void raiseFormat() throws StoreFault {
+  public void raiseFormat(int to) throws StoreFault {
     MutationOutcome.Refusal refusal = parts.health().refusal(0);
     if (refusal != null) {
       throw new StoreFault("the device accepts no changes: " + refusal, refusal);
     }
     DeviceHealth.Watch watch = parts.health().watch();
     try {
-      format.raise();
+      format.raise(to);
     } catch (DiskFull e) {
       throw new StoreFault(e.getMessage(), new MutationOutcome.InsufficientStorage());
     } catch (IOException e) {

@@ -87,6 +87,28 @@ class GoldenFormat3Test {
   }
 
   @Test
+  void format4ChangesNothingButTheNumber() throws IOException {
+    Path folder = FOLDER.resolveSibling("format-4");
+    Machine machine = Machine.ofFormat(3);
+    try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
+      store.raiseFormat(4);
+      write(store);
+      for (String file : FILES) {
+        assertThat(folder.resolve(file))
+            .hasBinaryContent(machine.disk.contents().get(Machine.ROOT.resolve(file)));
+      }
+    }
+    Machine later = Machine.fresh();
+    for (String file : FILES) {
+      GoldenDevice.install(later, file, Files.readAllBytes(folder.resolve(file)));
+    }
+    try (LogDeviceStore store = later.open(Machine.smallConfig())) {
+      assertThat(store.format()).isEqualTo(4);
+      assertThat(store.read(RECORD.key())).isPresent();
+    }
+  }
+
+  @Test
   void readsWhatWasOnceWritten() throws IOException {
     Machine machine = Machine.fresh();
     for (String file : FILES) {
@@ -111,7 +133,7 @@ class GoldenFormat3Test {
       assertThat(all)
           .map(change -> store.submit(change).join())
           .containsOnly(new MutationOutcome.OldFormat());
-      store.raiseFormat();
+      store.raiseFormat(3);
       write(store);
     }
     mustHaveIt(machine);

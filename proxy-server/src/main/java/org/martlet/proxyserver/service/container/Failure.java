@@ -13,6 +13,7 @@ public sealed class Failure extends RuntimeException
         ConditionFailure,
         CustomerKeyFailure,
         DigestFailure,
+        EndedUploadFailure,
         FragmentsAway,
         KeyFailure,
         SegmentFailure,

@@ -55,8 +55,18 @@ public final class StaticLargeObjects extends ObjectLayer {
   /// Memory for manifests; each usually needs two pieces.
   private final SharedMemory memory;
 
-  public StaticLargeObjects(Objects below, SharedMemory heap) {
+  private final Holding holding;
+
+  /// Keeps the parts of an upload while they are read, even if their object is deleted.
+  @FunctionalInterface
+  public interface Holding {
+    /// The same content, which holds the parts until it ends.
+    Body during(String upload, Body content);
+  }
+
+  public StaticLargeObjects(Objects below, SharedMemory heap, Holding holding) {
     super(below);
+    this.holding = holding;
     this.memory = heap.pool(32 << 20);
   }
 
@@ -308,7 +318,9 @@ public final class StaticLargeObjects extends ObjectLayer {
     }
 
     private Found found(Found.Result result, Body body) {
-      return manifest.joined(result, attributes, body);
+      String upload = manifest.attributes().get(Attributes.UPLOAD_ID);
+      return manifest.joined(
+          result, attributes, upload == null ? body : holding.during(upload, body));
     }
 
     private SegmentsBody.Source source(long start, long end) {

@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.UploadFanout;
+import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
@@ -18,6 +20,7 @@ import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.object.Objects.Deleted;
@@ -64,6 +67,11 @@ public final class ReplicatedStore implements BodyStore {
     this.config = config;
     this.spare = spare;
     this.rounds = rounds;
+  }
+
+  /// The same store, which also keeps the ledgers of multipart uploads.
+  public ReplicatedStore keeping(Ledgers ledgers, PartHolds holds, TimestampSource timestamps) {
+    return with(new LedgerRounds(rounds, ledgers, holds, timestamps));
   }
 
   /// The same store, whose bodies are committed in another way.

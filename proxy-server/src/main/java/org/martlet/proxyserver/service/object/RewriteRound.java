@@ -9,6 +9,7 @@ import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.quorum.MajorityRule;
 import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Body;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceCommand;
@@ -20,7 +21,8 @@ import org.martlet.proxyserver.service.container.Failure;
 ///
 /// - Errors: a [Failure]; `RIVAL` if the version has changed. Some replicas may have the new form.
 /// - Source: `docs/adr/0035-rewrites.md`.
-record RewriteRound(StorageCluster cluster, Placement placement, BackendRequest request)
+record RewriteRound(
+    StorageCluster cluster, Placement placement, BackendRequest request, Timestamp at)
     implements Round {
   /// @param read the response of one device to a read that has named the version
   static ReplicatedStore.Rounds of(StorageCluster cluster, ObjectHead read) {
@@ -35,7 +37,8 @@ record RewriteRound(StorageCluster cluster, Placement placement, BackendRequest 
           new RewriteRound(
               cluster,
               cluster.place(target.path(), target.policy()),
-              target.request(rewrite.at(read.data()))));
+              target.request(rewrite.at(read.data())),
+              read.data()));
       return read.data();
     };
   }

@@ -7,6 +7,7 @@ import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.common.http.Body;
+import org.martlet.common.model.Timestamp;
 import org.martlet.proxyserver.service.container.Failure;
 
 /// One attempt to store a record. A plain and a conditional write differ only in how a round gets
@@ -17,6 +18,9 @@ interface Round {
   interface Delivery {
     Outcome in(Round round) throws InterruptedException;
   }
+
+  /// The clock with which it is sent, or was last sent.
+  Timestamp at();
 
   /// Sends a body from memory.
   Outcome send(byte[] body) throws InterruptedException;
@@ -29,6 +33,11 @@ interface Round {
 
   /// Of a write without a condition. It is the only one: it throws a [Failure] if it fails.
   record Plain(PlainWriter.Write write) implements Round {
+    @Override
+    public Timestamp at() {
+      return write.at();
+    }
+
     @Override
     public Outcome send(byte[] body) throws InterruptedException {
       return count(write.send(() -> Body.of(body)));
@@ -51,6 +60,11 @@ interface Round {
   /// Of a write that the devices have promised to accept.
   record Claimed(ExclusiveWrites writes, ExclusiveWrites.Claim claim, BackendRequest request)
       implements Round {
+    @Override
+    public Timestamp at() {
+      return claim.at();
+    }
+
     @Override
     public Outcome send(byte[] body) throws InterruptedException {
       return writes.change(claim, request.withBody(() -> Body.of(body)));

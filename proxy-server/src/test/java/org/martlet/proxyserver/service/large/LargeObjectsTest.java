@@ -38,7 +38,7 @@ class LargeObjectsTest {
   private final List<String> removed = new ArrayList<>();
   private final LargeObjects large =
       new LargeObjects(
-          new StaticLargeObjects(memory, new SharedMemory(1 << 30)),
+          new StaticLargeObjects(memory, new SharedMemory(1 << 30), (id, body) -> body),
           (caller, path, version) -> removed.add(path + " " + version),
           new SharedMemory(1 << 30));
   private final Caller caller = new Anybody();
@@ -197,7 +197,8 @@ class LargeObjectsTest {
     Reading how = wasCurrent ? Reading.content() : Reading.content().withVersion(v1);
 
     Found found =
-        new StaticLargeObjects(memory, new SharedMemory(1 << 30)).read(caller, LARGE, how);
+        new StaticLargeObjects(memory, new SharedMemory(1 << 30), (id, body) -> body)
+            .read(caller, LARGE, how);
     memory.keep(LARGE, "another version");
     assertThat(new BlockingBody(found.body()).readAll(1 << 20)).hasSize(10_000);
   }

@@ -1,0 +1,187 @@
+package org.martlet.background.segments;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.martlet.background.backend.MajorityCall;
+import org.martlet.background.segments.PartStore.Part;
+import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.Ledger.Holder;
+import org.martlet.clusterclient.parts.Ledger.Open;
+import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.clusterclient.parts.PartList;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.protocol.VersionId;
+
+/// Frees what one upload no longer needs, in two steps. The time of grace must lie between them, so
+/// that every request which still uses the parts has taken a hold.
+///
+/// It acts only on what it has seen, never on what is absent: a record counts as gone when a
+/// majority shows a later one. No clock decides about a removal. Each step can be repeated, cut
+/// off, or run by several at once.
+///
+/// - Source: `docs/internals/part-removal.md`.
+/// - Threads: any; blocks.
+final class PartRelease {
+  /// A writer that has not ended after this time is taken for dead, and is not waited for. It keeps
+  /// its parts all the same.
+  private static final Duration LONGEST_WRITE = Duration.ofHours(1);
+
+  private final Ledgers ledgers;
+  private final PartStore store;
+  private final InstantSource clock;
+
+  PartRelease(Ledgers ledgers, PartStore store, InstantSource clock) {
+    this.ledgers = ledgers;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /// The result of the first step.
+  ///
+  /// @param fixed the ledger that justifies a removal; empty if there is nothing to remove
+  /// @param bytes of the parts that go, if all do
+  /// @param awaitsWriter whether to judge again later: a manifest may be gone by the time that its
+  ///     writer tells its clock, and then no further note comes
+  record Verdict(Optional<Ledger> fixed, long bytes, boolean awaitsWriter) {
+    static final Verdict NOTHING = new Verdict(Optional.empty(), 0, false);
+  }
+
+  /// The first step: brings the ledger up to date.
+  Verdict judge(LedgerMark mark) throws ReplicaFault {
+    Ledger seen = MajorityCall.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
+    if (seen == Ledger.Final.CLOSED) {
+      return store.list(mark, "").isEmpty() ? Verdict.NOTHING : verdict(mark, fix(mark, it -> it));
+    }
+    if (!(seen instanceof Open open)) {
+      return Verdict.NOTHING;
+    }
+    boolean hasEnded = open.upload().isEmpty() || isDeleted(open.upload().get());
+    List<Holder> gone = new ArrayList<>();
+    for (Holder holder : open.holders()) {
+      if (isGone(mark, holder)) {
+        gone.add(holder);
+      }
+    }
+    if (open.without(gone, hasEnded).equals(open) && !hasLeftovers(mark, open)) {
+      return new Verdict(Optional.empty(), 0, awaitsWriter(open));
+    }
+    return verdict(mark, fix(mark, ledger -> ledger.without(gone, hasEnded)));
+  }
+
+  private Ledger fix(LedgerMark mark, UnaryOperator<Ledger> change) throws ReplicaFault {
+    return MajorityCall.about(
+        LedgerMark.ledgerOf(mark.upload()), () -> ledgers.change(mark, change));
+  }
+
+  private Verdict verdict(LedgerMark mark, Ledger fixed) throws ReplicaFault {
+    if (fixed instanceof Open open) {
+      return new Verdict(
+          hasLeftovers(mark, open) ? Optional.of(fixed) : Optional.empty(), 0, awaitsWriter(open));
+    }
+    return fixed == Ledger.Final.CLOSED
+        ? new Verdict(Optional.of(fixed), count(mark).bytes, false)
+        : Verdict.NOTHING;
+  }
+
+  private boolean isDeleted(Ledger.Name upload) throws ReplicaFault {
+    PartStore.Shown shown = store.show(upload, VersionId.NULL);
+    return !shown.isLive() && shown.written().isAfter(Timestamp.ZERO);
+  }
+
+  private boolean isGone(LedgerMark mark, Holder holder) throws ReplicaFault {
+    if (holder.written().isEmpty()) {
+      return false;
+    }
+    Ledger.Written written = holder.written().get();
+    PartStore.Shown shown = store.show(holder.name(), written.version());
+    return shown.written().isAfter(written.at())
+        && !shown.upload().equals(Optional.of(mark.upload()));
+  }
+
+  private boolean awaitsWriter(Open ledger) {
+    return ledger.upload().isEmpty()
+        && ledger.holders().stream()
+            .filter(holder -> holder.written().isEmpty())
+            .map(holder -> Duration.between(holder.entered().toInstant(), clock.instant()).abs())
+            .anyMatch(age -> age.compareTo(LONGEST_WRITE) < 0);
+  }
+
+  /// Whether an upload that has ended still has records of parts, or attempts that do not count.
+  private boolean hasLeftovers(LedgerMark mark, Open ledger) throws ReplicaFault {
+    if (ledger.upload().isPresent()) {
+      return false;
+    }
+    Count count = count(mark);
+    return count.records > 0 || hasSpareAttempts(count, ledger);
+  }
+
+  private static boolean hasSpareAttempts(Count count, Open ledger) {
+    return ledger.list().count().stream().anyMatch(needed -> count.attempts > needed);
+  }
+
+  private record Count(long attempts, long records, long bytes) {}
+
+  private Count count(LedgerMark mark) throws ReplicaFault {
+    long attempts = 0;
+    long all = 0;
+    long bytes = 0;
+    for (List<Part> page = store.list(mark, "");
+        !page.isEmpty();
+        page = store.list(mark, page.getLast().name())) {
+      attempts += page.stream().filter(part -> isAttempt(mark, part)).count();
+      all += page.size();
+      bytes += page.stream().mapToLong(Part::bytes).sum();
+    }
+    return new Count(attempts, all - attempts, bytes);
+  }
+
+  private static boolean isAttempt(LedgerMark mark, Part part) {
+    return part.name().startsWith(UploadNames.attempts(mark.upload()));
+  }
+
+  /// The second step: removes what the ledger does not need.
+  ///
+  /// @param fixed of a [Verdict]
+  /// @return how many objects were removed; empty if a request may still use them
+  OptionalLong free(LedgerMark mark, Ledger fixed) throws ReplicaFault {
+    if (store.holds(mark.upload()) != PartHolds.State.FREE) {
+      return OptionalLong.empty();
+    }
+    Predicate<Part> isNeeded = fixed instanceof Open open ? needed(mark, open) : part -> false;
+    long removed = 0;
+    for (List<Part> page = store.list(mark, "");
+        !page.isEmpty();
+        page = store.list(mark, page.getLast().name())) {
+      List<Part> garbage = page.stream().filter(isNeeded.negate()).toList();
+      store.remove(mark, garbage);
+      removed += garbage.size();
+    }
+    return OptionalLong.of(removed);
+  }
+
+  /// Every attempt is needed, unless a manifest is found that matches the ledger's fingerprint.
+  private Predicate<Part> needed(LedgerMark mark, Open ledger) throws ReplicaFault {
+    if (hasSpareAttempts(count(mark), ledger)) {
+      for (Holder holder : ledger.holders()) {
+        if (holder.written().isPresent()) {
+          Set<String> named = store.named(holder.name(), holder.written().get());
+          if (PartList.of(named).equals(ledger.list())) {
+            return part -> named.contains(part.name());
+          }
+        }
+      }
+    }
+    return part -> isAttempt(mark, part);
+  }
+}

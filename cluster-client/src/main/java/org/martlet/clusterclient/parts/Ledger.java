@@ -1,0 +1,111 @@
+package org.martlet.clusterclient.parts;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.VersionId;
+
+/// All that may refer to the parts of one upload. Each change can be repeated, and none leads out
+/// of [Final#CLOSED] or [Final#ABANDONED].
+public sealed interface Ledger {
+  /// A ledger that names nobody.
+  enum Final implements Ledger {
+    /// No device knows it. That proves nothing.
+    UNKNOWN,
+    /// Nothing refers to the parts, and nothing ever will.
+    CLOSED,
+    /// It has lost track. Only a scan can tell which parts are needed.
+    ABANDONED
+  }
+
+  /// The name of an object.
+  ///
+  /// @param policy the storage policy's index
+  record Name(ObjectPath path, int policy) {}
+
+  /// A manifest that was written, or is being written.
+  ///
+  /// @param entered when its writer has begun; no other holder of the ledger has this clock
+  /// @param written empty as long as its writer may send it again
+  record Holder(Timestamp entered, Name name, Optional<Written> written) {}
+
+  /// @param at the latest clock with which a manifest was sent
+  /// @param isVersion whether it is the version of that name, and not the version `null`
+  record Written(Timestamp at, boolean isVersion) {
+    public VersionId version() {
+      return isVersion ? new VersionId(at) : VersionId.NULL;
+    }
+  }
+
+  /// @param upload the record of the upload; empty once that is known to be deleted. From then on,
+  ///     the list of parts is fixed
+  /// @param list the [PartList] of all manifests so far
+  record Open(Optional<Name> upload, PartList list, List<Holder> holders) implements Ledger {
+    public Open {
+      holders = List.copyOf(holders);
+    }
+
+    private Open with(Stream<Holder> others) {
+      return new Open(upload, list, others.toList());
+    }
+  }
+
+  /// The ledger of an upload that begins.
+  static Ledger of(Name upload) {
+    return new Open(Optional.of(upload), PartList.NONE, List.of());
+  }
+
+  /// Adds a holder, unless its parts may be gone. See [#admits].
+  default Ledger entering(Holder holder, PartList parts) {
+    if (!(this instanceof Open open)) {
+      return this == Final.CLOSED ? this : Final.ABANDONED;
+    }
+    PartList all = open.list.and(parts);
+    if (admits(holder) || (open.upload.isEmpty() && !all.equals(open.list))) {
+      return this;
+    }
+    List<Holder> more = Stream.concat(open.holders.stream(), Stream.of(holder)).toList();
+    return new Open(open.upload, all, more);
+  }
+
+  /// Whether the holder's manifest may be written.
+  default boolean admits(Holder holder) {
+    return this == Final.ABANDONED || (this instanceof Open open && open.holders.contains(holder));
+  }
+
+  /// Notes that the writer of a holder has ended.
+  ///
+  /// @param written empty if no device has the manifest, and none will
+  default Ledger settling(Holder holder, Optional<Written> written) {
+    if (!(this instanceof Open open) || !open.holders.contains(holder)) {
+      return this;
+    }
+    return open.with(
+        Stream.concat(
+            open.holders.stream().filter(other -> !other.equals(holder)),
+            written.map(any -> new Holder(holder.entered, holder.name, written)).stream()));
+  }
+
+  /// Forgets what is gone for good, and closes the ledger if nothing is left.
+  ///
+  /// @param hasEnded whether the record of the upload is deleted
+  default Ledger without(Collection<Holder> gone, boolean hasEnded) {
+    if (!(this instanceof Open open)) {
+      return this;
+    }
+    Open rest =
+        new Open(
+            open.upload.filter(any -> !hasEnded),
+            open.list,
+            open.holders.stream().filter(holder -> !gone.contains(holder)).toList());
+    return rest.upload.isEmpty() && rest.holders.isEmpty() ? Final.CLOSED : rest;
+  }
+
+  /// Leaves the parts to the scan.
+  default Ledger abandoning() {
+    return this == Final.CLOSED ? this : Final.ABANDONED;
+  }
+}
