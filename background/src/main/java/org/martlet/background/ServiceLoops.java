@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.runtime.FatalErrors;
@@ -38,6 +39,11 @@ public final class ServiceLoops implements AutoCloseable {
   /// The work of each service, in the given order.
   public List<ServiceStatus> status() {
     return services.stream().map(Service::status).toList();
+  }
+
+  /// The service of a kind, if it runs here.
+  public <S extends Service> Optional<S> find(Class<S> kind) {
+    return services.stream().filter(kind::isInstance).map(kind::cast).findFirst();
   }
 
   /// Starts a pass of each service as soon as the current one has ended.

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.segments.ClearedContainers;
+import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.background.segments.SegmentRemoverConfig;
 import org.martlet.common.http.Headers;
@@ -36,6 +37,7 @@ class UploadedPartsTest {
       new SegmentRemover(
           SegmentRemoverConfig.DEFAULT,
           cluster.backends(listings),
+          PartScans.ALWAYS,
           List.of(
               cluster.local(
                   0,

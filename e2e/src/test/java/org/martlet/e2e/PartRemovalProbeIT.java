@@ -324,8 +324,6 @@ class PartRemovalProbeIT {
             "segments",
             "--parts",
             "--delete",
-            "--older-than",
-            "0 s",
             "--cluster",
             cluster.clusterFile().toString());
     try (MartletProcess process =

@@ -21,7 +21,8 @@ import org.martlet.common.protocol.UploadNames;
 /// account once for all these containers.
 ///
 /// It never forgets a reference. With more than [#MOST_NAMES] objects, some count as referenced
-/// although they are not; these are different ones each time.
+/// although they are not; these are different ones each time. Of so many parts it remembers only
+/// the uploads, so that an object keeps the unused attempts of its upload.
 ///
 /// Parts of uploads are in an account of their own. The references to them come from open uploads,
 /// while their container exists, and from manifests in the target account. Open uploads are read
@@ -47,6 +48,8 @@ final class AccountReferences {
   /// The names, each after that of its container.
   private final NameFilter named;
 
+  private final boolean goesByUpload;
+
   /// @param containers of one account, at least one
   AccountReferences(Backends backends, List<SegmentContainer> containers, Workers workers) {
     this.backends = backends;
@@ -62,6 +65,7 @@ final class AccountReferences {
             .collect(Collectors.toSet());
     long objects = containers.stream().mapToLong(SegmentContainer::objects).sum();
     this.named = new NameFilter(objects, new SplittableRandom());
+    this.goesByUpload = !uploadedTo.isEmpty() && objects > MOST_NAMES;
   }
 
   private static String nameOf(ObjectPath path) {
@@ -188,6 +192,8 @@ final class AccountReferences {
             String name = found.container() + '/' + found.name();
             if (found.isPrefix()) {
               named.addPrefix(name);
+            } else if (goesByUpload) {
+              named.addPrefix(found.container() + '/' + UploadNames.uploadOfPart(found.name()));
             } else {
               named.addName(name);
             }

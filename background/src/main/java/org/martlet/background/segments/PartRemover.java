@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class PartRemover extends DeviceService<PartNotes> {
   private final Ranks ranks;
   private final Pace pace;
   private final Map<String, Queue> queues = new TreeMap<>();
-  private volatile Map<String, Long> waiting = Map.of();
+  private volatile long waiting;
 
   /// Tells the position of a device among the primaries of a record; -1 if it is none.
   interface Ranks {
@@ -92,9 +93,9 @@ public final class PartRemover extends DeviceService<PartNotes> {
         clock);
   }
 
-  /// The bytes of the parts that only wait for their removal, by upload. Other nodes may name the
-  /// same uploads. Any thread.
-  public Map<String, Long> waiting() {
+  /// The bytes of the parts that it is about to remove. Where it stands in for a first primary that
+  /// is late, that one may count them, too. Any thread.
+  public long waiting() {
     return waiting;
   }
 
@@ -176,14 +177,9 @@ public final class PartRemover extends DeviceService<PartNotes> {
     pace.workers.each(due.entrySet(), upload -> work(upload.getKey(), upload.getValue()));
     queues.values().forEach(this::takeDone);
     progress().left(jobs().count());
-    waiting =
-        jobs()
-            .filter(job -> job.verdict.bytes() > 0)
-            .collect(
-                Collectors.toUnmodifiableMap(
-                    job -> job.note.mark().orElseThrow().upload(),
-                    job -> job.verdict.bytes(),
-                    Math::max));
+    Map<Optional<LedgerMark>, Long> bytes = new HashMap<>();
+    jobs().forEach(job -> bytes.merge(job.note.mark(), job.verdict.bytes(), Math::max));
+    waiting = bytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   private Stream<Job> jobs() {

@@ -18,12 +18,16 @@ import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.UploadNames;
 
 /// Removes unreferenced segments of large objects from containers whose owners want this.
 ///
 /// A segment is removed only if two passes, a day apart, have found it unreferenced, and no pass
 /// between them has found a reference. The first primary of a container does the work: a scan needs
 /// all of them anyway.
+///
+/// The [PartRemover] frees the parts of multipart uploads. This service checks their containers
+/// once in [#PASSES_FOR_A_CHECK] passes, and in each pass only if they have older data.
 ///
 /// - Cost: a pass reads an account once for all its containers on this node. If these have more
 ///   than [AccountReferences#MOST_NAMES] objects together, it reads the account once for each group
@@ -35,9 +39,11 @@ import org.martlet.common.peer.ReplicaFault;
 public final class SegmentRemover extends DeviceService<ClearedContainers> {
   private static final int PAGE = 1000;
   private static final int MAX_CONTAINERS = 10_000;
+  private static final int PASSES_FOR_A_CHECK = 60;
 
   private final SegmentRemoverConfig config;
   private final Backends backends;
+  private final PartScans parts;
 
   /// The findings of earlier passes, by container.
   private final Map<ObjectPath, FoundSegments> before = new HashMap<>();
@@ -52,11 +58,13 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
   public SegmentRemover(
       SegmentRemoverConfig config,
       Backends backends,
+      PartScans parts,
       Iterable<LocalDevice<ClearedContainers>> devices,
       InstantSource clock) {
     super("segment-remover", config.interval(), devices, clock);
     this.config = config;
     this.backends = backends;
+    this.parts = parts;
   }
 
   @Override
@@ -93,7 +101,7 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
     before.keySet().removeIf(path -> byDevice.values().stream().noneMatch(s -> s.contains(path)));
     due.forEach(
         (account, paths) -> {
-          for (List<SegmentContainer> group : groups(wanted(paths))) {
+          for (List<SegmentContainer> group : groups(wanted(due(paths)))) {
             try {
               clear(group);
             } catch (ReplicaFault e) {
@@ -102,6 +110,54 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
           }
         });
     due.clear();
+  }
+
+  /// The containers that this pass scans.
+  private List<ObjectPath> due(List<ObjectPath> paths) {
+    List<ObjectPath> scanned = new ArrayList<>();
+    for (ObjectPath path : paths) {
+      try {
+        if (UploadNames.containerOfParts(path).isEmpty()
+            || isChecked(path)
+            || parts.hasOlderData(path)) {
+          scanned.add(path);
+        }
+      } catch (ReplicaFault e) {
+        progress().failed(path.toString(), e);
+      }
+    }
+    return scanned;
+  }
+
+  /// The calendar decides, so that restarts do not put a check off. It has two passes for each
+  /// account, since passes drift, and goes on while it finds something.
+  private boolean isChecked(ObjectPath container) {
+    long pass = clock().millis() / Math.max(1, config.interval().toMillis());
+    @Nullable FoundSegments earlier = before.get(container);
+    return Math.floorMod(pass + container.account().hashCode(), PASSES_FOR_A_CHECK) < 2
+        || (earlier != null && !earlier.isEmpty());
+  }
+
+  /// Whether a download uses a part. Segments come in the order of their names, so the last answer
+  /// serves all parts of an upload.
+  private Predicate<SegmentScan.Segment> held() {
+    Map<String, Boolean> last = new HashMap<>();
+    return segment -> {
+      String upload = UploadNames.uploadOfPart(segment.name());
+      if (upload.isEmpty() || UploadNames.containerOfParts(segment.container()).isEmpty()) {
+        return false;
+      }
+      last.keySet().retainAll(Set.of(upload));
+      return last.computeIfAbsent(upload, this::isHeld);
+    };
+  }
+
+  private boolean isHeld(String upload) {
+    try {
+      return parts.isHeld(upload);
+    } catch (ReplicaFault stopping) {
+      return true;
+    }
   }
 
   /// The containers from which segments may be removed.
@@ -174,10 +230,9 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
     }
     // The scan may have taken long, and owners may have changed their minds.
     List<SegmentContainer> still = wanted(known.keySet());
-    SegmentScan.Removed removed =
-        scan.remove(
-            still,
-            segment -> known.getOrDefault(segment.container(), other -> false).test(segment));
+    Predicate<SegmentScan.Segment> isKnown =
+        segment -> known.getOrDefault(segment.container(), other -> false).test(segment);
+    SegmentScan.Removed removed = scan.remove(still, isKnown.and(held().negate()));
     progress().done(removed.segments());
     progress().left(removed.left());
     for (SegmentContainer container : still) {

@@ -38,6 +38,7 @@ import org.martlet.common.protocol.VersionId;
 ///   scan began. A segment that was written again stays. One gap remains: a manifest that begins to
 ///   use an old segment in the seconds between that reading and the removal.
 /// - Cost: it reads the account once for all containers, and its new objects once for each batch.
+///   Clients cannot make new references to parts, so one further reading serves all their batches.
 /// - Memory: 32 MiB for any number of references, and one batch of names. If the containers have
 ///   more than [AccountReferences#MOST_NAMES] objects together, some unreferenced segments count as
 ///   referenced; the next scan misses others.
@@ -105,6 +106,10 @@ public final class SegmentScan {
   ///
   /// @param left unreferenced segments that could not be removed now, or have changed
   public record Removed(long segments, long bytes, long left) {}
+
+  String account() {
+    return containers.getFirst().path().account();
+  }
 
   /// Whether a container keeps overwritten or deleted objects: then none may be removed.
   public boolean keepsVersions() {
@@ -186,13 +191,17 @@ public final class SegmentScan {
     private final AtomicLong segments = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong left = new AtomicLong();
+    private boolean hasReadAgain;
   }
 
   /// Removes the segments of a batch to which nothing has begun to refer, and empties the batch.
   private void remove(List<Segment> batch, Tally tally) throws ReplicaFault {
-    Instant since = readFrom;
-    readFrom = clock.instant().minus(LATE);
-    references.read(since, before, row -> true);
+    if (!references.areToParts() || !tally.hasReadAgain) {
+      Instant since = readFrom;
+      readFrom = clock.instant().minus(LATE);
+      references.read(since, before, row -> true);
+      tally.hasReadAgain = true;
+    }
     batch.removeIf(segment -> references.know(segment.container(), segment.name()));
     workers.eachOrFault(
         batch,

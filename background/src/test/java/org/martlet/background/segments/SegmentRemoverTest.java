@@ -67,6 +67,7 @@ class SegmentRemoverTest {
     return new SegmentRemover(
         SegmentRemoverConfig.DEFAULT,
         cluster.backends(listings),
+        PartScans.ALWAYS,
         List.of(cluster.local(device, source)),
         clock);
   }

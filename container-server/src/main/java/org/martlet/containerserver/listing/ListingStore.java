@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.kv.CachedStore;
@@ -38,6 +38,7 @@ import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.RowType;
+import org.martlet.containerserver.listing.row.Totals;
 import org.martlet.containerserver.listing.row.VersionRow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -315,7 +316,7 @@ public final class ListingStore implements AutoCloseable {
 
   /// Opens a listing to read its present state. A deleted listing is shown with its remaining rows.
   <R> ListingReader<R> open(ListingId id, RowType<R> type, ListingQuery query) throws ListingFault {
-    return open(id, info -> scan(id, type, query, info));
+    return open(id, (info, totals) -> scan(id, type, query, info));
   }
 
   /// All versions of a container's objects.
@@ -323,10 +324,11 @@ public final class ListingStore implements AutoCloseable {
   /// @param after see [VersionScan]
   ListingReader<VersionRow> openVersions(
       ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
-    return open(id, info -> new VersionScan(id, query.orPolicy(info.policy()), after));
+    return open(
+        id, (info, totals) -> new VersionScan(id, query.orPolicy(info.policy()), after, totals));
   }
 
-  private <R> ListingReader<R> open(ListingId id, Function<ListingInfo, RowScan<R>> scan)
+  private <R> ListingReader<R> open(ListingId id, BiFunction<ListingInfo, Totals, RowScan<R>> scan)
       throws ListingFault {
     return read(
         stored -> {
@@ -335,7 +337,7 @@ public final class ListingStore implements AutoCloseable {
             ListingState state = ListingState.read(snapshot, id);
             @Nullable ListingInfo info = state.info();
             return new ListingReader<>(
-                this, snapshot, id, state, info == null ? null : scan.apply(info));
+                this, snapshot, id, state, info == null ? null : scan.apply(info, state.totals()));
           } catch (KeyValueFault | RuntimeException e) {
             snapshot.close();
             throw e;

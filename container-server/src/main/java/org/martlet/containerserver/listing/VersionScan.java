@@ -13,6 +13,7 @@ import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.containerserver.listing.row.ListingId;
+import org.martlet.containerserver.listing.row.Totals;
 import org.martlet.containerserver.listing.row.VersionKey;
 import org.martlet.containerserver.listing.row.VersionRow;
 
@@ -35,14 +36,16 @@ final class VersionScan implements RowScan<VersionRow> {
   /// @param query must have no path
   /// @param after the version of the marker's name at the end of the previous page. If it is
   ///     empty, the marker stands after the oldest version of its name in either order, as in Swift
-  VersionScan(ListingId id, ListingQuery query, Optional<Timestamp> after) {
+  /// @param totals tell at once if the query's policy has no row, which a walk would take long for
+  VersionScan(ListingId id, ListingQuery query, Optional<Timestamp> after, Totals totals) {
     this.id = id;
     this.query = query;
     this.prefix = utf8(query.prefix());
     this.delimiter = utf8(query.delimiter());
     this.after = after;
     byte[] start = query.reverse() ? above(prefix) : prefix;
-    this.position = new ListingScan.Position(start, 0, query.limit() == 0);
+    boolean hasNoRow = query.policy().stream().anyMatch(policy -> totals.of(policy).rows() == 0);
+    this.position = new ListingScan.Position(start, 0, query.limit() == 0 || hasNoRow);
   }
 
   private static byte[] above(byte[] beginning) {

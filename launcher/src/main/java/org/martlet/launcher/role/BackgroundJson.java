@@ -49,6 +49,7 @@ final class BackgroundJson {
     json.put("fragments", used.stream().map(BackgroundJson::fragments).toList());
     json.put("repairs", status.repairs().stream().map(BackgroundJson::repair).toList());
     json.put("services", service.serviceStatus().stream().map(BackgroundJson::service).toList());
+    json.put("waiting_part_bytes", service.waitingPartBytes());
     return json;
   }
 

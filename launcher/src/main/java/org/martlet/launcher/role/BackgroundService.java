@@ -41,6 +41,7 @@ import org.martlet.background.segments.HttpClearedContainers;
 import org.martlet.background.segments.HttpPartNotes;
 import org.martlet.background.segments.PartNotes;
 import org.martlet.background.segments.PartRemover;
+import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.clusterclient.fragment.Delays;
 import org.martlet.clusterclient.parts.PartHolds;
@@ -315,7 +316,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         made.add(new Reconciler(config.reconciler(), backends, coded, devices, runtime.clock()));
         Iterable<LocalDevice<ClearedContainers>> cleared =
             devices(containers, HttpClearedContainers::new);
-        made.add(new SegmentRemover(config.segments(), backends, cleared, runtime.clock()));
+        PartScans parts = PartScans.over(backends, holds, runtime.clock());
+        made.add(new SegmentRemover(config.segments(), backends, parts, cleared, runtime.clock()));
         Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
         made.add(
             new LifecycleExpirer(
@@ -412,6 +414,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// The state of all services except replication.
   List<ServiceStatus> serviceStatus() {
     return services.status();
+  }
+
+  /// See [PartRemover#waiting].
+  long waitingPartBytes() {
+    return services.find(PartRemover.class).map(PartRemover::waiting).orElse(0L);
   }
 
   void passNow() {

@@ -66,6 +66,37 @@ final class SegmentLines {
     }
   }
 
+  /// Only counts a part, unless it prints JSON: names of parts tell people nothing.
+  void part(SegmentScan.Segment part) {
+    segments++;
+    bytes += part.bytes();
+    if (json) {
+      line("path", part.path().toString(), "bytes", part.bytes());
+    }
+  }
+
+  /// Call this when all parts were found.
+  void foundParts() {
+    if (json) {
+      found();
+    } else if (segments == 0) {
+      out.println("No part waits for its removal.");
+    } else {
+      out.println(Words.count(segments) + " parts that nothing needs, " + Words.size(bytes));
+    }
+  }
+
+  void removedParts(SegmentScan.Removed removed) {
+    removed(
+        new SegmentScan.Removed(removed.segments(), removed.bytes(), json ? removed.left() : 0));
+    if (!json && removed.left() > 0) {
+      out.println(
+          Words.count(removed.left())
+              + " stay for now: a request may use them, or a server has just started, is away, or"
+              + " is of an older release. Try again later.");
+    }
+  }
+
   private void line(Object... pairs) {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {

@@ -4,7 +4,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.common.config.DurationText;
@@ -35,7 +38,9 @@ import picocli.CommandLine.Spec;
       "Find orphaned segments: the objects of a container that no large object and no symlink of its"
           + " account refers to; earlier versions count, too. With --delete, remove them.",
       "Every object of the container counts as a segment: name a container that has nothing else,"
-          + " such as videos_segments."
+          + " such as videos_segments.",
+      "With --parts, do the same for the parts of multipart uploads in all accounts. That is safe"
+          + " while clients work."
     },
     footer = {
       "",
@@ -49,20 +54,27 @@ public final class SegmentsCommand implements Callable<Integer> {
   private static final int MAX_CONCURRENCY = 256;
   private static final Duration CONNECT = Duration.ofSeconds(2);
 
-  @Parameters(paramLabel = "PATH", description = "/ACCOUNT/CONTAINER, the container of segments.")
+  @Parameters(
+      paramLabel = "PATH",
+      arity = "0..1",
+      description = "/ACCOUNT/CONTAINER, the container of segments.")
   private String name = "";
+
+  @Option(
+      names = "--parts",
+      description = "In place of PATH: the parts of multipart uploads, in the whole cluster.")
+  private boolean parts;
 
   @Mixin private ClusterFile cluster = new ClusterFile();
 
   @Option(
       names = "--older-than",
       paramLabel = "TIME",
-      defaultValue = "1 d",
       description =
           "Leave alone segments that were written within this time, and others in the same folder:"
               + " an upload writes its segments first, and the object that refers to them last."
-              + " E.g. \"12 h\"; ${DEFAULT-VALUE}.")
-  private String olderThan = "1 d";
+              + " E.g. \"12 h\"; 1 d, and with --parts 0 s.")
+  private @Nullable String olderThan;
 
   @Option(names = "--delete", description = "Remove them, after they were listed.")
   private boolean delete;
@@ -94,7 +106,15 @@ public final class SegmentsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      return run(path(), age(), ServerFiles.cluster(cluster.path()), new SegmentLines(out, json));
+      if (parts == !name.isEmpty()) {
+        throw new UserMistake("give either a PATH such as /AUTH_test/videos_segments, or --parts");
+      }
+      Optional<ObjectPath> container = parts ? Optional.empty() : Optional.of(path());
+      return run(
+          container, age(), ServerFiles.cluster(cluster.path()), new SegmentLines(out, json));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return NOT_READ;
     } catch (UserMistake e) {
       err.println("martlet: " + e.getMessage());
       return NOT_READ;
@@ -131,14 +151,14 @@ public final class SegmentsCommand implements Callable<Integer> {
           "--timeout is from 1 to 86400 seconds, --concurrency from 1 to " + MAX_CONCURRENCY);
     }
     try {
-      return DurationText.parse(olderThan);
+      return DurationText.parse(Objects.requireNonNullElse(olderThan, parts ? "0 s" : "1 d"));
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--older-than: " + e.getMessage(), e);
     }
   }
 
-  private int run(ObjectPath container, Duration age, Cluster known, SegmentLines lines)
-      throws ReplicaFault {
+  private int run(Optional<ObjectPath> named, Duration age, Cluster known, SegmentLines lines)
+      throws ReplicaFault, InterruptedException {
     InstantSource clock = InstantSource.system();
     try (EventLoops loops = EventLoops.start();
         HttpClient client = known.client(loops, new SimpleMeterRegistry())) {
@@ -149,6 +169,12 @@ public final class SegmentsCommand implements Callable<Integer> {
               known.signature(clock),
               new Timeouts(CONNECT, patience, patience),
               new Budget(0, 0, () -> 1, clock, Thread::sleep));
+      if (named.isEmpty()) {
+        AllParts all = new AllParts(known, wire, lines, spec.commandLine().getErr());
+        all.run(age, delete, concurrency, clock);
+        return !all.isComplete() ? NOT_READ : all.left() == 0 ? DONE : SOME_LEFT;
+      }
+      ObjectPath container = named.get();
       Backends backends = Backends.over(known.view(clock), wire, clock);
       SegmentScan scan =
           SegmentScan.of(backends, container, concurrency, clock)

@@ -1,6 +1,7 @@
 package org.martlet.launcher.status;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ObjectPath;
@@ -96,10 +98,32 @@ public final class AccountSurvey {
   /// @throws IOException if no server answers
   Report take(StorageNodes nodes) throws IOException {
     long end = System.nanoTime() + PATIENCE.toNanos();
-    Ring ring = cluster.accountRing().current();
     Map<String, Told> found = new HashMap<>();
+    boolean complete = collect(nodes, device -> true, end, found);
+    boolean counted = addOpenParts(nodes, found, end);
+    return report(found, complete && counted);
+  }
+
+  /// All accounts by their names, also those with the parts of uploads, as their listings are.
+  ///
+  /// @param end a moment of [System#nanoTime] after which it asks for no further page
+  /// @throws IOException unless each of these devices tells all its accounts in time
+  Map<String, Account> stored(StorageNodes nodes, Predicate<RingDevice> asked, long end)
+      throws IOException {
+    Map<String, Told> found = new HashMap<>();
+    if (!collect(nodes, asked, end, found)) {
+      throw new IOException("Some accounts are unknown.");
+    }
+    return Maps.transformValues(found, Told::account);
+  }
+
+  /// @return whether each of these devices has told all its accounts
+  private boolean collect(
+      StorageNodes nodes, Predicate<RingDevice> devices, long end, Map<String, Told> found)
+      throws IOException {
+    Ring ring = cluster.accountRing().current();
     Map<RingDevice, String> next = new HashMap<>();
-    ring.devices().forEach(device -> next.put(device, ""));
+    ring.devices().stream().filter(devices).forEach(device -> next.put(device, ""));
     boolean complete = true;
     boolean answered = false;
     while (!next.isEmpty() && found.size() < MOST && System.nanoTime() - end < 0) {
@@ -122,8 +146,7 @@ public final class AccountSurvey {
     if (!answered) {
       throw new IOException("No account server answers.");
     }
-    boolean counted = addOpenParts(nodes, found, end);
-    return report(found, complete && next.isEmpty() && counted);
+    return complete && next.isEmpty();
   }
 
   private static StorageNodes.Question question(RingDevice device, String from) {

@@ -229,12 +229,22 @@ record ClusterStatus(
 
   /// @param rawBytes of all file systems that report their size
   /// @param complete whether all devices do
+  /// @param used what the used bytes are; null if that was not looked into
   record Capacity(
       long rawBytes,
       long usedBytes,
       long freeBytes,
       boolean complete,
-      List<PolicyCapacity> policies) {}
+      List<PolicyCapacity> policies,
+      @Nullable UsedSpace used) {
+    Capacity(long raw, long used, long free, boolean complete, List<PolicyCapacity> policies) {
+      this(raw, used, free, complete, policies, null);
+    }
+
+    Capacity with(UsedSpace space) {
+      return new Capacity(rawBytes, usedBytes, freeBytes, complete, policies, space);
+    }
+  }
 
   /// The space for one policy, if it alone gets all new data.
   ///

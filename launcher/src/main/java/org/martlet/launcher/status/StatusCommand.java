@@ -60,7 +60,7 @@ public final class StatusCommand extends ClusterCommand {
     }
     Paint paint = Paint.of(commandLine());
     if (watch == null) {
-      ClusterStatus status = survey(nodes);
+      ClusterStatus status = new Survey(nodes, InstantSource.system()).countingParts().take();
       out.println(
           json
               ? mapper(true).writeValueAsString(status)

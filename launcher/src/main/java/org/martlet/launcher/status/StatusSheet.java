@@ -126,6 +126,13 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
                 Words.size(capacity.rawBytes()),
                 Words.percent(fill),
                 capacity.complete() ? "" : ", counting only those that answer"));
+    UsedSpace used = capacity.used();
+    rows.put("used", used == null ? "" : used.text());
+    rows.put(
+        "parts",
+        used == null || used.waitingPartsBytes() == 0
+            ? ""
+            : "to free the waiting ones now: martlet segments --parts --delete");
     rows.put("now", rates == null ? "" : rates.text());
     return rows;
   }

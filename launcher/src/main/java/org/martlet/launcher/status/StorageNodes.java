@@ -164,6 +164,11 @@ final class StorageNodes implements AutoCloseable {
 
   /// The same from those primaries that are worth asking.
   Response list(ObjectPath path, ListingPart part, Predicate<RingDevice> asked) {
+    return list(path, part.query(), asked);
+  }
+
+  /// The same with a query as on the wire.
+  Response list(ObjectPath path, String query, Predicate<RingDevice> asked) {
     Ring ring =
         (path.container() == null ? cluster.accountRing() : cluster.containerRing()).current();
     PartitionId partition = ring.partition(cluster.hasher().hash(path));
@@ -174,7 +179,7 @@ final class StorageNodes implements AutoCloseable {
           client.send(
               new Endpoint(device.ip(), device.port()),
               "GET",
-              "/" + device.device() + "/" + place + "?" + part.query());
+              "/" + device.device() + "/" + place + "?" + query);
       NodeClient.Reply reply =
           NodeClient.reply(call, System.nanoTime() + patience.toNanos(), MAX_ANSWER);
       if (reply.fault() == null) {

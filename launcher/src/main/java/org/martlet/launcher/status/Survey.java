@@ -53,6 +53,7 @@ final class Survey {
   private Map<StorageNodes.Question, StorageNodes.Reply> rest = Map.of();
   private final Map<Endpoint, Endpoint> processes = new LinkedHashMap<>();
   private Instant asked;
+  private boolean countsParts;
 
   Survey(StorageNodes nodes, InstantSource clock) {
     this.nodes = nodes;
@@ -100,18 +101,40 @@ final class Survey {
             repairs(),
             services(),
             outbox,
-            new Capacities(devices, isMoving ? List.of() : Filling.of(this))
-                .of(
-                    objectRings(),
-                    storedByPolicy(),
-                    new OwnObjects(nodes, this::hasListings).byPolicy(),
-                    bodies(erasure)),
+            explained(
+                new Capacities(devices, isMoving ? List.of() : Filling.of(this))
+                    .of(
+                        objectRings(),
+                        storedByPolicy(),
+                        new OwnObjects(nodes, this::hasListings).byPolicy(),
+                        bodies(erasure))),
             copies,
             Remaining.of(passes),
             consistency(proxies).status(copies, passes, outbox),
             erasure);
     return new Warnings(status, new ClueReading(this, cluster).clues(), cluster.health(), asked)
         .added();
+  }
+
+  /// The same survey, which also reads listings to tell the parts of uploads from objects.
+  Survey countingParts() {
+    countsParts = true;
+    return this;
+  }
+
+  private ClusterStatus.Capacity explained(ClusterStatus.Capacity capacity) {
+    List<Facts> devices =
+        nodes.objectServers().stream()
+            .filter(processes::containsKey)
+            .flatMap(server -> reply(server, DEVICES).list("devices").stream())
+            .toList();
+    long released =
+        firsts().stream()
+            .mapToLong(node -> reply(node, REPLICATION).count("waiting_part_bytes"))
+            .sum();
+    Optional<PartsSurvey.Bytes> listed =
+        countsParts ? new PartsSurvey(nodes, this::hasListings).take() : Optional.empty();
+    return capacity.with(UsedSpace.of(capacity, UsedSpace.OnDevices.of(devices), listed, released));
   }
 
   private ConsistencyReading consistency(List<ProxyReading> proxies) {
