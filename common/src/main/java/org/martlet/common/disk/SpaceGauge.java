@@ -23,32 +23,48 @@ public final class SpaceGauge {
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
   private static final int SHARES = 10_000;
 
+  /// A refused body shows for so long that the device is low on space, unless it is larger than
+  /// the parts that clients usually send.
+  private static final long LACK_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private static final long USUAL_BODY = 64L << 20;
+
   /// Which changes there is space for.
   public enum Level {
     /// Everything.
     AMPLE,
-    /// Only changes that add no data.
+    /// No bodies, or not those that clients send; see [SpaceUse] for the rest.
     LOW,
-    /// Nothing.
+    /// Not even deletions.
     FULL
   }
 
   /// @param takenAt the time of the ticker
-  /// @param room bytes above the reserve, negative below it
-  /// @param roomAtAll bytes above the hard reserve, negative below it
-  /// @param reserve in bytes
+  /// @param reserve with `hard`: in bytes
+  /// @param isExhausted whether a write has found no space since
   /// @param space null before the first measure
   private record Measure(
-      long takenAt,
-      Level level,
-      long room,
-      long roomAtAll,
-      long reserve,
-      @Nullable DiskSpace space) {
-    Measure of(long moment, Level other) {
-      return new Measure(moment, other, room, roomAtAll, reserve, space);
+      long takenAt, long reserve, long hard, boolean isExhausted, @Nullable DiskSpace space) {
+    Measure of(long moment, boolean exhausted) {
+      return new Measure(moment, reserve, hard, exhausted, space);
+    }
+
+    /// Negative if less is free than this use must leave.
+    long room(SpaceUse use) {
+      return space == null ? Long.MAX_VALUE : space.usable() - use.floor(reserve, hard);
+    }
+
+    Level level() {
+      if (isExhausted || room(SpaceUse.DELETION) < 0) {
+        return Level.FULL;
+      }
+      return room(SpaceUse.DATA) < 0 ? Level.LOW : Level.AMPLE;
     }
   }
+
+  /// A body that did not fit. Bodies stop before the reserve, so a device that clients have filled
+  /// may never get below it.
+  private record Lack(long at, long bytes) {}
 
   private final Disk disk;
   private final Path root;
@@ -58,6 +74,7 @@ public final class SpaceGauge {
   private final AtomicLong takenSince = new AtomicLong();
   private volatile Measure last;
   private volatile boolean measured;
+  private volatile @Nullable Lack lack;
 
   /// @param root a directory of the device
   /// @param nanos counts up from an arbitrary number
@@ -66,22 +83,21 @@ public final class SpaceGauge {
     this.root = root;
     this.marks = marks;
     this.nanos = nanos;
-    this.last =
-        new Measure(nanos.getAsLong(), Level.AMPLE, Long.MAX_VALUE, Long.MAX_VALUE, 0, null);
+    this.last = new Measure(nanos.getAsLong(), 0, 0, false, null);
   }
 
   public Level level() {
     if (!measured) {
       measuring.lock();
     } else if (!isStale() || !measuring.tryLock()) {
-      return last.level();
+      return lastLevel();
     }
     try {
       if (!measured || isStale()) {
         last = measure();
         measured = true;
       }
-      return last.level();
+      return lastLevel();
     } finally {
       measuring.unlock();
     }
@@ -89,7 +105,13 @@ public final class SpaceGauge {
 
   /// The last result; never blocks.
   public Level lastLevel() {
-    return last.level();
+    Measure known = last;
+    Lack lacked = lack;
+    boolean stillLacks =
+        lacked != null
+            && known.room(SpaceUse.DATA) < lacked.bytes()
+            && nanos.getAsLong() - lacked.at() < LACK_NANOS;
+    return stillLacks && known.level() == Level.AMPLE ? Level.LOW : known.level();
   }
 
   /// The last result for the file system; empty before the first one; never blocks.
@@ -102,41 +124,57 @@ public final class SpaceGauge {
     return age >= FRESH_NANOS || age < 0;
   }
 
-  /// Whether this many more bytes leave the reserve untouched. Counts the last result, and all
-  /// bytes that were let in since. Otherwise, many writes between two measurements could use up the
-  /// reserve.
-  ///
-  /// If the result is true, the bytes count as used until the next measurement. If a caller asks
-  /// twice for the same body, it counts twice until then.
-  public boolean letIn(long bytes) {
-    long room = last.room();
-    long before = takenSince.getAndUpdate(taken -> bytes > room - taken ? taken : taken + bytes);
-    return bytes <= room - before;
+  /// Whether a use has room for this many more bytes, by the last result; never blocks.
+  public boolean hasRoom(SpaceUse use, long bytes) {
+    Measure known = last;
+    return noted(known, use, bytes, fits(known, use, bytes, takenSince.get()));
   }
 
-  /// Bytes that can be written before everything is refused, by the last result; negative if
-  /// everything is refused already.
+  /// The same for bytes that are about to be written. If they fit, they count as used until the
+  /// next measurement. Otherwise, many writes between two measurements could use up the reserve.
+  public boolean letIn(SpaceUse use, long bytes) {
+    Measure known = last;
+    long before =
+        takenSince.getAndUpdate(taken -> fits(known, use, bytes, taken) ? taken + bytes : taken);
+    return noted(known, use, bytes, fits(known, use, bytes, before));
+  }
+
+  private boolean noted(Measure known, SpaceUse use, long bytes, boolean fits) {
+    if (!fits && use == SpaceUse.DATA && bytes > known.room(use) && bytes <= USUAL_BODY) {
+      lack = new Lack(nanos.getAsLong(), bytes);
+    }
+    return fits;
+  }
+
+  /// Estimates of what others have taken never hold up a deletion.
+  private static boolean fits(Measure known, SpaceUse use, long bytes, long taken) {
+    long counted = use.compareTo(SpaceUse.DELETION) < 0 ? taken : 0;
+    return !known.isExhausted() && bytes <= known.room(use) - counted;
+  }
+
+  /// Bytes that can be written before deletions are refused, by the last result; negative if
+  /// they are refused already.
   public long roomAtAll() {
-    return last.roomAtAll();
+    return last.room(SpaceUse.DELETION);
   }
 
   /// Whether the reserve is near or used, by the last result: the space above it is less than the
   /// reserve itself, or less than somebody needs.
   public boolean isShort(long needed) {
-    return last.room() < Math.max(last.reserve(), needed);
+    return last.room(SpaceUse.DATA) < Math.max(last.reserve(), needed);
   }
 
   /// A write found no space, whatever the last result was: the device counts as full until the next
   /// measurement.
   public void foundFull() {
-    last = last.of(nanos.getAsLong(), Level.FULL);
+    last = last.of(nanos.getAsLong(), true);
     measured = true;
   }
 
   /// Space has become free: the next call measures it, even if the last measurement was just now.
   public void foundMore() {
     Measure before = last;
-    last = before.of(before.takenAt() - FRESH_NANOS, before.level());
+    last = before.of(before.takenAt() - FRESH_NANOS, before.isExhausted());
   }
 
   /// If measuring fails, the previous result stays.
@@ -146,21 +184,12 @@ public final class SpaceGauge {
     takenSince.set(0);
     try {
       DiskSpace space = disk.space(root);
-      long reserve = part(space, marks.reserve());
-      long room = space.usable() - reserve;
-      long roomAtAll = space.usable() - part(space, marks.reserveHard());
-      return new Measure(now, level(space), room, roomAtAll, reserve, space);
+      return new Measure(
+          now, part(space, marks.reserve()), part(space, marks.reserveHard()), false, space);
     } catch (IOException e) {
       LOG.warn("the space on {} cannot be measured", root, e);
-      return before.of(now, before.level());
+      return before.of(now, before.isExhausted());
     }
-  }
-
-  private Level level(DiskSpace space) {
-    if (space.usable() < part(space, marks.reserveHard())) {
-      return Level.FULL;
-    }
-    return space.usable() < part(space, marks.reserve()) ? Level.LOW : Level.AMPLE;
   }
 
   /// This many ten-thousandths of the total.

@@ -2,8 +2,9 @@ package org.martlet.common.disk;
 
 /// The shares of a device that are kept free, in ten-thousandths.
 ///
-/// @param reserve with less free space, changes that add data are refused
-/// @param reserveHard with less free space, all changes are refused; not above `reserve`
+/// @param reserve with less free space, bodies are refused
+/// @param reserveHard with less free space, deletions are refused; not above `reserve`. See
+///     [SpaceUse] for all other writes
 public record SpaceMarks(int reserve, int reserveHard) {
   public static final SpaceMarks DEFAULT = new SpaceMarks(100, 10);
 

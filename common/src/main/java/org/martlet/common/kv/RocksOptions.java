@@ -43,6 +43,8 @@ final class RocksOptions {
         .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
         // RocksDB refuses writes without a log if the log is recycled.
         .setRecycleLogFileNum(log == LogUse.ALWAYS ? RECYCLED_LOGS : 0)
+        // To allocate for a new file in advance would take a full device's whole reserve.
+        .setAllowFAllocate(false)
         .setMaxTotalWalSize(64 * MIB)
         .setBytesPerSync(MIB)
         .setMaxManifestFileSize(16 * MIB)

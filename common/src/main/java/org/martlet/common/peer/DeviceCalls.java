@@ -13,6 +13,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackgroundIds;
+import org.martlet.common.protocol.Reserves;
 
 /// Sends signed requests to one device of one server, and reads whole answers up to a limit.
 ///
@@ -149,6 +150,9 @@ public final class DeviceCalls {
           new String(await(Bodies.readAll(response.body(), ERROR_BYTES)), StandardCharsets.UTF_8);
     } catch (ReplicaFault e) {
       text = "no words";
+    }
+    if (Reserves.isFull(response.headers())) {
+      throw fault(ReplicaFault.Kind.FULL, "it is full");
     }
     boolean later = ReplicaFault.meansUnavailable(response.status());
     throw fault(

@@ -11,6 +11,9 @@ public final class ReplicaFault extends Exception {
     /// It cannot answer now: it is busy (503), it is unusable (507), or another machine has its
     /// address (421).
     UNAVAILABLE,
+    /// It works, but has no room for what it was sent.
+    FULL,
+
     /// It refuses the request, or its answer is invalid.
     PROTOCOL,
     /// This side is stopping; the device is not to blame.
@@ -40,6 +43,6 @@ public final class ReplicaFault extends Exception {
 
   /// Whether another request to the same device would fail in the same way.
   public boolean isOfDevice() {
-    return kind == Kind.UNREACHABLE || kind == Kind.UNAVAILABLE;
+    return kind == Kind.UNREACHABLE || kind == Kind.UNAVAILABLE || kind == Kind.FULL;
   }
 }

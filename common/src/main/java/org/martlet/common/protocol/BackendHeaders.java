@@ -150,6 +150,12 @@ public final class BackendHeaders {
   /// `yes`: an object PUT or DELETE that does not change a listing.
   public static final String NO_LISTING_UPDATE = "X-Backend-No-Listing-Update";
 
+  /// `true` in a response: something was refused for lack of space, see [Reserves].
+  public static final String FULL = "X-Backend-Full";
+
+  /// `true` in a PUT: a deletion needs this copy of an object, so it may use the reserve.
+  public static final String FOR_DELETION = "X-Backend-For-Deletion";
+
   /// `true`: names that begin with NUL are allowed.
   public static final String ALLOW_RESERVED_NAMES = "X-Backend-Allow-Reserved-Names";
 

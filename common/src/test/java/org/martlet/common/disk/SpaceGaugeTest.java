@@ -42,8 +42,8 @@ class SpaceGaugeTest {
   @Test
   void tellsTheLevelAndTheRoomAboveTheReserve() {
     assertThat(gauge.level()).isEqualTo(Level.AMPLE);
-    assertThat(gauge.letIn(8_000)).isTrue();
-    assertThat(gauge.letIn(8_001)).isFalse();
+    assertThat(gauge.letIn(SpaceUse.DATA, 8_000)).isTrue();
+    assertThat(gauge.letIn(SpaceUse.DATA, 8_001)).isFalse();
     files.capacity(1_050);
     clock.advance(SECOND);
     assertThat(gauge.level()).isEqualTo(Level.LOW);
@@ -55,13 +55,56 @@ class SpaceGaugeTest {
   @Test
   void aBurstBetweenTwoMeasuresLeavesTheReserve() {
     assertThat(gauge.level()).isEqualTo(Level.AMPLE);
-    assertThat(gauge.letIn(5_000)).isTrue();
-    assertThat(gauge.letIn(5_000)).as("there is room for 8000 only").isFalse();
-    assertThat(gauge.letIn(3_000)).isTrue();
-    assertThat(gauge.letIn(1)).isFalse();
+    assertThat(gauge.letIn(SpaceUse.DATA, 5_000)).isTrue();
+    assertThat(gauge.letIn(SpaceUse.DATA, 5_000)).as("there is room for 8000 only").isFalse();
+    assertThat(gauge.letIn(SpaceUse.DATA, 3_000)).isTrue();
+    assertThat(gauge.letIn(SpaceUse.DATA, 1)).isFalse();
     clock.advance(SECOND);
     assertThat(gauge.level()).isEqualTo(Level.AMPLE);
-    assertThat(gauge.letIn(5_000)).as("none of it was written").isTrue();
+    assertThat(gauge.letIn(SpaceUse.DATA, 5_000)).as("none of it was written").isTrue();
+  }
+
+  @Test
+  void isLowForAWhileIfABodyDidNotFitAboveTheReserve() {
+    assertThat(gauge.level()).isEqualTo(Level.AMPLE);
+
+    assertThat(gauge.hasRoom(SpaceUse.DATA, 1L << 30)).isFalse();
+    assertThat(gauge.level()).as("few bodies are that large").isEqualTo(Level.AMPLE);
+    assertThat(gauge.hasRoom(SpaceUse.DATA, 9_000)).isFalse();
+    assertThat(gauge.level()).isEqualTo(Level.LOW);
+    assertThat(gauge.letIn(SpaceUse.DATA, 100)).as("smaller ones are still taken").isTrue();
+    clock.advance(Duration.ofMinutes(10));
+    assertThat(gauge.level()).isEqualTo(Level.AMPLE);
+
+    assertThat(gauge.hasRoom(SpaceUse.DATA, 9_000)).isFalse();
+    files.capacity(20_000);
+    clock.advance(SECOND);
+    assertThat(gauge.level()).isEqualTo(Level.AMPLE);
+  }
+
+  @Test
+  void aFloodOfOneUseLeavesRoomForAllLaterOnes() {
+    files.capacity(1_100);
+    assertThat(gauge.level()).as("100 are free; the reserves are 110 and 11").isEqualTo(Level.LOW);
+
+    assertThat(gauge.letIn(SpaceUse.DATA, 1)).isFalse();
+    assertThat(gauge.letIn(SpaceUse.METADATA, 40)).isTrue();
+    assertThat(gauge.letIn(SpaceUse.METADATA, 1)).isFalse();
+    assertThat(gauge.letIn(SpaceUse.SERVICE, 25)).isTrue();
+    assertThat(gauge.letIn(SpaceUse.SERVICE, 1)).isFalse();
+    assertThat(gauge.hasRoom(SpaceUse.DELETION, 24)).isTrue();
+  }
+
+  @Test
+  void theClustersOwnWritesTakeHalfOfTheHardReserve() {
+    files.capacity(1_008);
+    assertThat(gauge.level()).isEqualTo(Level.FULL);
+
+    assertThat(gauge.hasRoom(SpaceUse.DELETION, 0)).isFalse();
+    assertThat(gauge.hasRoom(SpaceUse.CLUSTER, 3)).isTrue();
+    assertThat(gauge.hasRoom(SpaceUse.CLUSTER, 4)).isFalse();
+    gauge.foundFull();
+    assertThat(gauge.hasRoom(SpaceUse.CLUSTER, 0)).isFalse();
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
@@ -58,6 +59,17 @@ public final class Containers {
   public ListingReader<VersionRow> versions(
       ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
     return store.openVersions(id, query, after);
+  }
+
+  /// The rows that would replace a stored one, live or deleted.
+  public List<ListingRow> known(ListingId id, List<ListingRow> rows) throws ListingFault {
+    List<String> names = rows.stream().map(RowType.OBJECTS::name).toList();
+    List<StoredRows.@Nullable Stored> found =
+        names.isEmpty() ? List.of() : store.read(from -> StoredRows.find(from, id, names, true));
+    return IntStream.range(0, rows.size())
+        .filter(i -> found.get(i) != null)
+        .mapToObj(rows::get)
+        .toList();
   }
 
   /// Creates a container, or updates its put clock and metadata.

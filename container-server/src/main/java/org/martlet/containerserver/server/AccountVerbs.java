@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
@@ -93,14 +94,14 @@ final class AccountVerbs implements Verbs {
   }
 
   private CompletableFuture<Response> put(Call call, ListingId id) {
-    call.device().checkSpace();
+    call.device().checkSpace(call.path(), SpaceUse.METADATA);
     return accounts(call)
         .put(id, call.fields().metadata("account", Set.of()))
         .thenApply(AccountVerbs::answer);
   }
 
   private CompletableFuture<Response> post(Call call, ListingId id) {
-    call.device().checkSpace();
+    call.device().checkSpace(call.path(), SpaceUse.METADATA);
     return accounts(call)
         .post(id, call.fields().metadata("account", Set.of()))
         .thenApply(
@@ -109,7 +110,7 @@ final class AccountVerbs implements Verbs {
   }
 
   private CompletableFuture<Response> delete(Call call, ListingId id) {
-    call.device().checkSpaceToDelete();
+    call.device().checkSpace(call.path(), SpaceUse.DELETION);
     return accounts(call).delete(id, call.fields().timestamp()).thenApply(AccountVerbs::answer);
   }
 
@@ -198,11 +199,10 @@ final class AccountVerbs implements Verbs {
     RequestFields fields = call.fields();
     ObjectPath path = call.path();
     ContainerStat stat = stat(String.valueOf(path.container()), fields);
-    if (stat.deleted().isAfter(stat.put())) {
-      call.device().checkSpaceToDelete();
-    } else {
-      call.device().checkSpace();
-    }
+    call.device()
+        .checkSpace(
+            call.path(),
+            stat.deleted().isAfter(stat.put()) ? SpaceUse.DELETION : SpaceUse.METADATA);
     Accounts.Stats update =
         new Accounts.Stats(
             ListingId.of(ObjectPath.account(path.account()), hasher),
@@ -239,7 +239,8 @@ final class AccountVerbs implements Verbs {
   }
 
   @Override
-  public CompletableFuture<Response> update(ListingDevice device, byte[] batch) {
+  public CompletableFuture<Response> update(ListingDevice device, byte[] batch)
+      throws ListingFault {
     return batches.take(device, batch);
   }
 }

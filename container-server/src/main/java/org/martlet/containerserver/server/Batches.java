@@ -5,12 +5,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingFormat;
@@ -20,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /// Stores batches of updates in a device's listings, in the same way for both services.
 ///
 /// The answer has a status for each update. 201: it is stored; 404: its listing is not here; 400:
-/// it cannot be stored; 507: the device has no space for it. Below the reserve, deletions are still
-/// stored, even if they are in an update that otherwise gets 507.
+/// it cannot be stored; 507: the device has no space for it. Deletions may take more of the
+/// reserve, and are stored even if they are in an update that otherwise gets 507.
 ///
 /// @param <U> an update in the batch
 /// @param <C> a change of the listings
@@ -43,8 +45,8 @@ final class Batches<U, C> {
     /// Entries of the update.
     int size(U update);
 
-    /// The entries of the update that delete.
-    U deletions(U update);
+    /// The entries of the update that delete, and add no row to the device's listing.
+    U deletions(ListingDevice device, U update) throws ListingFault;
 
     C change(U update);
 
@@ -72,19 +74,12 @@ final class Batches<U, C> {
   }
 
   /// @throws Refused 400 if it is not a valid batch, 507 if the device accepts nothing at all
-  CompletableFuture<Response> take(ListingDevice device, byte[] batch) {
-    device.checkSpaceToDelete();
-    boolean ample = device.hasSpace();
+  CompletableFuture<Response> take(ListingDevice device, byte[] batch) throws ListingFault {
+    device.checkSpace(SpaceUse.CLUSTER);
     List<Part> parts = new ArrayList<>();
     List<C> changes = new ArrayList<>();
     for (U update : decode(batch)) {
-      Part part = part(update, ample);
-      parts.add(part);
-      if (part == Part.ALL) {
-        changes.add(service.change(update));
-      } else if (part == Part.SOME) {
-        changes.add(service.change(service.deletions(update)));
-      }
+      parts.add(admit(device, update, changes));
     }
     return service
         .merge(device.online(), changes)
@@ -99,18 +94,27 @@ final class Batches<U, C> {
     }
   }
 
-  private Part part(U update, boolean ample) {
+  /// @param changes gets what is accepted of the update
+  private Part admit(ListingDevice device, U update, List<C> changes) throws ListingFault {
     try {
       service.check(update);
     } catch (IllegalArgumentException e) {
       LOG.warn("an update of {} cannot be stored: {}", service.listing(update), e.getMessage());
       return Part.BAD;
     }
-    int deletions = ample ? 0 : service.size(service.deletions(update));
-    if (ample || deletions == service.size(update)) {
+    ObjectPath listing = service.listing(update);
+    int size = service.size(update);
+    if (size == 0 || device.letIn(listing, SpaceUse.METADATA, size)) {
+      changes.add(service.change(update));
       return Part.ALL;
     }
-    return deletions == 0 ? Part.NONE : Part.SOME;
+    U deletions = service.deletions(device, update);
+    int count = service.size(deletions);
+    if (count == 0 || !device.letIn(listing, SpaceUse.DELETION, count)) {
+      return Part.NONE;
+    }
+    changes.add(service.change(deletions));
+    return count == size ? Part.ALL : Part.SOME;
   }
 
   /// The status of each change.

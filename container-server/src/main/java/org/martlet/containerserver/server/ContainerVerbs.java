@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -103,7 +104,7 @@ final class ContainerVerbs implements Verbs {
   }
 
   private CompletableFuture<Response> put(Call call, ListingId id) {
-    call.device().checkSpace();
+    call.device().checkSpace(call.path(), SpaceUse.METADATA);
     RequestFields fields = call.fields();
     OptionalInt asked = fields.policy(BackendHeaders.POLICY_INDEX, policies);
     int otherwise =
@@ -150,11 +151,8 @@ final class ContainerVerbs implements Verbs {
   private CompletableFuture<Response> post(Call call, ListingId id) {
     RequestFields fields = call.fields();
     MetadataUpdate metadata = fields.metadata("container", KEPT);
-    if (isStepOfDeletion(metadata)) {
-      call.device().checkSpaceToDelete();
-    } else {
-      call.device().checkSpace();
-    }
+    call.device()
+        .checkSpace(call.path(), isStepOfDeletion(metadata) ? SpaceUse.SERVICE : SpaceUse.METADATA);
     return containers(call)
         .post(id, metadata, !fields.isTrue(BackendHeaders.NO_TIMESTAMP_UPDATE))
         .thenApply(
@@ -173,7 +171,7 @@ final class ContainerVerbs implements Verbs {
   }
 
   private CompletableFuture<Response> delete(Call call, ListingId id) {
-    call.device().checkSpaceToDelete();
+    call.device().checkSpace(call.path(), SpaceUse.DELETION);
     return containers(call)
         .delete(id, call.fields().timestamp())
         .thenCompose(
@@ -304,11 +302,7 @@ final class ContainerVerbs implements Verbs {
 
   private CompletableFuture<Response> putRow(Call call) {
     boolean deleted = call.method().equals("DELETE");
-    if (deleted) {
-      call.device().checkSpaceToDelete();
-    } else {
-      call.device().checkSpace();
-    }
+    call.device().checkSpace(call.path(), deleted ? SpaceUse.DELETION : SpaceUse.METADATA);
     RequestFields fields = call.fields();
     int policy = fields.policy(BackendHeaders.POLICY_INDEX, policies).orElse(0);
     ListingRow row = row(call.path(), fields, deleted, policy);
@@ -365,7 +359,8 @@ final class ContainerVerbs implements Verbs {
   }
 
   @Override
-  public CompletableFuture<Response> update(ListingDevice device, byte[] batch) {
+  public CompletableFuture<Response> update(ListingDevice device, byte[] batch)
+      throws ListingFault {
     if (UpdateBatch.isUnchecked(batch)) {
       late.unchecked();
     }

@@ -47,7 +47,8 @@ final class LeasingVerbs implements Verbs {
   }
 
   @Override
-  public CompletableFuture<Response> update(ListingDevice device, byte[] batch) {
+  public CompletableFuture<Response> update(ListingDevice device, byte[] batch)
+      throws ListingFault {
     return verbs.update(device, batch);
   }
 

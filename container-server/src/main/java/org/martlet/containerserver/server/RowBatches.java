@@ -9,6 +9,7 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.containerserver.listing.Containers;
+import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.row.EntryChecks;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.server.device.DeviceState;
@@ -46,9 +47,10 @@ final class RowBatches implements Batches.Service<RowUpdate, Containers.Rows> {
   }
 
   @Override
-  public RowUpdate deletions(RowUpdate update) {
-    return new RowUpdate(
-        update.container(), update.rows().stream().filter(ListingRow::deleted).toList());
+  public RowUpdate deletions(ListingDevice device, RowUpdate update) throws ListingFault {
+    List<ListingRow> deleted = update.rows().stream().filter(ListingRow::deleted).toList();
+    ListingId id = ListingId.of(update.container(), hasher);
+    return new RowUpdate(update.container(), device.online().containers().known(id, deleted));
   }
 
   @Override

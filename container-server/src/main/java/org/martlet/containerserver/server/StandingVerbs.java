@@ -55,7 +55,8 @@ record StandingVerbs(ListingKind kind, Verbs verbs, Standings standings, PathHas
 
   /// A batch is for many listings, so its answer tells only what holds for all of them.
   @Override
-  public CompletableFuture<Response> update(ListingDevice device, byte[] batch) {
+  public CompletableFuture<Response> update(ListingDevice device, byte[] batch)
+      throws ListingFault {
     Standing standing = device.online().store().isFilling(kind) ? Standing.FILLING : Standing.VOTER;
     return telling(standing, verbs.update(device, batch), true);
   }

@@ -16,5 +16,5 @@ interface Verbs {
   CompletableFuture<Response> answer(Call call) throws ListingFault;
 
   /// Stores a batch of updates for many listings of a device.
-  CompletableFuture<Response> update(ListingDevice device, byte[] batch);
+  CompletableFuture<Response> update(ListingDevice device, byte[] batch) throws ListingFault;
 }

@@ -184,8 +184,38 @@ class BatchesTest {
   }
 
   @Test
-  void belowTheHardReserveNothingIsStored() throws Exception {
-    leaveFree(5);
+  void aFloodOfSmallWritesLeavesRoomToDeleteWhatIsThere() throws Exception {
+    take(new RowUpdate(CONTAINER, List.of(row("a", 2))));
+    leaveFree(50);
+
+    RowUpdate ofNothing = new RowUpdate(CONTAINER, List.of(deletion("never", 3)));
+    RowUpdate deletes = new RowUpdate(CONTAINER, List.of(deletion("a", 3)));
+    assertThat(take(ofNothing, deletes)).containsExactly(507, 201);
+    assertThat(take(deletes)).as("a row may be sent twice").containsExactly(201);
+  }
+
+  @Test
+  void rowsTakeHalfOfTheReserve() throws Exception {
+    DiskFile filler = disk.create(DEVICE.resolve("filler"));
+    disk.capacity(100_000);
+    filler.write(ByteBuffer.allocate(92_000), 0);
+    filler.close();
+    clock.advance(Duration.ofSeconds(2));
+
+    RowUpdate one = new RowUpdate(CONTAINER, List.of(row("a", 2)));
+    assertThat(take(one, one, one, one, one, one)).containsExactly(201, 201, 201, 201, 201, 507);
+  }
+
+  @Test
+  void belowTheHardReserveNothingOfTenantsIsStored() throws Exception {
+    take(new RowUpdate(CONTAINER, List.of(row("a", 2))));
+    leaveFree(7);
+    RowUpdate record =
+        new RowUpdate(ObjectPath.container(".users", "cluster"), List.of(row("a", 2)));
+    assertThat(take(new RowUpdate(CONTAINER, List.of(deletion("a", 3))), record))
+        .containsExactly(507, 201);
+
+    leaveFree(4);
     RowUpdate deletes = new RowUpdate(CONTAINER, List.of(deletion("a", 3)));
     assertThatThrownBy(() -> take(deletes))
         .isInstanceOfSatisfying(

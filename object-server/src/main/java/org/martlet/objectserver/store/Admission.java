@@ -1,6 +1,5 @@
 package org.martlet.objectserver.store;
 
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.objectserver.state.FragmentRecords;
@@ -75,17 +74,6 @@ public final class Admission {
   private static boolean needsFormat2(ObjectState state) {
     return Envelope.needsFormat2(state)
         || state.data().headers().get(Attributes.QUEUE_IF_REPLACED) != null;
-  }
-
-  /// Bytes that the committer still has to write. A body in a file of its own is on the disk
-  /// already.
-  public static long stillToBeWritten(@Nullable NewBody body) {
-    return switch (body) {
-      case InlineBody inline -> inline.size();
-      case StagedBlob blob -> Math.min(1, blob.size());
-      case FragmentedBody elsewhere -> 0;
-      case null -> 0;
-    };
   }
 
   /// The committer must be able to write every queued mutation, merged with whatever the device

@@ -12,6 +12,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
 import org.martlet.common.fragment.FragmentName;
@@ -82,9 +83,7 @@ public interface DeviceStore extends AutoCloseable {
   /// Whether the device would refuse a mutation with a body of this length now, whatever waits in
   /// the queue. Ask this before you receive the first byte of a body. Never blocks on the device's
   /// writes.
-  ///
-  /// @param bodyBytes 0 for a mutation without a body, which is accepted down to the hard reserve
-  Optional<MutationOutcome.Refusal> refusal(long bodyBytes);
+  Optional<MutationOutcome.Refusal> refusal(SpaceUse use, long bodyBytes);
 
   /// The index entry, also for tombstones; empty if the device has nothing.
   Optional<IndexedObject> lookup(ObjectKey key) throws StoreFault;
@@ -126,7 +125,12 @@ public interface DeviceStore extends AutoCloseable {
   ///
   /// The future completes on the committer's thread: continuations must be short, or be moved
   /// elsewhere (`thenAcceptAsync`). Buffers of an inline body belong to the store until then.
-  CompletableFuture<MutationOutcome> submit(Mutation mutation);
+  default CompletableFuture<MutationOutcome> submit(Mutation mutation) {
+    return submit(mutation, SpaceUse.DATA);
+  }
+
+  /// The same for a mutation that may take more of the reserve than its kind and its name allow.
+  CompletableFuture<MutationOutcome> submit(Mutation mutation, SpaceUse atLeast);
 
   /// Refuses, as [MutationOutcome.Busy], mutations that have waited too long for the committer,
   /// even while the device hangs. Call this regularly; it never blocks on the device.
@@ -141,7 +145,12 @@ public interface DeviceStore extends AutoCloseable {
   /// Starts a body that is streamed to its own file.
   ///
   /// @throws StoreFault if the device accepts no bodies now; see [StoreFault#refusal]
-  BlobWriter newBlob() throws StoreFault;
+  BlobWriter newBlob(SpaceUse use) throws StoreFault;
+
+  /// The same for a tenant's body.
+  default BlobWriter newBlob() throws StoreFault {
+    return newBlob(SpaceUse.DATA);
+  }
 
   /// Listing updates that are due, beginning with the smallest sequence (unchanged for the longest
   /// time).

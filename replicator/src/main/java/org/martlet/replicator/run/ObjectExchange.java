@@ -442,7 +442,7 @@ public final class ObjectExchange implements SpaceExchange {
           answers.put(name, new PrimaryReport.NotPrimary());
         }
         case BODY_MISSING -> answers.put(name, new PrimaryReport.BodyMissing());
-        case BODY_NEEDED, TRY_LATER, REFUSED, BODY_AWAY, BODY_GONE -> {}
+        case BODY_NEEDED, TRY_LATER, FULL, REFUSED, BODY_AWAY, BODY_GONE -> {}
       }
     }
   }

@@ -129,7 +129,7 @@ final class Pusher {
       switch (answer.outcome()) {
         case MERGED -> merged++;
         case BODY_NEEDED -> bodiless.add(head.name());
-        case TRY_LATER -> tryLater = true;
+        case TRY_LATER, FULL -> tryLater = true;
         case BODY_GONE -> gone.add(new ForgetItem(head.name(), head.sequence()));
         case NOT_PRIMARY, REFUSED, BODY_AWAY, BODY_MISSING -> {}
       }

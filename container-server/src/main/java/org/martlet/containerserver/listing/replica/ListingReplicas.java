@@ -16,6 +16,7 @@ import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingEntry;
@@ -261,6 +262,33 @@ public final class ListingReplicas {
     ListingInfo info = info(kind, hash, part);
     ListingId id = new ListingId(kind, info.path(), hash);
     return store.submit(PartMerge.of(id, RowType.of(kind), info, part.rows(), report, limits));
+  }
+
+  /// The path of the listing that a part belongs to.
+  ///
+  /// @throws IllegalArgumentException as for [#merge]
+  public ObjectPath pathOf(ListingKind kind, ObjectHash hash, ListingPart part) {
+    return info(kind, hash, part).path();
+  }
+
+  /// What merging a part would do.
+  public enum Effect {
+    NOTHING,
+
+    /// It changes only the listing's own state.
+    SETTLES,
+
+    /// Its rows only delete rows that are stored.
+    DELETES,
+    ADDS
+  }
+
+  /// @throws IllegalArgumentException as for [#merge]
+  public Effect effect(ListingKind kind, ObjectHash hash, ListingPart part) throws ListingFault {
+    ListingInfo info = info(kind, hash, part);
+    ListingId id = new ListingId(kind, info.path(), hash);
+    PartMerge<?> merge = PartMerge.of(id, RowType.of(kind), info, part.rows(), false, limits);
+    return store.read(merge::effect);
   }
 
   private ListingInfo info(ListingKind kind, ObjectHash hash, ListingPart part) {

@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.replication.ListingPart;
 import org.martlet.containerserver.listing.ListingChange;
+import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.ListingTransaction;
+import org.martlet.containerserver.listing.StoredRows;
+import org.martlet.containerserver.listing.replica.ListingReplicas.Effect;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKind;
@@ -52,6 +56,30 @@ record PartMerge<R>(
     } catch (KeyValueFault e) {
       throw new IllegalArgumentException("a row cannot be read: " + e.getMessage(), e);
     }
+  }
+
+  Effect effect(KeyValueReader stored) throws KeyValueFault {
+    @Nullable ListingInfo known = ListingState.read(stored, id).info();
+    if (known == null) {
+      return Effect.ADDS;
+    }
+    Effect effect = ListingInfo.merge(known, info).equals(known) ? Effect.NOTHING : Effect.SETTLES;
+    for (R row : rows) {
+      String name = type.name(row);
+      StoredRows.Stored found = StoredRows.find(stored, id, name, true);
+      if (found == null) {
+        return Effect.ADDS;
+      }
+      R old = type.decode(name, found.value());
+      R merged = type.merge(old, row);
+      if (!merged.equals(old)) {
+        if (type.isLive(merged)) {
+          return Effect.ADDS;
+        }
+        effect = Effect.DELETES;
+      }
+    }
+    return effect;
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Leases;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.runtime.Failures;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingState;
@@ -96,11 +97,11 @@ public final class Answers {
   }
 
   private static Refused of(ListingFault fault) {
-    int status =
-        switch (fault.kind()) {
-          case BUSY -> 503;
-          case FULL, HUNG, OFFLINE -> 507;
-        };
-    return new Refused(status, "The drive cannot do that now: " + fault.getMessage());
+    String text = "The drive cannot do that now: " + fault.getMessage();
+    return switch (fault.kind()) {
+      case BUSY -> new Refused(503, text);
+      case FULL -> Reserves.full(text);
+      case HUNG, OFFLINE -> new Refused(507, text);
+    };
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.containerserver.server.device;
 
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
@@ -33,7 +34,7 @@ public final class ListingCompaction {
 
   private void run(ListingDevice device, ListingStore store) {
     try {
-      device.checkSpace();
+      device.checkSpace(SpaceUse.DELETION);
       report =
           store.read(
               database -> {

@@ -13,7 +13,10 @@ import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Refused;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
@@ -29,6 +32,11 @@ import org.slf4j.LoggerFactory;
 /// Threads: any; [#open], [#close] and the checks of space block on the device.
 public final class ListingDevice {
   private static final Logger LOG = LoggerFactory.getLogger(ListingDevice.class);
+
+  /// Estimates of what a change writes.
+  private static final int ROW_BYTES = 256;
+
+  private static final int SETTINGS_BYTES = 4096;
 
   private final String name;
   private final Path directory;
@@ -234,34 +242,42 @@ public final class ListingDevice {
     space.level();
   }
 
-  /// Whether there is more free space than the reserve.
-  public boolean hasSpace() {
-    return space.level() == SpaceGauge.Level.AMPLE;
-  }
-
-  /// The same as of the last measurement; never blocks.
+  /// Whether there was more free space than the reserve at the last measurement; never blocks.
   public boolean hadSpace() {
     return space.lastSpace().isPresent() && space.lastLevel() == SpaceGauge.Level.AMPLE;
   }
 
-  /// @throws Refused 507 if there is no more free space than the reserve
-  public void checkSpace() {
-    if (!hasSpace()) {
-      throw full();
-    }
-  }
-
-  /// Changes that only delete are allowed below the reserve, so that a full device can be emptied.
+  /// Whether there is room for a change that is stored next.
   ///
-  /// @throws Refused 507 if there is no more free space than the hard reserve
-  public void checkSpaceToDelete() {
-    if (space.level() == SpaceGauge.Level.FULL) {
+  /// @param use what it counts as, unless its listing is one of the cluster's own
+  /// @param rows how many it has; 0 for a change of the listing's settings
+  public boolean letIn(ObjectPath listing, SpaceUse use, int rows) {
+    measureSpace();
+    long bytes = rows == 0 ? SETTINGS_BYTES : (long) rows * ROW_BYTES;
+    SpaceUse counted = use.orMore(Reserves.useOf(listing));
+    return space.letIn(counted, counted.compareTo(SpaceUse.DELETION) < 0 ? bytes : 0);
+  }
+
+  /// The same for one row or one change of settings.
+  ///
+  /// @throws Refused 507 if there is no room
+  public void checkSpace(ObjectPath path, SpaceUse use) {
+    if (!letIn(path, use, path.object() == null ? 0 : 1)) {
       throw full();
     }
   }
 
-  private Refused full() {
-    return new Refused(507, "Drive " + name + " is full");
+  /// @throws Refused 507 if there is no room for any write of this use
+  public void checkSpace(SpaceUse use) {
+    measureSpace();
+    if (!space.hasRoom(use, 0)) {
+      throw full();
+    }
+  }
+
+  /// The answer to a change for which there is no room.
+  public Refused full() {
+    return Reserves.full("Drive " + name + " is full");
   }
 
   /// Finishes the accepted requests, then closes the database.

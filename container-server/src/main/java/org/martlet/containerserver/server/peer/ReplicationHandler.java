@@ -13,12 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.replication.DigestTable;
@@ -32,6 +34,7 @@ import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
+import org.martlet.containerserver.listing.replica.ListingReplicas.Effect;
 import org.martlet.containerserver.listing.replica.Reclaim;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.device.BodyCollector;
@@ -270,10 +273,35 @@ public final class ReplicationHandler {
     if (!primary) {
       return CompletableFuture.completedFuture(Response.empty(204, headers));
     }
-    device.checkSpace();
+    ListingPart part = ListingPart.decode(body);
+    if (!letIn(device, hash, part, query.isForClient())) {
+      return CompletableFuture.completedFuture(Response.empty(204, headers));
+    }
     return replicas(device)
-        .merge(kind, hash, ListingPart.decode(body), query.isTrue("report"))
+        .merge(kind, hash, part, query.isTrue("report"))
         .thenApply(merged -> Response.empty(204, headers));
+  }
+
+  /// A client's listing waits for its rows, but not for the settings that come with them.
+  ///
+  /// @return false if there is no room, and no need either
+  /// @throws Refused 507 if there is no room
+  private boolean letIn(
+      ListingDevice device, ObjectHash hash, ListingPart part, boolean isForClient)
+      throws ListingFault {
+    ObjectPath path = replicas(device).pathOf(kind, hash, part);
+    int rows = part.rows().size();
+    if (device.letIn(path, isForClient ? SpaceUse.SERVICE : SpaceUse.METADATA, rows)) {
+      return true;
+    }
+    Effect effect = replicas(device).effect(kind, hash, part);
+    if (effect == Effect.NOTHING || (effect == Effect.SETTLES && isForClient)) {
+      return false;
+    }
+    if (effect == Effect.DELETES && device.letIn(path, SpaceUse.DELETION, rows)) {
+      return true;
+    }
+    throw device.full();
   }
 
   private CompletableFuture<Response> drop(ListingDevice device, ReplicationQuery query)

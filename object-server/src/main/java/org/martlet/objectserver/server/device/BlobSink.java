@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.runtime.DeviceLane;
@@ -41,13 +42,15 @@ public final class BlobSink implements BodyPump.Sink {
   private final DeviceLane lane;
   private final BodyBudget budget;
   private final Observer observer;
+  private final SpaceUse use;
   private final boolean hasSpare;
   private final List<Chunk> waiting = new ArrayList<>(CHUNKS_A_WRITE);
   private @Nullable BlobWriter writer;
   private CompletableFuture<@Nullable Void> last = CompletableFuture.completedFuture(null);
 
   /// The caller must [#close] it.
-  BlobSink(Device device, BodyBudget budget, Observer observer) {
+  BlobSink(Device device, BodyBudget budget, SpaceUse use, Observer observer) {
+    this.use = use;
     this.device = device;
     this.lane = device.lanes().blobs();
     this.budget = budget;
@@ -60,7 +63,7 @@ public final class BlobSink implements BodyPump.Sink {
     last =
         lane.resume(
             () -> {
-              BlobWriter opened = device.store().newBlob();
+              BlobWriter opened = device.store().newBlob(use);
               writer = opened;
               for (ByteBuffer bytes : gathered) {
                 observer.see(bytes.duplicate());

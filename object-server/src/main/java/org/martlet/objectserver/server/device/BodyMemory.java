@@ -2,6 +2,7 @@ package org.martlet.objectserver.server.device;
 
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 
 /// The memory of one reception of a body, within the budget.
@@ -49,8 +50,8 @@ public final class BodyMemory {
   }
 
   /// A sink for a body that needs a file; give it to [#end].
-  public BlobSink newBlob(BlobSink.Observer observer) {
-    return new BlobSink(device, budget, observer);
+  public BlobSink newBlob(SpaceUse use, BlobSink.Observer observer) {
+    return new BlobSink(device, budget, use, observer);
   }
 
   /// Frees all; idempotent.

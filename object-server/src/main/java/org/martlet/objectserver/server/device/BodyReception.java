@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.ServerRequest;
@@ -43,6 +44,11 @@ public final class BodyReception {
     /// Refuses the request before a byte is read. A small body that is on its way already comes
     /// without this call.
     void checkBefore() throws StoreFault;
+
+    /// What the body counts as when the device is nearly full.
+    default SpaceUse spaceUse() {
+      return SpaceUse.DATA;
+    }
 
     /// Called just before the first read; must not block.
     default void consent() {}
@@ -88,7 +94,8 @@ public final class BodyReception {
   }
 
   private boolean checkBefore() throws StoreFault {
-    Optional<MutationOutcome.Refusal> refusal = device.store().refusal(Math.max(1, expectedBytes));
+    Optional<MutationOutcome.Refusal> refusal =
+        device.store().refusal(receiver.spaceUse(), Math.max(1, expectedBytes));
     if (refusal.isPresent()) {
       throw new StoreFault("the device takes no body", refusal.get());
     }
@@ -111,7 +118,7 @@ public final class BodyReception {
 
   private CompletableFuture<@Nullable Void> beginBlob() {
     body.allowLongChunks();
-    BlobSink sink = memory.newBlob(receiver::observe);
+    BlobSink sink = memory.newBlob(receiver.spaceUse(), receiver::observe);
     blob = sink;
     return sink.begin(List.of());
   }
@@ -126,7 +133,7 @@ public final class BodyReception {
       gathered.add(chunk);
       return DONE;
     }
-    BlobSink opened = memory.newBlob(receiver::observe);
+    BlobSink opened = memory.newBlob(receiver.spaceUse(), receiver::observe);
     blob = opened;
     CompletableFuture<@Nullable Void> begun =
         opened.begin(gathered.views()).whenComplete((done, failure) -> memory.free());

@@ -8,6 +8,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.runtime.DirectMemory;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
@@ -74,7 +75,7 @@ public final class Answers {
 
   public static Refused of(MutationOutcome.Refusal refusal) {
     return switch (refusal) {
-      case MutationOutcome.InsufficientStorage full -> new Refused(507, "The drive is full");
+      case MutationOutcome.InsufficientStorage full -> Reserves.full("The drive is full");
       case MutationOutcome.OldFormat old ->
           new Refused(501, "The drive's disk format has no place for it: see 'martlet finalize'");
       case MutationOutcome.Busy busy -> new Refused(503, "The drive is busy");

@@ -2,9 +2,12 @@ package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendFields;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.Claim;
 import org.martlet.common.protocol.DeviceCommand.Decide;
@@ -16,6 +19,7 @@ import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.PutMarker;
 import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.state.ObjectKey;
@@ -87,6 +91,14 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
     return object.stored();
   }
 
+  /// What the change counts as at least when the device is nearly full.
+  SpaceUse spaceUse() {
+    SpaceUse use = Reserves.useOf(path());
+    return BackendFields.isTrue(object.headers(), BackendHeaders.FOR_DELETION)
+        ? use.orMore(SpaceUse.METADATA)
+        : use;
+  }
+
   /// Commits a mutation with the event and the claim of this change. Call it on the device's lane.
   ///
   /// @param condition must hold, unless the change is claimed
@@ -96,6 +108,6 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
     boolean isTentative = change.isTentative() && !isStreamed;
     return change.heedsPromises() || isTentative
         ? TentativeChanges.submit(this, isTentative, mutation, attended)
-        : device().store().submit(attended);
+        : device().store().submit(attended, spaceUse());
   }
 }

@@ -3,6 +3,7 @@ package org.martlet.objectserver.server.object;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
@@ -69,9 +70,11 @@ final class ClaimHandler {
       throw Answers.conflict(decided);
     }
     Guard asSeen = new Guard(Optional.empty(), Set.of(data));
+    // The deletion of a lockable version begins with a claim.
+    SpaceUse use = lockable.isPresent() && there.isPresent() ? SpaceUse.SERVICE : SpaceUse.METADATA;
     return call.device()
         .store()
-        .submit(new Mutation.Attended(promise(call, timestamp), asSeen, Optional.empty()))
+        .submit(new Mutation.Attended(promise(call, timestamp), asSeen, Optional.empty()), use)
         .thenCompose(
             outcome ->
                 outcome instanceof MutationOutcome.PreconditionFailed && attempts > 1

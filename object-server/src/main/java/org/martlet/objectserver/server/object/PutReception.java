@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -62,6 +63,12 @@ final class PutReception implements BodyReception.Receiver {
             budget,
             buffers)
         .receive();
+  }
+
+  @Override
+  public SpaceUse spaceUse() {
+    SpaceUse use = request.call().spaceUse();
+    return request.coded().isPresent() ? use.orMore(SpaceUse.METADATA) : use;
   }
 
   /// A voter has nothing to add to the consent that the first read of the body sends.

@@ -117,7 +117,10 @@ final class TentativeChanges {
       // The commit then finds it in the cache: the device's only committer waits for no disk.
       promise(call.object());
     }
-    return call.device().store().submit(attended).thenCompose(done -> judge(call, change, done));
+    return call.device()
+        .store()
+        .submit(attended, call.spaceUse())
+        .thenCompose(done -> judge(call, change, done));
   }
 
   private static CompletableFuture<MutationOutcome> judge(

@@ -23,6 +23,7 @@ import org.martlet.objectserver.server.peer.RecordMerger.Decided;
 import org.martlet.objectserver.server.peer.RecordMerger.Verdict;
 import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
 import org.martlet.objectserver.store.BlobWriter;
+import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -105,9 +106,7 @@ final class BatchMerge {
     }
     return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
         .thenApply(
-            all ->
-                PeerAnswers.of(
-                    MergeResult.encode(results.stream().map(CompletableFuture::join).toList())));
+            all -> PeerAnswers.merged(results.stream().map(CompletableFuture::join).toList()));
   }
 
   private static List<FrameReader.Frame> frames(List<ByteBuffer> pieces) {
@@ -134,7 +133,8 @@ final class BatchMerge {
         try {
           yield merge(device, welcome, frame.body());
         } catch (StoreFault e) {
-          yield CompletableFuture.completedFuture(new MergeResult(Outcome.TRY_LATER, null));
+          yield CompletableFuture.completedFuture(
+              RecordMerger.refused(e.refusal().orElseGet(MutationOutcome.Busy::new)));
         } catch (RuntimeException e) {
           // Other queued records still use the memory: it is freed when all are done.
           yield CompletableFuture.failedFuture(e);
@@ -162,7 +162,7 @@ final class BatchMerge {
 
   private CompletableFuture<MergeResult> mergeBlob(
       Device device, Welcome welcome, List<ByteBuffer> body) throws StoreFault {
-    try (BlobWriter writer = device.store().newBlob()) {
+    try (BlobWriter writer = device.store().newBlob(welcome.use())) {
       for (ByteBuffer piece : body) {
         writer.write(piece.duplicate());
       }

@@ -1,8 +1,11 @@
 package org.martlet.objectserver.server.peer;
 
+import java.util.List;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.protocol.Reserves;
+import org.martlet.common.replication.MergeResult;
 
 /// Answers in the forms of `org.martlet.common.replication`.
 public final class PeerAnswers {
@@ -14,6 +17,14 @@ public final class PeerAnswers {
 
   public static Response of(byte[] content) {
     return of(binary(), content);
+  }
+
+  static Response merged(List<MergeResult> results) {
+    Headers headers = binary();
+    if (MergeResult.isOnlyFull(results)) {
+      Reserves.markFull(headers);
+    }
+    return of(headers, MergeResult.encode(results));
   }
 
   static Response of(Headers headers, byte[] content) {

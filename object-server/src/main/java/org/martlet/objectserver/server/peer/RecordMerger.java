@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
@@ -77,7 +79,9 @@ public final class RecordMerger {
   /// The device wants the record, and its body if there is one.
   ///
   /// @param bodyBytes the size of the body that follows, [FrameHead#OMITTED] for none
-  record Welcome(PeerRecord record, DueTargets due, long bodyBytes) implements Verdict {}
+  /// @param use what the record counts as at least when the device is nearly full
+  record Welcome(PeerRecord record, DueTargets due, long bodyBytes, SpaceUse use)
+      implements Verdict {}
 
   /// Does not block.
   ///
@@ -112,7 +116,13 @@ public final class RecordMerger {
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
     DataVersion data = decoded.record().state().data();
     boolean bodyComes = !data.deleted() && !data.isCoded();
-    return new Welcome(decoded, due, bodyComes ? head.bodyBytes() : FrameHead.OMITTED);
+    long bodyBytes = bodyComes ? head.bodyBytes() : FrameHead.OMITTED;
+    // A read waits for a write-back, but can do without one that would take much of the reserve.
+    boolean isUrgent = asFormer && bodyBytes <= device.store().inlineLimit();
+    SpaceUse use =
+        Reserves.useOf(decoded.record().path())
+            .orMore(isUrgent ? SpaceUse.METADATA : SpaceUse.DATA);
+    return new Welcome(decoded, due, bodyBytes, use);
   }
 
   /// Comes between [#judge] and [#merge]; see [LateRecords#screen].
@@ -171,7 +181,11 @@ public final class RecordMerger {
         .whileSubmitting(
             merge.key(),
             merge.record().state().clocks(),
-            () -> device.store().submit(merge).thenApply(outcome -> result(device, due, outcome)));
+            () ->
+                device
+                    .store()
+                    .submit(merge, welcome.use())
+                    .thenApply(outcome -> result(device, due, outcome)));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark stays until its update is delivered
@@ -185,7 +199,7 @@ public final class RecordMerger {
       case MutationOutcome.Superseded superseded ->
           with(Outcome.MERGED, Optional.of(superseded.current()));
       case MutationOutcome.BodyNeeded needed -> with(Outcome.BODY_NEEDED, needed.current());
-      case MutationOutcome.Refusal refusal -> new MergeResult(Outcome.TRY_LATER, null);
+      case MutationOutcome.Refusal refusal -> refused(refusal);
       case MutationOutcome.PreconditionFailed failed ->
           throw new IllegalStateException("a merge has no condition");
       case MutationOutcome.NotFound missing ->
@@ -193,6 +207,11 @@ public final class RecordMerger {
       case MutationOutcome.Forgotten forgotten ->
           throw new IllegalStateException("a merge forgot an object");
     };
+  }
+
+  static MergeResult refused(MutationOutcome.Refusal refusal) {
+    boolean isFull = refusal instanceof MutationOutcome.InsufficientStorage;
+    return new MergeResult(isFull ? Outcome.FULL : Outcome.TRY_LATER, null);
   }
 
   private static MergeResult with(Outcome outcome, Optional<ObjectClocks> now) {

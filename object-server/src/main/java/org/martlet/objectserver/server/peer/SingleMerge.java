@@ -92,7 +92,7 @@ final class SingleMerge {
       Body body) {
     return new SingleMerge(merger, budget, buffers, device, policy, asFormer, body)
         .receive()
-        .thenApply(result -> PeerAnswers.of(MergeResult.encode(List.of(result))));
+        .thenApply(result -> PeerAnswers.merged(List.of(result)));
   }
 
   private CompletableFuture<MergeResult> receive() {
@@ -179,9 +179,11 @@ final class SingleMerge {
       throw new Known(covered.get());
     }
     Optional<MutationOutcome.Refusal> refusal =
-        device.store().refusal(Math.max(0, taken.bodyBytes()));
+        taken.bodyBytes() > inlineLimit
+            ? device.store().refusal(taken.use(), taken.bodyBytes())
+            : Optional.empty();
     if (refusal.isPresent()) {
-      throw new Known(new MergeResult(Outcome.TRY_LATER, null));
+      throw new Known(RecordMerger.refused(refusal.get()));
     }
     return null;
   }
@@ -191,7 +193,7 @@ final class SingleMerge {
     if (taken.bodyBytes() <= inlineLimit) {
       return DONE;
     }
-    BlobSink sink = memory.newBlob(bytes -> {});
+    BlobSink sink = memory.newBlob(taken.use(), bytes -> {});
     blob = sink;
     return sink.begin(reader.rest()).whenComplete((begun, failure) -> memory.free());
   }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
@@ -19,25 +20,23 @@ import org.slf4j.LoggerFactory;
 final class BlobUpload implements BlobWriter {
   private static final Logger LOG = LoggerFactory.getLogger(BlobUpload.class);
 
-  /// The upload checks the device's condition after this many bytes.
-  private static final long CHECK_BYTES = 4L << 20;
-
   private final DeviceParts parts;
   private final BlobAppender appender;
-  private long checkedAt;
+  private final SpaceUse use;
   private @Nullable StagedBlob staged;
   private boolean closed;
 
-  private BlobUpload(DeviceParts parts, BlobAppender appender) {
+  private BlobUpload(DeviceParts parts, BlobAppender appender, SpaceUse use) {
+    this.use = use;
     this.parts = parts;
     this.appender = appender;
   }
 
-  static BlobUpload begin(DeviceParts parts) throws StoreFault {
-    check(parts);
+  static BlobUpload begin(DeviceParts parts, SpaceUse use) throws StoreFault {
+    letIn(parts, use, 1);
     DeviceHealth.Watch watch = parts.health().watch();
     try {
-      return new BlobUpload(parts, new BlobAppender(parts.blobs(), parts.sequences().next()));
+      return new BlobUpload(parts, new BlobAppender(parts.blobs(), parts.sequences().next()), use);
     } catch (IOException e) {
       throw fault(parts, e);
     } finally {
@@ -45,8 +44,8 @@ final class BlobUpload implements BlobWriter {
     }
   }
 
-  private static void check(DeviceParts parts) throws StoreFault {
-    MutationOutcome.Refusal refusal = parts.health().refusal(1);
+  private static void letIn(DeviceParts parts, SpaceUse use, long bytes) throws StoreFault {
+    MutationOutcome.Refusal refusal = parts.health().letIn(use, bytes);
     if (refusal != null) {
       throw new StoreFault("the device accepts no bodies: " + refusal, refusal);
     }
@@ -70,10 +69,11 @@ final class BlobUpload implements BlobWriter {
   @Override
   public void write(ByteBuffer... chunks) throws StoreFault {
     checkUnfinished();
-    if (appender.size() - checkedAt >= CHECK_BYTES) {
-      check(parts);
-      checkedAt = appender.size();
+    long bytes = 0;
+    for (ByteBuffer chunk : chunks) {
+      bytes += chunk.remaining();
     }
+    letIn(parts, use, bytes);
     DeviceHealth.Watch watch = parts.health().watch();
     try {
       appender.append(chunks);

@@ -3,12 +3,16 @@ package org.martlet.objectserver.store.engine;
 import com.google.common.util.concurrent.RateLimiter;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.store.CompactionReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -23,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /// pass removes.
 final class Compactor {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+
+  /// Less garbage is not worth a new volume.
+  private static final long LEAST_GARBAGE = 64 << 10;
 
   private final ObjectIndex index;
   private final DeviceParts parts;
@@ -72,6 +79,7 @@ final class Compactor {
   /// the next one, so that every pass ends.
   synchronized void pass() {
     try {
+      sealIfWorthIt();
       Set<Integer> tried = new HashSet<>(failed);
       SortedMap<Integer, Long> sealed = parts.volumes().sealed();
       int last = sealed.isEmpty() ? 0 : sealed.lastKey();
@@ -88,6 +96,25 @@ final class Compactor {
       throw e;
     } finally {
       progress(0, 0);
+    }
+  }
+
+  /// A full device may never finish its open volume, whose garbage would then stay.
+  private void sealIfWorthIt() {
+    LogPosition end = index.position();
+    if (!parts.health().isSpaceShort(0)
+        || parts.volumes().sealed().containsKey(end.volume())
+        || end.offset() - neededBytes(end.volume()) < LEAST_GARBAGE
+        || parts.health().refusal(SpaceUse.DELETION, 0) != null) {
+      return;
+    }
+    CompactionPolicy.Space space = new CompactionPolicy.Space(true, parts.health().roomAtAll());
+    CompletableFuture<OptionalInt> begun = new CompletableFuture<>();
+    if (policy
+            .choose(Map.of(end.volume(), end.offset()), this::neededBytes, space, volume -> false)
+            .isPresent()
+        && tools.queue().add(new Request.BeginVolume(begun)) == null) {
+      begun.join();
     }
   }
 
@@ -128,7 +155,7 @@ final class Compactor {
     long size = parts.volumes().sealed().getOrDefault(volume, 0L);
     progress(volume, size);
     try {
-      if (index.refersTo(volume) && parts.health().refusal(0) == null) {
+      if (index.refersTo(volume) && parts.health().refusal(SpaceUse.DELETION, 0) == null) {
         empty(volume, size);
       }
       if (!index.refersTo(volume)) {

@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.FaultCounts;
@@ -114,19 +116,34 @@ final class DeviceHealth {
     return Duration.ofNanos(longest);
   }
 
-  /// Why a mutation with a body of this length is refused now; null if it is accepted. A body that
-  /// would leave less than the reserve does not even begin.
-  MutationOutcome.@Nullable Refusal refusal(long bodyBytes) {
+  /// Why so many bytes would be refused now; null if they would be accepted.
+  MutationOutcome.@Nullable Refusal refusal(SpaceUse use, long bytes) {
+    return refusal(() -> space.hasRoom(use, bytes));
+  }
+
+  /// The same for bytes that are written next, unless they are refused.
+  MutationOutcome.@Nullable Refusal letIn(SpaceUse use, long bytes) {
+    return refusal(() -> space.letIn(use, bytes));
+  }
+
+  /// Why even a mutation that writes nothing would be refused now; null if it would be accepted.
+  MutationOutcome.@Nullable Refusal unusable() {
+    return refusal(() -> true);
+  }
+
+  private MutationOutcome.@Nullable Refusal refusal(BooleanSupplier fits) {
     return switch (status()) {
-      case DeviceStatus.Online online ->
-          space.letIn(bodyBytes) ? null : new MutationOutcome.InsufficientStorage();
-      case DeviceStatus.LowSpace low ->
-          bodyBytes == 0 ? null : new MutationOutcome.InsufficientStorage();
-      case DeviceStatus.Full full -> new MutationOutcome.InsufficientStorage();
+      case DeviceStatus.Online online -> lack(fits);
+      case DeviceStatus.LowSpace low -> lack(fits);
+      case DeviceStatus.Full full -> lack(fits);
       case DeviceStatus.Hung hung -> new MutationOutcome.Unavailable(hung);
       case DeviceStatus.Offline offline -> new MutationOutcome.Unavailable(offline);
       case DeviceStatus.Closed closed -> new MutationOutcome.Unavailable(closed);
     };
+  }
+
+  private MutationOutcome.@Nullable Refusal lack(BooleanSupplier fits) {
+    return !indexFull && fits.getAsBoolean() ? null : new MutationOutcome.InsufficientStorage();
   }
 
   /// @throws StoreFault if the device cannot even be read
@@ -219,7 +236,7 @@ final class DeviceHealth {
               name);
       case FULL ->
           LOG.error(
-              "{} is full: every change is refused (507) until there is space, reads go on. Remove"
+              "{} is full: even deletes are refused (507) until there is space, reads go on. Remove"
                   + " what is not Martlet's, or make the file system larger",
               name);
       case HUNG ->

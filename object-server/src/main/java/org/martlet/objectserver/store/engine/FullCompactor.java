@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.protocol.FullCompaction;
 import org.slf4j.Logger;
@@ -89,7 +90,7 @@ final class FullCompactor {
   private FullCompaction compact() throws KeyValueFault {
     long before = committer.unencrypted();
     CompletableFuture<OptionalInt> first = new CompletableFuture<>();
-    if (parts.health().refusal(0) != null
+    if (parts.health().refusal(SpaceUse.DELETION, 0) != null
         || queue.add(new Request.BeginVolume(first)) != null
         || first.join().isEmpty()) {
       return FullCompaction.failed("the device is full, busy or offline");

@@ -29,6 +29,8 @@ import org.martlet.objectserver.volume.RecordLocation;
 ///
 /// Threads: the committer's.
 final class GroupLog {
+  private static final long SMALLEST_VOLUME = 256 << 10;
+
   private final DeviceParts parts;
   private final IndexChange change;
   private final Map<ObjectKey, Envelope> written = new HashMap<>();
@@ -134,9 +136,19 @@ final class GroupLog {
     written.remove(key);
   }
 
+  /// Compaction needs room for a copy of a volume's live data. So volumes end earlier once the free
+  /// space is less than two of them: compacting the last makes room for the one before it.
+  private boolean outgrowsTheRoom() {
+    return parts.writer().end() > Math.max(SMALLEST_VOLUME, parts.health().roomAtAll() / 2);
+  }
+
   private RecordLocation append(LogEntry entry) throws IOException {
     if (!begun) {
-      parts.writer().begin();
+      if (outgrowsTheRoom()) {
+        parts.writer().beginVolume();
+      } else {
+        parts.writer().begin();
+      }
       begun = true;
     }
     RecordLocation at = parts.writer().append(entry);

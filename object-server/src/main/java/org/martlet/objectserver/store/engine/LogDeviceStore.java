@@ -25,6 +25,7 @@ import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskLock;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
 import org.martlet.common.fragment.FragmentName;
@@ -271,7 +272,7 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public void raiseFormat(int to) throws StoreFault {
-    MutationOutcome.Refusal refusal = parts.health().refusal(0);
+    MutationOutcome.Refusal refusal = parts.health().refusal(SpaceUse.DELETION, 0);
     if (refusal != null) {
       throw new StoreFault("the device accepts no changes: " + refusal, refusal);
     }
@@ -319,8 +320,8 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public Optional<MutationOutcome.Refusal> refusal(long bodyBytes) {
-    return Optional.ofNullable(parts.health().refusal(bodyBytes));
+  public Optional<MutationOutcome.Refusal> refusal(SpaceUse use, long bodyBytes) {
+    return Optional.ofNullable(parts.health().refusal(use, bodyBytes));
   }
 
   @Override
@@ -379,8 +380,8 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public CompletableFuture<MutationOutcome> submit(Mutation mutation) {
-    return submissions.submit(mutation);
+  public CompletableFuture<MutationOutcome> submit(Mutation mutation, SpaceUse atLeast) {
+    return submissions.submit(mutation, atLeast);
   }
 
   @Override
@@ -422,8 +423,8 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public BlobWriter newBlob() throws StoreFault {
-    return BlobUpload.begin(parts);
+  public BlobWriter newBlob(SpaceUse use) throws StoreFault {
+    return BlobUpload.begin(parts, use);
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -97,7 +98,7 @@ final class PassNotes {
   }
 
   private void write(LastPass note, Instant moment) throws StoreFault {
-    MutationOutcome.Refusal refusal = health.refusal(0);
+    MutationOutcome.Refusal refusal = health.refusal(SpaceUse.CLUSTER, 0);
     if (refusal != null) {
       throw new StoreFault("the device accepts no changes: " + refusal, refusal);
     }

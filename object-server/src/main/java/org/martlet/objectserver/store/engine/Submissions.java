@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.store.Admission;
 import org.martlet.objectserver.store.InlineBody;
@@ -23,7 +24,7 @@ record Submissions(
   private static final Logger LOG = LoggerFactory.getLogger(Submissions.class);
   private static final long NOT_SEEN = -1;
 
-  CompletableFuture<MutationOutcome> submit(Mutation mutation) {
+  CompletableFuture<MutationOutcome> submit(Mutation mutation, SpaceUse atLeast) {
     NewBody body = Request.Change.body(mutation);
     if (body instanceof InlineBody inline && inline.size() > inlineLimit) {
       throw new IllegalArgumentException("body is too large to be inline: " + inline.size());
@@ -35,10 +36,10 @@ record Submissions(
     CompletableFuture<MutationOutcome> answer = new CompletableFuture<>();
     MutationOutcome.Refusal refusal =
         format.version() >= Admission.formatNeeded(mutation)
-            ? parts.health().refusal(Admission.stillToBeWritten(body))
+            ? parts.health().unusable()
             : new MutationOutcome.OldFormat();
     if (refusal == null) {
-      refusal = enqueue(mutation, answer);
+      refusal = enqueue(mutation, atLeast, answer);
     }
     if (refusal != null) {
       dropBlob(body);
@@ -50,17 +51,28 @@ record Submissions(
   }
 
   private MutationOutcome.@Nullable Refusal enqueue(
-      Mutation mutation, CompletableFuture<MutationOutcome> answer) {
+      Mutation mutation, SpaceUse atLeast, CompletableFuture<MutationOutcome> answer) {
     try {
       long changes = parts.index().changes();
       Current seen = look(mutation);
       long seenAt = seen == null ? NOT_SEEN : changes;
       Current known = seen == null ? new Current(null, null) : seen;
-      return queue.add(new Request.Change(mutation, known, seenAt, answer));
+      SpaceNeed need = SpaceNeed.of(mutation, known);
+      MutationOutcome.Refusal lack = parts.health().letIn(need.use().orMore(atLeast), need.bytes());
+      return lack == null || bringsNothing(mutation, known)
+          ? queue.add(new Request.Change(mutation, known, seenAt, answer))
+          : lack;
     } catch (StoreFault e) {
       LOG.warn("refused a mutation of {}", mutation.key().hash(), e);
       return e.refusal().orElseGet(() -> new MutationOutcome.Unavailable(parts.health().status()));
     }
+  }
+
+  /// A peer learns from the merge of such a record that this device has it, however full that is.
+  private static boolean bringsNothing(Mutation mutation, Current known) {
+    return mutation instanceof Mutation.Apply
+        && Planner.plan(mutation, known) instanceof Plan.Answer answer
+        && answer.outcome() instanceof MutationOutcome.Superseded;
   }
 
   /// Reads the record that the committer will need, so that it finds it in memory.

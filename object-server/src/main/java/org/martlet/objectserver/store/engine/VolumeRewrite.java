@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.volume.BodyChecksums;
@@ -192,7 +193,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
 
   private void submitBatch() throws IOException {
     pace.bytes(batchBytes);
-    if (parts.health().refusal(0) != null) {
+    if (parts.health().refusal(SpaceUse.DELETION, 0) != null) {
       throw new Stopped(volume);
     }
     queue.addAll(batch);

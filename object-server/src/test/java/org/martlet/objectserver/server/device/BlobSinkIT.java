@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.model.ByteSize;
@@ -91,7 +92,7 @@ class BlobSinkIT {
   }
 
   private BlobSink sink(int chunks) {
-    BlobSink sink = new BlobSink(device, budget, observed::update);
+    BlobSink sink = new BlobSink(device, budget, SpaceUse.DATA, observed::update);
     sink.begin(List.of()).join();
     for (int number = 0; number < chunks; number++) {
       sink.accept(new Held(number)).join();

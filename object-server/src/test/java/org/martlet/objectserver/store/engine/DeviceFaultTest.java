@@ -22,6 +22,7 @@ import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.state.ObjectKey;
@@ -71,7 +72,7 @@ class DeviceFaultTest {
     assertThat(put(store, 2)).isInstanceOf(MutationOutcome.Unavailable.class);
     assertThat(store.status()).isInstanceOf(DeviceStatus.Offline.class);
     assertThat(put(store, 3)).isInstanceOf(MutationOutcome.Unavailable.class);
-    assertThat(store.refusal(0)).isPresent();
+    assertThat(store.refusal(SpaceUse.DELETION, 0)).isPresent();
     assertThatThrownBy(() -> store.lookup(Samples.key(1))).isInstanceOf(StoreFault.class);
     store.close();
     try (LogDeviceStore again = machine.open()) {
@@ -191,13 +192,14 @@ class DeviceFaultTest {
         n++;
         machine.millis.addAndGet(2000);
       }
-      assertThat(store.status()).isInstanceOf(DeviceStatus.Online.class);
+      assertThat(store.status()).isInstanceOf(DeviceStatus.LowSpace.class);
       long used = 20_000 - machine.disk.space(Machine.ROOT).usable();
       machine.disk.capacity(2 * used - 100);
       machine.millis.addAndGet(2000);
       assertThat(store.status()).isInstanceOf(DeviceStatus.LowSpace.class);
-      assertThat(store.refusal(1)).contains(new MutationOutcome.InsufficientStorage());
-      assertThat(store.refusal(0)).isEmpty();
+      assertThat(store.refusal(SpaceUse.DATA, 1))
+          .contains(new MutationOutcome.InsufficientStorage());
+      assertThat(store.refusal(SpaceUse.DELETION, 0)).isEmpty();
       assertThatThrownBy(store::newBlob)
           .isInstanceOfSatisfying(
               StoreFault.class,
@@ -542,8 +544,9 @@ class DeviceFaultTest {
   void aBodyThatDoesNotFitAboveTheReserveIsRefusedBeforeItBegins() throws IOException {
     machine.disk.capacity(100_000);
     try (LogDeviceStore store = machine.open()) {
-      assertThat(store.refusal(90_000)).isEmpty();
-      assertThat(store.refusal(110_000)).contains(new MutationOutcome.InsufficientStorage());
+      assertThat(store.refusal(SpaceUse.DATA, 90_000)).isEmpty();
+      assertThat(store.refusal(SpaceUse.DATA, 110_000))
+          .contains(new MutationOutcome.InsufficientStorage());
     }
   }
 }
