@@ -45,7 +45,7 @@ record LockableRemoval(Place place, DeviceChange deletion, String transactionId)
       return switch (refusal.reason()) {
         case MISSING -> gone;
         case LOCKED -> new Result(0, 0, null, true);
-        case RIVAL, UNAVAILABLE, OLD_FORMAT, OLD_SERVERS -> new Result(0, 0, null);
+        case RIVAL, UNAVAILABLE, FULL, OLD_FORMAT, OLD_SERVERS -> new Result(0, 0, null);
       };
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -75,7 +75,7 @@ public final class AgreedReads {
     if (nodes.isEmpty()) {
       return;
     }
-    Optional<CompletableFuture<Boolean>> copying =
+    Optional<CompletableFuture<Levelled>> copying =
         writeBack.start(query, nodes, List.of(ShownState.of(read.status(), read.headers())));
     if (copying.isPresent()) {
       await(copying.get());
@@ -139,7 +139,7 @@ public final class AgreedReads {
         states.add(found.getValue());
       }
     }
-    Optional<CompletableFuture<Boolean>> copying = writeBack.start(query, nodes, states);
+    Optional<CompletableFuture<Levelled>> copying = writeBack.start(query, nodes, states);
     boolean isCopied = copying.isPresent() && await(copying.get());
     Optional<Agreed> after = agreed(query);
     if (after.isEmpty()) {
@@ -155,9 +155,9 @@ public final class AgreedReads {
   }
 
   @CanIgnoreReturnValue
-  private boolean await(CompletableFuture<Boolean> copying) throws InterruptedException {
+  private boolean await(CompletableFuture<Levelled> copying) throws InterruptedException {
     try {
-      return client.newAlarm().await(copying, () -> {});
+      return client.newAlarm().await(copying, () -> {}).isWhole();
     } catch (ExecutionException e) {
       throw new IllegalStateException("a write-back ends without an exception", e);
     }

@@ -12,5 +12,14 @@ interface Confirmation {
   ///
   /// @param request as it was last sent
   /// @param answers those of all devices that had answered it at the decision, refusals included
-  boolean confirms(BackendRequest request, Collection<Headers> answers) throws InterruptedException;
+  Result confirm(BackendRequest request, Collection<Headers> answers) throws InterruptedException;
+
+  /// Whether the change may be acknowledged.
+  enum Result {
+    CONFIRMED,
+    UNCONFIRMED,
+
+    /// No, because too many devices have no room.
+    FULL
+  }
 }

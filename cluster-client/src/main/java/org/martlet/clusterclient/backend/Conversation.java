@@ -60,6 +60,7 @@ final class Conversation {
   /// The devices that had refused each request with the present clock, at the [#finish].
   private final Set<Vote.Voter> refusers = new HashSet<>();
 
+  private final FullDevices full = new FullDevices();
   private volatile BackendRequest request;
   private volatile Map<Vote.Voter, Headers> decidedBy = Map.of();
   private NodeIterator nodes;
@@ -296,6 +297,7 @@ final class Conversation {
                   }
                   if (response != null) {
                     UnwantedBody.discard(response.body());
+                    full.heard(node, response.headers());
                   }
                   copies.ended(node, counts.getAsBoolean() && tookIt(response));
                   heard.accept(response);
@@ -342,7 +344,8 @@ final class Conversation {
     if (outcome.lacksMajority()) {
       aftermath.lackedMajority.run();
     }
-    result.complete(BackendAnswer.withoutBody(outcome.status(), chosen));
+    boolean isFull = outcome.status() == 503 && full.ruleOut(rules.majority().electorate());
+    result.complete(BackendAnswer.withoutBody(isFull ? 507 : outcome.status(), chosen));
     // A repair would carry the change past the promise that has kept it from a majority.
     if (outcome.isSuccess()
         || answers.values().stream().noneMatch(head -> head.contains(BackendHeaders.PROMISED))) {
@@ -386,9 +389,14 @@ final class Conversation {
         request.path().object() != null
             && answer.status() != 409
             && CopyCount.tookIt(request.method(), answer.status());
-    return isStored && !aftermath.confirmation.confirms(request, decidedBy.values())
-        ? BackendAnswer.withoutBody(503, null)
-        : answer;
+    if (!isStored) {
+      return answer;
+    }
+    return switch (aftermath.confirmation.confirm(request, decidedBy.values())) {
+      case CONFIRMED -> answer;
+      case UNCONFIRMED -> BackendAnswer.withoutBody(503, null);
+      case FULL -> BackendAnswer.withoutBody(507, null);
+    };
   }
 
   /// Blocks until a future is complete.

@@ -124,6 +124,9 @@ public final class ExclusiveWrites {
     TAKEN,
     /// It is taken, but too few replicas of the listing have its row. Sending it again is no help.
     UNLISTED,
+    /// Too many devices have no room for it or its row. Some may have it.
+    FULL,
+
     /// No device has it, and none will.
     REFUSED,
     /// Too few devices have it, and one refused it because of a lock.
@@ -181,7 +184,8 @@ public final class ExclusiveWrites {
     List<BackendAnswer> promised = answers.stream().filter(ExclusiveWrites::promises).toList();
     if (promised.isEmpty() || !isHeard(electorate, answers, ExclusiveWrites::promises)) {
       boolean unable = answers.stream().anyMatch(answer -> answer.status() == 501);
-      return new Answer.Refused(unable ? 501 : 503);
+      boolean isFull = FullDevices.among(answers).ruleOut(electorate);
+      return new Answer.Refused(unable ? 501 : isFull ? 507 : 503);
     }
     BackendAnswer newest =
         Collections.max(
@@ -284,6 +288,9 @@ public final class ExclusiveWrites {
       if (answers.stream().anyMatch(answer -> answer.status() == 403)) {
         return Outcome.FORBIDDEN;
       }
+      if (FullDevices.among(answers).ruleOut(promises.placement.electorate())) {
+        return Outcome.FULL;
+      }
       return answers.stream().allMatch(answer -> answer.status() == 409 && !tookIt(claim, answer))
           ? Outcome.REFUSED
           : Outcome.UNKNOWN;
@@ -303,9 +310,11 @@ public final class ExclusiveWrites {
       Placement placement, BackendRequest request, List<BackendAnswer> answers)
       throws InterruptedException {
     List<Headers> heads = answers.stream().map(BackendAnswer::headers).toList();
-    return confirmation.apply(placement).confirms(request, heads)
-        ? Outcome.TAKEN
-        : Outcome.UNLISTED;
+    return switch (confirmation.apply(placement).confirm(request, heads)) {
+      case CONFIRMED -> Outcome.TAKEN;
+      case UNCONFIRMED -> Outcome.UNLISTED;
+      case FULL -> Outcome.FULL;
+    };
   }
 
   /// A device may have the change although its answer is no success: if the connection broke, the
@@ -330,7 +339,12 @@ public final class ExclusiveWrites {
     if (witness.isPresent() && !answers.stream().allMatch(isDone)) {
       missed.missed(witness.get(), policy(request), placement.hash());
     }
-    return enough.test(answers) ? confirmed(placement, request, answers) : Outcome.UNKNOWN;
+    if (enough.test(answers)) {
+      return confirmed(placement, request, answers);
+    }
+    return FullDevices.among(answers).ruleOut(placement.electorate())
+        ? Outcome.FULL
+        : Outcome.UNKNOWN;
   }
 
   private static boolean isTaken(Claim claim, List<BackendAnswer> answers) {

@@ -22,8 +22,9 @@ final class LateWrites {
   /// The last step of a change that has begun with this placement.
   Confirmation after(Placement began) {
     return (request, answers) ->
-        (request.path().object() == null || isWhereReadsLook(began, request))
-            && cluster.rows().confirms(request, answers);
+        request.path().object() == null || isWhereReadsLook(began, request)
+            ? cluster.rows().confirm(request, answers)
+            : Confirmation.Result.UNCONFIRMED;
   }
 
   private boolean isWhereReadsLook(Placement began, BackendRequest request)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ import org.martlet.common.protocol.ShownState;
 /// If devices differ, a write is under way or was cut off. So it looks again, and starts a
 /// [WriteBack] if the difference stays. It goes on looking while that runs: the write itself may
 /// arrive first, or a device may come back.
+///
+/// If the devices that lack something have no room for it, no state can get a majority. Then the
+/// response is that of a device which has all that a majority had: no acknowledged write is newer.
 ///
 /// - Threads: one; blocks.
 final class MajorityRead {
@@ -64,7 +68,12 @@ final class MajorityRead {
 
   private long slowAt;
   private boolean hasSlow;
-  private @Nullable CompletableFuture<?> copying;
+  private @Nullable CompletableFuture<Levelled> copying;
+
+  /// How many write-backs have ended, and the last of them.
+  private int writeBacks;
+
+  private @Nullable Levelled levelled;
   private Duration pause = PAUSE;
   private boolean followsWriteBack;
   private int looks;
@@ -122,12 +131,31 @@ final class MajorityRead {
           case Agreement.Ask ask -> ask(inquiry, ask);
           case Agreement.Await await -> await(inquiry, await.responses());
           case Agreement.AwaitSlow slow -> goesOn = awaitSlow(inquiry);
-          case Agreement.Differ differ -> goesOn = lookAgain(inquiry, differ.isLasting());
+          case Agreement.Differ differ -> {
+            OptionalInt complete = besideFullDevices();
+            if (complete.isPresent()) {
+              return Optional.of(agreed(inquiry.take(complete.getAsInt())));
+            }
+            goesOn = lookAgain(inquiry, differ.isLasting());
+          }
           case Agreement.NoMajority none -> goesOn = false;
         }
       }
       return Optional.empty();
     }
+  }
+
+  /// The response of a device that has all that the others of this look had, if these are full.
+  /// The first write-back does not tell: it may be another read's, and have begun before this one.
+  private OptionalInt besideFullDevices() {
+    Levelled last = levelled;
+    return last != null
+            && writeBacks > 1
+            && followsWriteBack
+            && !last.isWhole()
+            && last.among().containsAll(agreement.shown().keySet())
+        ? agreement.answeredBy(last.complete())
+        : OptionalInt.empty();
   }
 
   private Agreed agreed(BackendAnswer answer) {
@@ -202,7 +230,7 @@ final class MajorityRead {
     return true;
   }
 
-  private Optional<CompletableFuture<Boolean>> startWriteBack() {
+  private Optional<CompletableFuture<Levelled>> startWriteBack() {
     Map<String, ShownState> shown = agreement.shown();
     List<BackendNode> nodes =
         members.keySet().stream().filter(shown::containsKey).map(this::member).toList();
@@ -210,11 +238,13 @@ final class MajorityRead {
   }
 
   private void pause() throws InterruptedException {
-    CompletableFuture<?> running = copying == null ? new CompletableFuture<>() : copying;
+    CompletableFuture<Levelled> running = copying == null ? new CompletableFuture<>() : copying;
     pause = copying == null ? PAUSE : Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
     followsWriteBack = client.clock().await(running, pause);
     if (followsWriteBack) {
       copying = null;
+      levelled = running.join();
+      writeBacks++;
     } else if (pause.equals(LONGEST_PAUSE)) {
       // A device that is back would spare the client the rest of a long copy.
       agreement.askEverybody();

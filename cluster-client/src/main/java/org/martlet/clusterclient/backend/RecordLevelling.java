@@ -2,10 +2,13 @@ package org.martlet.clusterclient.backend;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
@@ -28,6 +31,10 @@ final class RecordLevelling {
   private final ReplicaRecords records;
   private final RecordName name;
   private final Map<BackendNode, RecordClocks> has = new HashMap<>();
+
+  /// The devices that may lack something which another one has.
+  private final Set<BackendNode> behind = new HashSet<>();
+
   private boolean hasFailed;
 
   RecordLevelling(ReplicaRecords records, RecordName name) {
@@ -49,8 +56,7 @@ final class RecordLevelling {
   }
 
   /// @param nodes at least one of them has the record; handoffs only give
-  /// @return whether every copy was merged
-  CompletableFuture<Boolean> run(List<BackendNode> nodes) {
+  CompletableFuture<Levelled> run(List<BackendNode> nodes) {
     List<BackendNode> holders = nodes.stream().filter(has::containsKey).toList();
     BackendNode hub =
         nodes.stream()
@@ -71,7 +77,15 @@ final class RecordLevelling {
         steps = steps.thenCompose(before -> copy(hub, to));
       }
     }
-    return steps.thenApply(last -> !hasFailed);
+    return steps.thenApply(
+        last -> {
+          Set<String> level =
+              nodes.stream()
+                  .filter(node -> !behind.contains(node) && !behind.contains(hub))
+                  .map(BackendNode::key)
+                  .collect(Collectors.toSet());
+          return new Levelled(Levelled.keys(nodes), hasFailed ? Set.of() : level);
+        });
   }
 
   private CompletableFuture<?> copy(BackendNode from, BackendNode to) {
@@ -104,7 +118,8 @@ final class RecordLevelling {
       return true;
     }
     LOG.debug("{} was not copied to {}: {}", name, to.key(), result, problem);
-    hasFailed = true;
+    behind.add(to);
+    hasFailed |= result == null || result.outcome() != MergeResult.Outcome.FULL;
     return false;
   }
 }

@@ -8,6 +8,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -49,18 +50,25 @@ record ReplicaRecords(BackendClient client, int policy, String transactionId) {
   }
 
   private CompletableFuture<MergeResult> merge(Body frame, BackendNode to) {
-    return call(to, "PUT", "record", "&former=true", frame)
-        .thenCompose(body -> Bodies.readAll(body, MergeResult.MAX_BYTES))
-        .thenApply(bytes -> MergeResult.decode(bytes).getFirst());
+    return send(to, "PUT", "record", "&former=true", frame)
+        .thenCompose(
+            response ->
+                bodyOf(to, response)
+                    .thenCompose(body -> Bodies.readAll(body, MergeResult.MAX_BYTES))
+                    .thenApply(
+                        bytes -> MergeResult.decode(bytes, Reserves.isFull(response.headers()))))
+        .thenApply(List::getFirst);
   }
 
   private CompletableFuture<Body> call(
       BackendNode node, String method, String what, String query, Body body) {
+    return send(node, method, what, query, body).thenCompose(response -> bodyOf(node, response));
+  }
+
+  private CompletableFuture<Response> send(
+      BackendNode node, String method, String what, String query, Body body) {
     String path = "/replication/" + what + "?policy=" + policy + query;
-    return client
-        .sendToDevice(node, method, path, body, transactionId)
-        .response()
-        .thenCompose(response -> bodyOf(node, response));
+    return client.sendToDevice(node, method, path, body, transactionId).response();
   }
 
   private static CompletableFuture<Body> bodyOf(BackendNode node, Response response) {

@@ -6,6 +6,7 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.common.replication.RowNames;
@@ -26,6 +27,7 @@ final class RowCalls {
     NO_CONTAINER,
     /// It is no primary any more, and has given the container away.
     LEFT,
+    FULL,
     FAILED
   }
 
@@ -50,7 +52,7 @@ final class RowCalls {
 
   private Result result(BackendNode node, Answer answer) {
     if (answer.status != 200) {
-      return Result.FAILED;
+      return Reserves.isFull(answer.headers) ? Result.FULL : Result.FAILED;
     }
     int status = UpdateBatch.decodeResults(answer.body, 1).getFirst();
     if (status / 100 == 2) {
@@ -60,6 +62,7 @@ final class RowCalls {
       case 201 -> Result.STORED;
       case UpdateBatch.STORED_BY_NEWCOMER -> Result.STORED_BY_NEWCOMER;
       case 404 -> Result.NO_CONTAINER;
+      case 507 -> Result.FULL;
       default -> Result.FAILED;
     };
   }

@@ -48,10 +48,10 @@ public final class RowMajority implements Confirmation {
   /// servers are of an earlier release. A refusal has the row of the later write, which stands for
   /// this one.
   @Override
-  public boolean confirms(BackendRequest change, Collection<Headers> responses)
+  public Result confirm(BackendRequest change, Collection<Headers> responses)
       throws InterruptedException {
     if (responses.stream().noneMatch(RowReport::isIn)) {
-      return true;
+      return Result.CONFIRMED;
     }
     ObjectPath object = change.path();
     ObjectPath container = new ObjectPath(object.account(), object.container(), null);
@@ -61,14 +61,17 @@ public final class RowMajority implements Confirmation {
       RowReport.takenBy(response).forEach(device -> holders.put(device, Standing.VOTER));
     }
     if (placement.electorate().isHeard(holders)) {
-      return true;
+      return Result.CONFIRMED;
     }
     sent.increment();
     int policy = Integer.parseInt(change.headers().getOr(BackendHeaders.POLICY_INDEX, "0"));
     RowUpdate update = new RowUpdate(container, rows(object, policy, responses));
     RowCalls calls = new RowCalls(client, placement.hash(), update, change.transactionId());
-    return new RowRound(calls, placement, holders, abandoned, client.clock()).run(patience(policy))
-        || withoutMajority.goesOn(policy, Work.LISTING);
+    RowRound round = new RowRound(calls, placement, holders, abandoned, client.clock());
+    if (round.run(patience(policy)) || withoutMajority.goesOn(policy, Work.LISTING)) {
+      return Result.CONFIRMED;
+    }
+    return round.lacksSpace() ? Result.FULL : Result.UNCONFIRMED;
   }
 
   private static List<ListingRow> rows(

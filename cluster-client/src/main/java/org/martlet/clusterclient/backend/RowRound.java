@@ -41,6 +41,7 @@ final class RowRound {
   private final Semaphore arrived = new Semaphore(0);
   private final List<Running> running = new ArrayList<>();
   private final List<BackendNode> lacking = new ArrayList<>();
+  private final FullDevices full = new FullDevices();
 
   /// @param counted the devices that have the rows; this adds to it
   /// @param abandoned the requests that rounds have ended without. They would pile up at a paused
@@ -77,6 +78,11 @@ final class RowRound {
     } finally {
       running.forEach(request -> abandoned.add(request.node.device(), 0, request.result));
     }
+  }
+
+  /// Whether full devices alone have kept the rows from a majority.
+  boolean lacksSpace() {
+    return full.ruleOut(electorate);
   }
 
   /// @param present whether those of the ring in force, or the former primaries
@@ -128,6 +134,7 @@ final class RowRound {
       case STORED_BY_NEWCOMER -> counted.put(device, Standing.NEWCOMER);
       case LEFT -> counted.put(device, Standing.LEFT);
       case NO_CONTAINER -> lacking.add(reply.node);
+      case FULL -> full.add(reply.node);
       case FAILED -> {}
     }
   }

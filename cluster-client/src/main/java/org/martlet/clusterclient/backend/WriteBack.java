@@ -41,7 +41,7 @@ final class WriteBack {
 
   private final BackendClient client;
   private final Supplier<Timestamp> reclaimedBefore;
-  private final Map<Name, CompletableFuture<Boolean>> running = new HashMap<>();
+  private final Map<Name, CompletableFuture<Levelled>> running = new HashMap<>();
   private final LongAdder done = new LongAdder();
   private final LongAdder failed = new LongAdder();
 
@@ -55,12 +55,12 @@ final class WriteBack {
   ///
   /// @param nodes at least one of them is no handoff
   /// @param states that they have shown
-  /// @return whether everything was copied, never an exception; empty if too many are running
-  Optional<CompletableFuture<Boolean>> start(
+  /// @return never an exception; empty if too many are running
+  Optional<CompletableFuture<Levelled>> start(
       ObjectQuery query, List<BackendNode> nodes, Collection<ShownState> states) {
     Name name = new Name(query.policy(), query.placement().hash(), query.version());
     List<RecordRange> ranges = query.decidingRecords(states);
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    CompletableFuture<Levelled> end = new CompletableFuture<>();
     synchronized (this) {
       if (running.containsKey(name) || running.size() >= MAX_RUNNING) {
         return Optional.ofNullable(running.get(name));
@@ -72,9 +72,10 @@ final class WriteBack {
     Listening.to(
         CompletableFuture.completedFuture(records)
             .thenCompose(ready -> level(ready, nodes, ranges)),
-        (isWhole, problem) -> {
-          ended(name, Boolean.TRUE.equals(isWhole), problem);
-          end.complete(Boolean.TRUE.equals(isWhole));
+        (levelled, problem) -> {
+          Levelled result = levelled == null ? Levelled.failed(nodes) : levelled;
+          ended(name, result.isWhole(), problem);
+          end.complete(result);
         });
     return Optional.of(end);
   }
@@ -82,12 +83,12 @@ final class WriteBack {
   /// A write-back that shares nothing with a running one, which may have listed too early. The
   /// number of writes in flight bounds these.
   ///
-  /// @return whether everything was copied, never an exception
-  CompletableFuture<Boolean> alone(ObjectQuery query, List<BackendNode> nodes) {
+  /// @return never an exception
+  CompletableFuture<Levelled> alone(ObjectQuery query, List<BackendNode> nodes) {
     return CompletableFuture.completedFuture(
             new ReplicaRecords(client, query.policy(), query.request().transactionId()))
         .thenCompose(records -> level(records, nodes, query.decidingRecords(List.of())))
-        .exceptionally(problem -> false);
+        .exceptionally(problem -> Levelled.failed(nodes));
   }
 
   private synchronized void ended(Name name, boolean isWhole, @Nullable Throwable problem) {
@@ -98,7 +99,7 @@ final class WriteBack {
     running.keySet().remove(name);
   }
 
-  private CompletableFuture<Boolean> level(
+  private CompletableFuture<Levelled> level(
       ReplicaRecords records, List<BackendNode> nodes, List<RecordRange> ranges) {
     List<CompletableFuture<Listed>> lists = new ArrayList<>();
     for (BackendNode node : nodes) {
@@ -112,7 +113,7 @@ final class WriteBack {
                 levelListed(records, nodes, lists.stream().map(CompletableFuture::join).toList()));
   }
 
-  private CompletableFuture<Boolean> levelListed(
+  private CompletableFuture<Levelled> levelListed(
       ReplicaRecords records, List<BackendNode> nodes, List<Listed> lists) {
     TreeMap<RecordName, RecordLevelling> found = new TreeMap<>();
     for (Listed list : lists) {
@@ -125,9 +126,9 @@ final class WriteBack {
       }
     }
     found.values().removeIf(record -> record.mayBeDeleted(reclaimedBefore.get()));
-    CompletableFuture<Boolean> steps = CompletableFuture.completedFuture(true);
+    CompletableFuture<Levelled> steps = CompletableFuture.completedFuture(Levelled.whole(nodes));
     for (RecordLevelling record : found.values()) {
-      steps = steps.thenCompose(before -> record.run(nodes).thenApply(now -> before && now));
+      steps = steps.thenCompose(before -> record.run(nodes).thenApply(before::and));
     }
     return steps;
   }

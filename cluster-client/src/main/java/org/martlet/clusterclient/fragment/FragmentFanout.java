@@ -50,6 +50,7 @@ final class FragmentFanout {
   private final WaitClock clock;
   private final long stall;
   private final List<FragmentSink> sinks = new ArrayList<>();
+  private boolean hadFullDevice;
   private final Semaphore wake = new Semaphore(0);
   private final AtomicBoolean hasNews = new AtomicBoolean();
   private long openedAt;
@@ -76,6 +77,7 @@ final class FragmentFanout {
   boolean reopen(List<Holder> first, Function<UploadPlan, Optional<Holder>> next)
       throws InterruptedException {
     giveUp(state -> true);
+    hadFullDevice = metFullDevice();
     sinks.removeIf(sink -> sink.state() != State.STORED);
     return open(first, next, STUCK * stall);
   }
@@ -234,5 +236,10 @@ final class FragmentFanout {
     if (wake.drainPermits() == 0) {
       clock.sleep(wake, nanos);
     }
+  }
+
+  /// Whether a device has refused a fragment for lack of space.
+  boolean metFullDevice() {
+    return hadFullDevice || sinks.stream().anyMatch(FragmentSink::isFull);
   }
 }

@@ -10,6 +10,7 @@ import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.clusterclient.fragment.FragmentQuorum.Holder;
 import org.martlet.clusterclient.fragment.UploadPlan.State;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.protocol.Reserves;
 
 /// The upload of one fragment to one device. A device that consents late still gets it, if its
 /// queue has all bytes so far.
@@ -25,6 +26,7 @@ final class FragmentSink {
 
   /// The nanoseconds for which it has kept the others waiting.
   private long lag;
+  private volatile boolean isFull;
 
   /// @param queue the body of the call
   /// @param dueAt when its consent is overdue
@@ -50,6 +52,7 @@ final class FragmentSink {
         (response, problem) -> {
           if (response != null) {
             UnwantedBody.discard(response.body());
+            isFull = Reserves.isFull(response.headers());
           }
           end(response != null && response.status() == 201);
           changed.run();
@@ -70,6 +73,11 @@ final class FragmentSink {
     state.set(isStored ? State.STORED : State.FAILED);
     queue.close();
     ended.complete(isStored);
+  }
+
+  /// Whether the device has refused the fragment for lack of space.
+  boolean isFull() {
+    return isFull;
   }
 
   Holder holder() {

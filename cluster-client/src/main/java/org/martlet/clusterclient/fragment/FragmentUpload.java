@@ -247,6 +247,11 @@ public final class FragmentUpload implements AutoCloseable {
     }
   }
 
+  /// Whether lack of space has had a part in the upload's failure.
+  public boolean lacksSpace() {
+    return fanout.metFullDevice();
+  }
+
   private int index(int slot) {
     return scheme.isCopies() ? 0 : slot;
   }

@@ -15,6 +15,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Reserves;
 
 /// Reads the settings of an account or a container from a majority of its primaries. What only a
 /// minority has is written back, so that the next reader sees it, whichever replicas answer then.
@@ -95,7 +96,8 @@ final class MergedSettings {
   }
 
   /// Creates it on the replicas that have missed that, with all its settings. These get the
-  /// earliest clock that they can have had, so they replace nothing.
+  /// earliest clock that they can have had, so they replace nothing. A full replica does not
+  /// stop the read.
   private boolean create(ObjectPath path, Settings merged) throws InterruptedException {
     ListingHead head = ListingHead.of(merged);
     if (head.deleted().isAfter(head.put())) {
@@ -104,14 +106,20 @@ final class MergedSettings {
     }
     Timestamp begun = Timestamp.max(head.created(), head.statusChanged());
     Headers headers = head.creation(Timestamp.max(begun, head.deleted().nextTick()));
-    return replicas.change(new Ask("PUT", path, "", headers, "-")).isSuccess();
+    Changed put = replicas.changeEach(new Ask("PUT", path, "", headers, "-"));
+    return put.result().isSuccess() || lacksSpace(put);
+  }
+
+  private static boolean lacksSpace(Changed changed) {
+    return changed.responses().values().stream().anyMatch(Reserves::isFull);
   }
 
   /// A replica that refuses an entry, because it is full or has too many, does not stop the read.
   private boolean repair(ObjectPath path, Dispute.Settled settled) throws InterruptedException {
     for (Map.Entry<Timestamp, Headers> repair :
         Iterables.limit(settled.repairs().entrySet(), MAX_REPAIRS)) {
-      if (store(path, repair.getValue(), repair.getKey()).result().status() == 503) {
+      Changed stored = store(path, repair.getValue(), repair.getKey());
+      if (stored.result().status() == 503 && !lacksSpace(stored)) {
         return false;
       }
     }

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The first step gives the page every change that was acknowledged before the read. The last one
 /// lets every later read find what the page shows. No step waits for replicas to become equal, so
-/// constant writes do not prolong it.
+/// constant writes do not prolong it. A full replica cannot be the source unless it lacks nothing,
+/// and the last step does without it.
 ///
 /// - Bounds: those of a [RowExchange], one at a time.
 /// - Threads: one, which is blocked.
@@ -33,10 +34,13 @@ final class Reconciliation {
   private final Duration patience;
 
   /// The replica that gives the page.
-  private final Reply source;
+  private Reply source;
 
   /// Those that make a majority together with it.
   private final List<Reply> others;
+
+  /// Whether the last exchange has ended because its receiver is full.
+  private boolean metFull;
 
   /// @param poll has heard a majority
   /// @param patience for each answer
@@ -68,6 +72,16 @@ final class Reconciliation {
   /// @param expected the span of an earlier page
   /// @return empty if a device has failed, or the time is over
   Optional<Reply> run(RowSpan expected) throws InterruptedException {
+    Optional<Reply> page = fromSource(expected);
+    for (int turn = 0; page.isEmpty() && metFull && turn < others.size(); turn++) {
+      others.add(source);
+      source = others.removeFirst();
+      page = fromSource(expected);
+    }
+    return page;
+  }
+
+  private Optional<Reply> fromSource(RowSpan expected) throws InterruptedException {
     RowSpan span = expected;
     for (int round = 0; gather(span); round++) {
       Optional<Reply> page =
@@ -97,7 +111,8 @@ final class Reconciliation {
   }
 
   private boolean spread(Reply page, RowSpan span) {
-    return others.stream().allMatch(other -> other.isLevelWith(page) || bring(source, other, span));
+    return others.stream()
+        .allMatch(other -> other.isLevelWith(page) || bring(source, other, span) || metFull);
   }
 
   private boolean bring(Reply from, Reply to, RowSpan span) {
@@ -107,10 +122,12 @@ final class Reconciliation {
             members.rows(from.node(), patience),
             members.rows(to.node(), patience),
             members.placement().hash());
+    metFull = false;
     try {
       return exchange.thereOnly(span) == RowExchange.Outcome.SAME;
     } catch (ReplicaFault | LocalFault e) {
       LOG.debug("rows did not get from {} to {}", from.node().key(), to.node().key(), e);
+      metFull = e instanceof ReplicaFault fault && fault.kind() == ReplicaFault.Kind.FULL;
       return false;
     }
   }

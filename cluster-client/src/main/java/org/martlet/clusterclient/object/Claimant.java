@@ -40,6 +40,9 @@ public final class Claimant {
         if (refused.status() == 501) {
           throw new Refusal(Refusal.Reason.OLD_FORMAT);
         }
+        if (refused.status() == 507) {
+          throw new Refusal(Refusal.Reason.FULL);
+        }
         yield Optional.empty();
       }
       case Answer.Promised promised -> Optional.of(promised.claim());

@@ -181,6 +181,9 @@ public final class ExclusiveWriter {
       if (sent.outcome == Outcome.UNLISTED) {
         throw new Refusal(Reason.UNAVAILABLE);
       }
+      if (sent.outcome == Outcome.FULL) {
+        throw new Refusal(Reason.FULL);
+      }
       if (sent.outcome == Outcome.UNKNOWN) {
         if (!repeatable) {
           throw new Refusal(Reason.UNAVAILABLE);

@@ -191,6 +191,7 @@ public final class ObjectLockProtocol {
       return switch (outcome) {
         case TAKEN -> true;
         case UNLISTED -> throw new Refusal(Reason.UNAVAILABLE);
+        case FULL -> throw new Refusal(Reason.FULL);
         case REFUSED, UNKNOWN -> false;
         case FORBIDDEN -> throw new Refusal(Reason.LOCKED);
       };

@@ -226,7 +226,7 @@ public final class PlainWriter {
         claimant.exceed(last.promised());
         try {
           return claimant.claim(placement, ExclusiveWriter.CLAIM);
-        } catch (Refusal oldFormat) {
+        } catch (Refusal oldFormatOrFull) {
           return Optional.empty();
         }
       }

@@ -16,6 +16,9 @@ public final class Refusal extends Exception {
     RIVAL,
     /// Too few primaries agreed. The change may still appear, and may be sent again.
     UNAVAILABLE,
+    /// Too many primaries have no room for it. The change may still appear.
+    FULL,
+
     /// The devices have a disk format that cannot store it.
     OLD_FORMAT,
     /// A server is of a release without Object Lock.

@@ -6,8 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Standing;
@@ -189,6 +191,14 @@ public final class Agreement {
     return request.inFull
         && request.standing != Standing.LEFT
         && (request.isRunning() || request.look >= look - LOOKS_KEPT);
+  }
+
+  /// A request of this look that one of these devices has answered in full.
+  public OptionalInt answeredBy(Set<String> devices) {
+    return IntStream.range(0, requests.size())
+        .filter(number -> isOfThisLook(requests.get(number)) && mayBeUsed(number))
+        .filter(number -> devices.contains(requests.get(number).device))
+        .findFirst();
   }
 
   /// What the devices have shown in this look, without those that have left.

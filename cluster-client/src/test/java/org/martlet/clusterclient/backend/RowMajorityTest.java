@@ -152,7 +152,7 @@ class RowMajorityTest {
   }
 
   private boolean confirms(Headers... responses) throws InterruptedException {
-    return rows.confirms(PUT, List.of(responses));
+    return rows.confirm(PUT, List.of(responses)) == Confirmation.Result.CONFIRMED;
   }
 
   @Test

@@ -20,13 +20,13 @@ class WriteBackTest {
   @Test
   void onlyReadsOfTheSameVersionShareOne() {
     fake.servers.all().forEach(device -> device.always(new FakeDevice.Trick.Hang()));
-    CompletableFuture<Boolean> first = start("0000000001.00000");
+    CompletableFuture<Levelled> first = start("0000000001.00000");
 
     assertThat(start("0000000001.00000")).isSameAs(first);
     assertThat(start("0000000002.00000")).isNotSameAs(first);
   }
 
-  private CompletableFuture<Boolean> start(String version) {
+  private CompletableFuture<Levelled> start(String version) {
     Headers headers = Headers.of(BackendHeaders.OBJECT_VERSION, version);
     Placement placement = fake.cluster.place(PATH, 0);
     BackendRequest request = BackendRequest.read(false, headers, PATH, 0, "tx");

@@ -111,7 +111,8 @@ final class ErrorAnswers {
       case CLIENT_TOO_SLOW -> ErrorCode.REQUEST_TIMEOUT;
       case CLIENT_GONE -> ErrorCode.INCOMPLETE_BODY;
       case OLD_FORMAT -> ErrorCode.NOT_IMPLEMENTED;
-      case UNAVAILABLE, FULL -> ErrorCode.SERVICE_UNAVAILABLE;
+      case UNAVAILABLE -> ErrorCode.SERVICE_UNAVAILABLE;
+      case FULL -> ErrorCode.INSUFFICIENT_STORAGE;
     };
   }
 

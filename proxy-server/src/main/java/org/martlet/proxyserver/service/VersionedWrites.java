@@ -71,7 +71,7 @@ final class VersionedWrites extends ObjectLayer {
     if (!archive.get().isHistory()) {
       return restore(caller, path, archive.get(), condition);
     }
-    FollowUp inner = new FollowUp(caller);
+    FollowUp inner = FollowUp.deleting(caller);
     Timestamp kept = keep(inner, path, archive.get());
     Timestamp at = Timestamp.max(Timestamp.of(caller.at()), kept.nextTick());
     if (condition.isEmpty()) {
@@ -131,7 +131,7 @@ final class VersionedWrites extends ObjectLayer {
   private Deleted restore(
       Caller caller, ObjectPath path, Archive archive, Optional<WriteCondition> condition)
       throws InterruptedException {
-    FollowUp inner = new FollowUp(caller);
+    FollowUp inner = FollowUp.deleting(caller);
     ArchivedVersions versions = new ArchivedVersions(pages, caller, archive, path);
     Optional<Version> newest = versions.next();
     while (newest.isPresent()) {
@@ -218,8 +218,9 @@ final class VersionedWrites extends ObjectLayer {
     return switch (failure.kind()) {
       case INVALID, DENIED, MISSING, GONE, CONFLICT, CONDITION, TOO_LARGE, OVER_QUOTA, OLD_FORMAT ->
           Archive.unusable();
-      case WRONG_DIGEST, CLIENT_TOO_SLOW, CLIENT_GONE, UNAVAILABLE, FULL, RIVAL ->
+      case WRONG_DIGEST, CLIENT_TOO_SLOW, CLIENT_GONE, UNAVAILABLE, RIVAL ->
           new Failure(Failure.Kind.UNAVAILABLE);
+      case FULL -> failure;
     };
   }
 }

@@ -30,6 +30,7 @@ public enum ErrorCode {
   ILLEGAL_VERSIONING_CONFIGURATION(
       "IllegalVersioningConfigurationException", 400, "The versioning configuration is not valid."),
   INCOMPLETE_BODY("IncompleteBody", 400, "The body ended early, or is not framed as it says."),
+  INSUFFICIENT_STORAGE("InsufficientStorage", 507, "There is not enough space."),
   INTERNAL_ERROR("InternalError", 500, "We encountered an internal error. Try again."),
   INVALID_ACCESS_KEY_ID("InvalidAccessKeyId", 403, "There is no such access key here."),
   INVALID_ARGUMENT("InvalidArgument", 400, "An argument is not valid."),

@@ -177,7 +177,7 @@ public final class Accounts {
                 "PUT", ObjectPath.account(account), "", headers, caller.transactionId()));
     cache.forgetAccount(account);
     if (answer.status() >= 500) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw answer.status() == 507 ? Failure.full() : new Failure(Failure.Kind.UNAVAILABLE);
     }
     return answer.isSuccess();
   }

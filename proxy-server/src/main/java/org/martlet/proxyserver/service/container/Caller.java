@@ -51,6 +51,11 @@ public interface Caller {
     return false;
   }
 
+  /// Whether the caller writes only copies that a deletion needs. Full devices take those.
+  default boolean writesForDeletion() {
+    return false;
+  }
+
   /// The origin of the caller's changes, for events.
   default Origin origin() {
     return Origin.CLUSTER;

@@ -92,8 +92,19 @@ public sealed class Failure extends RuntimeException
     return new Failure(Kind.MISSING, null, null, marker);
   }
 
+  /// `FULL`, with what the client can do.
+  public static Failure full() {
+    return new Failure(
+        Kind.FULL,
+        "There is not enough space: the cluster's disks are full."
+            + " Delete objects, or ask its operator to add disks.");
+  }
+
   /// The failure for a status on which storage servers agreed.
   public static Failure ofStatus(int status) {
+    if (status == 507) {
+      return full();
+    }
     if (status == 501) {
       return new Failure(
           Kind.OLD_FORMAT,
@@ -111,7 +122,6 @@ public sealed class Failure extends RuntimeException
           case 413 -> Kind.TOO_LARGE;
           case 422 -> Kind.WRONG_DIGEST;
           case 499 -> Kind.CLIENT_GONE;
-          case 507 -> Kind.FULL;
           default -> Kind.UNAVAILABLE;
         });
   }
@@ -124,6 +134,7 @@ public sealed class Failure extends RuntimeException
       case MISSING -> new Failure(Kind.MISSING);
       case RIVAL -> new Failure(Kind.RIVAL);
       case UNAVAILABLE -> new Failure(Kind.UNAVAILABLE);
+      case FULL -> full();
       case OLD_FORMAT -> ofStatus(501);
       case OLD_SERVERS ->
           new Failure(

@@ -3,7 +3,16 @@ package org.martlet.proxyserver.service.container;
 import java.time.Instant;
 
 /// A caller for the further steps of an operation that was already allowed: it has all rights.
-public record FollowUp(Caller caller) implements Caller {
+public record FollowUp(Caller caller, boolean writesForDeletion) implements Caller {
+  public FollowUp(Caller caller) {
+    this(caller, caller.writesForDeletion());
+  }
+
+  /// For the steps of a deletion.
+  public static FollowUp deleting(Caller caller) {
+    return new FollowUp(caller, true);
+  }
+
   @Override
   public String transactionId() {
     return caller.transactionId();

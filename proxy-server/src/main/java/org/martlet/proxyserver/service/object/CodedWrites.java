@@ -120,14 +120,17 @@ final class CodedWrites {
       throws InterruptedException {
     for (Chunk chunk = content.read(); chunk.size() > 0; chunk = content.read()) {
       if (!upload.write(chunk)) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw failure(upload);
       }
     }
     Headers attributes = object.attributes().copy();
     object.completed(content.etag()).forEach(attributes::set);
-    CodedBody body =
-        upload.finish(coding.reader()).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+    CodedBody body = upload.finish(coding.reader()).orElseThrow(() -> failure(upload));
     return attributes.set(Attributes.CODED, body.text());
+  }
+
+  private static Failure failure(FragmentUpload upload) {
+    return upload.lacksSpace() ? Failure.full() : new Failure(Failure.Kind.UNAVAILABLE);
   }
 
   /// Only a guess: such a write is left to the record's devices, which refuse it before its body.

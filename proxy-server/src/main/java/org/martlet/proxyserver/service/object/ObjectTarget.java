@@ -7,6 +7,7 @@ import org.martlet.common.event.EventKind;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Selection;
@@ -21,6 +22,7 @@ import org.martlet.common.protocol.Versioning;
 /// @param versioning whether writes and deletions keep the current version
 /// @param events the events to store with changes
 /// @param isLockable whether a new version can be locked
+/// @param isForDeletion whether a new body is a copy that a deletion needs
 record ObjectTarget(
     ObjectPath path,
     int policy,
@@ -28,7 +30,8 @@ record ObjectTarget(
     boolean opensExpired,
     Versioning versioning,
     ObjectEvents events,
-    boolean isLockable)
+    boolean isLockable,
+    boolean isForDeletion)
     implements Target {
   /// A target whose changes store no events.
   ObjectTarget(
@@ -37,12 +40,13 @@ record ObjectTarget(
       String transactionId,
       boolean opensExpired,
       Versioning versioning) {
-    this(path, policy, transactionId, opensExpired, versioning, ObjectEvents.NONE, false);
+    this(path, policy, transactionId, opensExpired, versioning, ObjectEvents.NONE, false, false);
   }
 
   /// The same target for a new body, which can be locked. Delete markers cannot.
   ObjectTarget lockable() {
-    return new ObjectTarget(path, policy, transactionId, opensExpired, versioning, events, true);
+    return new ObjectTarget(
+        path, policy, transactionId, opensExpired, versioning, events, true, isForDeletion);
   }
 
   /// The event to store with a new body.
@@ -67,12 +71,18 @@ record ObjectTarget(
 
   @Override
   public BackendRequest request(DeviceChange change) {
-    return BackendRequest.of(change.withOpenExpired(opensExpired), path, policy, transactionId);
+    BackendRequest request =
+        BackendRequest.of(change.withOpenExpired(opensExpired), path, policy, transactionId);
+    if (isForDeletion) {
+      request.headers().set(BackendHeaders.FOR_DELETION, "true");
+    }
+    return request;
   }
 
   /// The same target, also if it has expired.
   ObjectTarget openingExpired() {
-    return new ObjectTarget(path, policy, transactionId, true, versioning, events, isLockable);
+    return new ObjectTarget(
+        path, policy, transactionId, true, versioning, events, isLockable, isForDeletion);
   }
 
   /// A GET or HEAD for the devices.

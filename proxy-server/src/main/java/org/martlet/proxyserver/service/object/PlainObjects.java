@@ -166,6 +166,7 @@ public final class PlainObjects implements Objects {
         caller.opensExpired(),
         ContainerVersioning.of(container),
         ObjectEvents.of(container, caller),
-        false);
+        false,
+        caller.writesForDeletion());
   }
 }

@@ -77,7 +77,11 @@ interface Round {
 
     @Override
     public Outcome count(BackendAnswer answer) {
-      return answer.status() == 201 ? Outcome.TAKEN : Outcome.UNKNOWN;
+      return switch (answer.status()) {
+        case 201 -> Outcome.TAKEN;
+        case 507 -> Outcome.FULL;
+        default -> Outcome.UNKNOWN;
+      };
     }
   }
 }
