@@ -52,6 +52,9 @@ public final class LayoutPage implements AutoCloseable {
   /// The status of a process that cannot reach the stored record, since it has no proxy.
   static final int NO_PROXY = 501;
 
+  /// The status if the record's disks have no room for it.
+  static final int FULL = 507;
+
   private static final int THREADS = 4;
   private static final int WAITING = 64;
 
@@ -133,7 +136,9 @@ public final class LayoutPage implements AutoCloseable {
     } catch (HttpFault fault) {
       return Refused.of(fault).response();
     } catch (Failure failure) {
-      return Response.text(503, "too few of the disks that store the record can vote");
+      return failure.kind() == Failure.Kind.FULL
+          ? Response.text(FULL, "the disks that store the record are full")
+          : Response.text(503, "too few of the disks that store the record can vote");
     } catch (IllegalArgumentException e) {
       return Response.text(422, "the record cannot be read: " + e.getMessage());
     } catch (IOException e) {

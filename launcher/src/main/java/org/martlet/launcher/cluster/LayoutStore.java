@@ -151,6 +151,12 @@ public final class LayoutStore {
         preferred.addFirst(server);
         return reply;
       }
+      if (reply.status() == LayoutPage.FULL) {
+        throw new UserMistake(
+            "the cluster's record cannot be changed: its disks are full, even their reserve. Remove"
+                + " files that are not Martlet's from the disks that martlet status names, or make"
+                + " their file systems larger. Then run this command again");
+      }
       if (reply.status() != LayoutPage.NO_PROXY) {
         faults.put(server, reply);
       }

@@ -276,8 +276,14 @@ record ClusterStatus(
   /// @param online how many partitions have 0, 1, 2 … copies online
   /// @param machine the one whose loss would be the worst; null if no copy is online
   /// @param afterStop the same as `online` after that machine has stopped
+  /// @param full how many partitions take no objects, because their disks lack space
   record PolicyCopies(
-      int policy, String name, List<Long> online, @Nullable String machine, List<Long> afterStop) {}
+      int policy,
+      String name,
+      List<Long> online,
+      @Nullable String machine,
+      List<Long> afterStop,
+      long full) {}
 
   /// What reads see.
   ///

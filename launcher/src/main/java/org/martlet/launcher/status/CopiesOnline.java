@@ -2,12 +2,14 @@ package org.martlet.launcher.status;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -23,6 +25,7 @@ final class CopiesOnline {
   private static final int AWAY = -1;
 
   private final Set<String> serving = new HashSet<>();
+  private final Set<String> lackingSpace = new HashSet<>();
   private final boolean checked;
 
   /// @param devices all of the object rings
@@ -31,6 +34,9 @@ final class CopiesOnline {
     for (ClusterStatus.Device device : devices) {
       if (serves(device)) {
         serving.add(device.node() + "/" + device.device());
+        if (!device.state().equals("online")) {
+          lackingSpace.add(device.node() + "/" + device.device());
+        }
       }
     }
     this.checked = checked;
@@ -83,7 +89,38 @@ final class CopiesOnline {
       }
     }
     return new ClusterStatus.PolicyCopies(
-        policy.index(), policy.name(), list(online), worst, list(left));
+        policy.index(), policy.name(), list(online), worst, list(left), full(policy, ring));
+  }
+
+  /// The partitions in which full disks keep a write from its quorum. Without the need for a
+  /// majority, any disks can make that.
+  private long full(StoragePolicy policy, Ring ring) {
+    if (lackingSpace.isEmpty()) {
+      return 0;
+    }
+    long full = 0;
+    boolean handoffsCount = policy.consistency() == Consistency.AVAILABLE;
+    long anywhere = withRoom(ring.devices());
+    for (int partition = 0; partition < ring.partitionCount(); partition++) {
+      List<RingDevice> primaries = ring.primaries(new PartitionId(partition));
+      boolean fails = (handoffsCount ? anywhere : withRoom(primaries)) <= primaries.size() / 2;
+      full +=
+          fails && primaries.stream().map(CopiesOnline::key).anyMatch(lackingSpace::contains)
+              ? 1
+              : 0;
+    }
+    return full;
+  }
+
+  private long withRoom(Collection<RingDevice> devices) {
+    return devices.stream()
+        .map(CopiesOnline::key)
+        .filter(key -> serving.contains(key) && !lackingSpace.contains(key))
+        .count();
+  }
+
+  private static String key(RingDevice device) {
+    return device.address() + "/" + device.device();
   }
 
   /// The machine of each device by its id, or [#AWAY] if the device is not online.
@@ -91,7 +128,7 @@ final class CopiesOnline {
     int ids = ring.devices().stream().mapToInt(device -> device.id().value() + 1).max().orElse(0);
     int[] homes = new int[ids];
     for (RingDevice device : ring.devices()) {
-      boolean serves = serving.contains(device.address() + "/" + device.device());
+      boolean serves = serving.contains(key(device));
       homes[device.id().value()] = serves ? machines.indexOf(device.ip()) : AWAY;
     }
     return homes;

@@ -247,16 +247,20 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
     if (disk.state().equals("full")) {
       return Optional.of(
           critical(
-              Problem.DISK_FULL, disk, "it is full and accepts nothing, not even deletes", remedy));
+              Problem.DISK_FULL,
+              disk,
+              "it is full and accepts nothing, not even deletes" + failingUploads(),
+              remedy));
     }
     if (disk.state().equals("low_space")) {
-      Level level = disk.brokenListings().isPresent() ? Level.CRITICAL : Level.WARNING;
+      boolean isCritical = disk.brokenListings().isPresent() || !failingUploads().isEmpty();
+      Level level = isCritical ? Level.CRITICAL : Level.WARNING;
       return Optional.of(
           new Symptom(
               Problem.DISK_NEARLY_FULL,
               disk,
               level,
-              "it is nearly full and accepts no more objects",
+              "it is nearly full and accepts no more objects" + failingUploads(),
               remedy));
     }
     boolean isTooFull = disk.fill() > health.fillWarningPercent() / 100;
@@ -270,6 +274,22 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
             isTooFull ? Level.WARNING : Level.NOTE,
             "it is " + Words.percent(disk.fill()) + " full",
             remedy));
+  }
+
+  /// What full disks mean for clients, as the end of a sentence; empty if other disks suffice.
+  private String failingUploads() {
+    double share =
+        status.copies().policies().stream()
+            .filter(policy -> policy.full() > 0)
+            .mapToDouble(
+                policy -> (double) policy.full() / policy.online().stream().mapToLong(n -> n).sum())
+            .max()
+            .orElse(0);
+    if (share == 0) {
+      return "";
+    }
+    return "; %s uploads fail for lack of space"
+        .formatted(share == 1 ? "all" : Words.percent(share) + " of the");
   }
 
   /// One warning for each file system, or one for all if there are many.

@@ -23,7 +23,7 @@ class ConsistencyReadingTest {
 
   private List<String> problems(Consistency consistency, List<Long> online) {
     ClusterStatus.PolicyCopies copies =
-        new ClusterStatus.PolicyCopies(0, "Policy-0", online, null, online);
+        new ClusterStatus.PolicyCopies(0, "Policy-0", online, null, online, 0);
     ClusterStatus.Pass pass =
         new ClusterStatus.Pass(
             "n1:6200",

@@ -18,6 +18,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
@@ -82,6 +83,26 @@ final class CopiesOnlineTest {
     copies = of(Map.of(GOLD, ring(THREE, 1, 2, 3, 4)), "d0", "d1", "d2", "d3");
     assertThat(copies.now()).isEqualTo("No object has a replica online.");
     assertThat(copies.later()).isEmpty();
+  }
+
+  private static long full(Consistency consistency, String... states) {
+    Ring ring = ring(THREE, 1, 2, 3, 4);
+    StoragePolicy policy = StoragePolicies.single(consistency).byDefault();
+    List<ClusterStatus.Device> devices =
+        ring.devices().stream()
+            .map(one -> Samples.compared(one.address(), one.device(), states[one.id().value()]))
+            .toList();
+    return new CopiesOnline(devices, true).of(Map.of(policy, ring)).policies().getFirst().full();
+  }
+
+  @Test
+  void aPartitionIsFullIfItsDisksWithRoomAreNoMajority() {
+    assertThat(full(Consistency.STRONG, "low_space", "online", "online", "online")).isZero();
+    assertThat(full(Consistency.STRONG, "low_space", "full", "online", "online")).isEqualTo(2);
+    assertThat(full(Consistency.STRONG, "low_space", "offline", "online", "online")).isEqualTo(2);
+    assertThat(full(Consistency.STRONG, "offline", "offline", "online", "online")).isZero();
+    assertThat(full(Consistency.AVAILABLE, "low_space", "full", "online", "online")).isZero();
+    assertThat(full(Consistency.AVAILABLE, "full", "full", "full", "online")).isEqualTo(4);
   }
 
   @Test

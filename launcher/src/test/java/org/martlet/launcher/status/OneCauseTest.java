@@ -46,6 +46,7 @@ class OneCauseTest {
   private final List<String> pending = new ArrayList<>();
   private final List<ClusterStatus.Service> services = new ArrayList<>();
   private ClusterStatus.Outbox outbox = new ClusterStatus.Outbox(0, 0, 0);
+  private long fullPartitions;
   private List<Long> online = List.of(0L, 0L, 0L, 8L);
   private Remedies remedies = Remedies.BY_RECORD;
   private boolean settled = true;
@@ -139,7 +140,9 @@ class OneCauseTest {
                 "",
                 "",
                 true,
-                List.of(new ClusterStatus.PolicyCopies(0, "gold", online, null, online))),
+                List.of(
+                    new ClusterStatus.PolicyCopies(
+                        0, "gold", online, null, online, fullPartitions))),
             well.remaining(),
             new ClusterStatus.Reads(
                 true,
@@ -224,6 +227,17 @@ class OneCauseTest {
     disk("m1", "online", "online", 0.97);
     disk("m3", "low_space", "online", 0.99);
     theOne(Level.CRITICAL, "m2:6200 d1", "2 more disks");
+  }
+
+  @Test
+  void aFullDiskIsCriticalOnceUploadsFail() {
+    disk("m2", "low_space", "online", 0.99);
+    theOne(Level.WARNING, "m2:6200 d1", "accepts no more objects");
+
+    fullPartitions = 4;
+    theOne(Level.CRITICAL, "m2:6200 d1", "50.0 % of the uploads fail for lack of space");
+    fullPartitions = 8;
+    theOne(Level.CRITICAL, "m2:6200 d1", "all uploads fail for lack of space");
   }
 
   @Test
