@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
@@ -29,6 +31,7 @@ public final class Ring {
   private final Tiers tiers;
   private final long version;
   private final OptionalInt nextPartPower;
+  private final List<Departure> departures;
 
   /// Makes a ring from rows of device ids; the rows are copied.
   ///
@@ -72,6 +75,41 @@ public final class Ring {
     this.tiers = new Tiers(byId, checkRows());
     this.version = version;
     this.nextPartPower = nextPartPower;
+    this.departures = List.of();
+  }
+
+  private Ring(Ring same, List<Departure> departures) {
+    this.partPower = same.partPower;
+    this.byId = same.byId;
+    this.devices = same.devices;
+    this.assignment = same.assignment;
+    this.tiers = same.tiers;
+    this.version = same.version;
+    this.nextPartPower = same.nextPartPower;
+    this.departures = List.copyOf(departures);
+  }
+
+  /// The same ring with other [#departures].
+  public Ring with(List<Departure> others) {
+    return new Ring(this, others);
+  }
+
+  /// The devices that have left lately. Only `ring-builder` notes them.
+  public List<Departure> departures() {
+    return departures;
+  }
+
+  /// The largest part of a partition's replicas that some devices have; at least one replica, which
+  /// they may have had by an earlier ring. It looks at every partition.
+  public double shareOf(Set<RingDevice> some) {
+    Set<DeviceId> ids = some.stream().map(RingDevice::id).collect(Collectors.toSet());
+    double most = 1.0 / rows();
+    for (int partition = 0; partition < partitionCount(); partition++) {
+      List<RingDevice> primaries = primaries(new PartitionId(partition));
+      long theirs = primaries.stream().filter(device -> ids.contains(device.id())).count();
+      most = Math.max(most, (double) theirs / primaries.size());
+    }
+    return most;
   }
 
   private static void checkPartPower(int partPower) {

@@ -147,11 +147,12 @@ final class RingFileReader {
   private Ring make(RingJson json, char[][] rows) throws RingFileException {
     try {
       return new Ring(
-          json.partPower(),
-          json.devices(),
-          new Assignment.Narrow(1 << json.partPower(), rows),
-          json.version(),
-          json.nextPartPower());
+              json.partPower(),
+              json.devices(),
+              new Assignment.Narrow(1 << json.partPower(), rows),
+              json.version(),
+              json.nextPartPower())
+          .with(json.departures());
     } catch (IllegalArgumentException e) {
       throw new RingFileException(file, String.valueOf(e.getMessage()), e);
     }

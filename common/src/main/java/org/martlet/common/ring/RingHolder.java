@@ -2,10 +2,17 @@ package org.martlet.common.ring;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.martlet.common.model.PartitionId;
 
 /// The current ring, and previous ones that may still be needed.
 ///
@@ -28,6 +35,11 @@ public final class RingHolder {
 
   /// One device of each server that a ring here has had, by its address for replication.
   private final Map<String, RingDevice> servers = new LinkedHashMap<>();
+
+  private boolean rested;
+
+  /// The keys of the departures whose data is known to be elsewhere.
+  private final Set<String> heard = new HashSet<>();
 
   public RingHolder(Ring first) {
     this(first, List.of(), System::nanoTime);
@@ -73,7 +85,51 @@ public final class RingHolder {
   public synchronized void replace(Ring ring) {
     State old = state;
     noteServers(old.current);
+    if (rested) {
+      ring.departures().stream()
+          .filter(left -> wereDrained(left, old.current))
+          .forEach(left -> heard.add(left.key()));
+    }
+    rested &= ring.placesAs(old.current);
     state = new State(ring, old.previousOf(ring), nanos.getAsLong());
+  }
+
+  private static boolean wereDrained(Departure left, Ring before) {
+    Set<RingDevice> its =
+        before.devices().stream().filter(left::includes).collect(Collectors.toSet());
+    return !its.isEmpty()
+        && IntStream.range(0, before.partitionCount())
+            .allMatch(part -> Collections.disjoint(its, before.primaries(new PartitionId(part))));
+  }
+
+  /// Whether the primaries of the current ring are known to have got what others had. [#settled]
+  /// may speak only for this process.
+  public synchronized boolean hasRested() {
+    return rested;
+  }
+
+  /// Notes that, if the ring is still the current one.
+  ///
+  /// @param isComplete whether the primaries have also copied it to each other, so that the
+  ///     departed devices never matter again
+  public synchronized void rested(Ring ring, boolean isComplete) {
+    if (ring.equals(current())) {
+      rested = true;
+      if (isComplete) {
+        ring.departures().forEach(left -> heard.add(left.key()));
+      }
+    }
+  }
+
+  /// The departures of the current ring that may still matter.
+  public synchronized List<Departure> awaited() {
+    return current().departures().stream().filter(left -> !heard.contains(left.key())).toList();
+  }
+
+  /// Takes over what was known before a restart.
+  synchronized void recall(boolean hasRested, Collection<String> heardKeys) {
+    rested = hasRested;
+    heard.addAll(heardKeys);
   }
 
   /// What [#previous] would return if another ring were current.

@@ -21,7 +21,8 @@ record RingJson(
     ByteOrder byteOrder,
     long version,
     OptionalInt nextPartPower,
-    List<RingDevice> devices) {
+    List<RingDevice> devices,
+    List<Departure> departures) {
   static final JsonMapper MAPPER =
       JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -46,13 +47,15 @@ record RingJson(
         byteOrder(root.path("byteorder")),
         version(root),
         nextPartPower(root),
-        RingDevicesJson.parse(root.path("devs")));
+        RingDevicesJson.parse(root.path("devs")),
+        Departure.parse(root));
   }
 
   /// The JSON of a ring: keys sorted, ASCII only, so that equal rings give equal bytes.
   static byte[] print(Ring ring) {
     ObjectNode root = MAPPER.createObjectNode();
     root.put("byteorder", "little");
+    Departure.print(ring, root);
     RingDevicesJson.print(ring, root.putArray("devs"));
     ring.nextPartPower().ifPresent(power -> root.put("next_part_power", power));
     root.put("part_shift", 32 - ring.partPower());

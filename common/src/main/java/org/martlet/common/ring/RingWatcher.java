@@ -40,6 +40,7 @@ public final class RingWatcher {
   private final RingRule rule;
   private final PreviousRingFiles before;
   private final RingHolder holder;
+  private final RestMark rest;
   private volatile Stamp seen;
   private @Nullable String reported;
 
@@ -63,6 +64,7 @@ public final class RingWatcher {
     this.seen = seen;
     this.loaded = loaded;
     this.kept = holder.previous();
+    this.rest = new RestMark(file, loaded.md5(), holder);
   }
 
   /// Reads the file for the first time.
@@ -156,6 +158,8 @@ public final class RingWatcher {
     } catch (RingFileException e) {
       reportOnce(e.getMessage());
       return false;
+    } finally {
+      rest.update(loaded.md5());
     }
   }
 

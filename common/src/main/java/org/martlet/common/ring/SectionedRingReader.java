@@ -96,11 +96,12 @@ final class SectionedRingReader {
             RingIndex.ASSIGNMENTS,
             () ->
                 new Ring(
-                    power,
-                    devices,
-                    rows,
-                    RingJson.version(metadata),
-                    RingJson.nextPartPower(metadata)));
+                        power,
+                        devices,
+                        rows,
+                        RingJson.version(metadata),
+                        RingJson.nextPartPower(metadata))
+                    .with(Departure.parse(metadata)));
     JsonNode replicas = metadata.path("replica_count");
     double claimed = replicas.isNumber() ? replicas.doubleValue() : ring.replicaCount();
     if (!(Math.abs(claimed - ring.replicaCount()) * ring.partitionCount() <= 1)) {

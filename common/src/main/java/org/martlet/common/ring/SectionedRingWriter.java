@@ -89,6 +89,7 @@ final class SectionedRingWriter {
 
   private static ObjectNode metadata(Ring ring, int idBytes) {
     ObjectNode root = RingJson.MAPPER.createObjectNode();
+    Departure.print(ring, root);
     root.put("dev_id_bytes", idBytes);
     ring.nextPartPower().ifPresent(power -> root.put("next_part_power", power));
     root.put("part_shift", 32 - ring.partPower());

@@ -2,12 +2,15 @@ package org.martlet.common.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +72,41 @@ class RingWatcherTest {
     restarted.check();
     assertThat(RingWatcher.open(file).holder().previous()).isEmpty();
     assertThat(previousFile()).doesNotExist();
+  }
+
+  @Test
+  void thatARingHasRestedOutlastsARestartButNoOtherPlacement() throws IOException {
+    Departure left = new Departure("10.0.0.9", 6200, List.of("d 1"), Instant.EPOCH, 0.5);
+    RingFile.write(file, first.with(List.of(left)));
+    RingWatcher watcher = RingWatcher.open(file);
+    assertThat(watcher.holder().hasRested()).isFalse();
+    assertThat(watcher.holder().awaited()).containsExactly(left);
+    watcher.holder().rested(watcher.holder().current(), true);
+    watcher.check();
+    assertThat(RingWatcher.open(file).holder().hasRested()).isTrue();
+
+    for (Ring next : List.of(second, first)) {
+      RingFile.write(file, next.with(List.of(left)));
+      watcher.check();
+      RingHolder restarted = RingWatcher.open(file).holder();
+      assertThat(restarted.hasRested()).isFalse();
+      assertThat(restarted.awaited()).isEmpty();
+    }
+  }
+
+  @Test
+  void anyDepartureInARingFileIsReadOrRefused() {
+    List<String> values = List.of("null", "-1", "1", "0.5", "1e400", "\"x\"", "[]", "[[]]", "{}");
+    Random random = new Random(1);
+    for (int i = 0; i < 2_000; i++) {
+      Object[] some = random.ints(5, 0, values.size()).mapToObj(values::get).toArray();
+      String json =
+          "{\"departed\":[{\"ip\":%s,\"port\":%s,\"devices\":%s,\"at\":%s,\"share\":%s}]}"
+              .formatted(some);
+      assertThat(catchThrowable(() -> Departure.parse(RingJson.MAPPER.readTree(json))))
+          .as(json)
+          .matches(fault -> fault == null || fault instanceof IllegalArgumentException);
+    }
   }
 
   /// The process dies between the rename and its next look at the file.

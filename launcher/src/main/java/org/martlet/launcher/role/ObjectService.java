@@ -22,6 +22,7 @@ import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.launcher.device.DevicePage;
@@ -189,7 +190,9 @@ final class ObjectService implements AutoCloseable {
       return cluster
               .policies()
               .find(policy)
-              .map(found -> cluster.objectRing(found).current())
+              .map(cluster::objectRing)
+              .filter(RingHolder::hasRested)
+              .map(RingHolder::current)
               .filter(ring -> ring.primaries(ring.partition(hash)).size() == primaries)
               .isPresent()
           && earlier(policy).isEmpty();

@@ -10,8 +10,18 @@ public interface HandoverReports {
   /// @param settled its open devices that have nothing to hand over by that ring
   /// @param unsettled its other open devices
   /// @param formerServers those of earlier rings that it knows, which this one lacks
+  /// @param isComplete whether its devices have also compared their data with all peers
   record Report(
-      long version, Set<String> settled, Set<String> unsettled, Set<Endpoint> formerServers) {}
+      long version,
+      Set<String> settled,
+      Set<String> unsettled,
+      Set<Endpoint> formerServers,
+      boolean isComplete) {
+    public Report(
+        long version, Set<String> settled, Set<String> unsettled, Set<Endpoint> formerServers) {
+      this(version, settled, unsettled, formerServers, true);
+    }
+  }
 
   /// @param server by its address for replication
   Report of(Endpoint server, int policy) throws ReplicaFault;

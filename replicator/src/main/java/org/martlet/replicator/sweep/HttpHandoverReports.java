@@ -43,7 +43,8 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
       for (JsonNode server : current.path("former_servers")) {
         former.add(new Endpoint(server.path("ip").asString(""), server.path("port").asInt(0)));
       }
-      return new Report(version, settled, unsettled, former);
+      return new Report(
+          version, settled, unsettled, former, current.path("complete").asBoolean(true));
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not the JSON of replication", e);
     }

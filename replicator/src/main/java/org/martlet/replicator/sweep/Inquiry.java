@@ -89,7 +89,7 @@ final class Inquiry {
     return cluster
         .recordRings()
         .apply(policy)
-        .filter(rings -> rings.previous().isEmpty())
+        .filter(rings -> rings.previous().isEmpty() && rings.hasRested())
         .map(RingHolder::current);
   }
 

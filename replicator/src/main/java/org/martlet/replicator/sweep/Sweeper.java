@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -63,6 +64,8 @@ public final class Sweeper {
   private final SweepPace pace;
   private final Inquiry inquiry;
   private final Drops drops;
+  private final SweptCluster cluster;
+  private final Map<Integer, RestCheck> rests = new ConcurrentHashMap<>();
   private final List<Cursor> cursors = new CopyOnWriteArrayList<>();
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private long waitingBodies;
@@ -78,6 +81,7 @@ public final class Sweeper {
       LongSupplier nanos,
       RandomGenerator random,
       Executor executor) {
+    this.cluster = cluster;
     this.clock = clock;
     this.nanos = nanos;
     this.random = random;
@@ -94,6 +98,7 @@ public final class Sweeper {
       BodyReferences references, DeviceFragments fragments, List<Integer> policies) {
     List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
     for (int policy : policies) {
+      rests.computeIfAbsent(policy, any -> new RestCheck(cluster, policy, clock, nanos));
       sources.add(new Walk(fragments, policy, pace, new ObjectHash(random.nextLong(), 0)));
     }
     List<Cursor> added =
@@ -106,6 +111,7 @@ public final class Sweeper {
   ///
   /// @return the pause until the next step, at most [#interval]
   public Duration step() {
+    rests.values().forEach(RestCheck::runIfDue);
     secondRound();
     if (hasRoom()) {
       firstRound();

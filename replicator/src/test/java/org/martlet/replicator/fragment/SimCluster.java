@@ -67,6 +67,7 @@ final class SimCluster {
     bodyRing = ring(partition -> shuffled().subList(0, scheme.fragments()));
     for (SimNode node : nodes) {
       node.recordRings = new RingHolder(recordRing);
+      node.recordRings.rested(recordRing, true);
       node.bodyRings = new RingHolder(bodyRing);
       node.start();
     }

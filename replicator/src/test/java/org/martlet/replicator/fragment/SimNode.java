@@ -93,7 +93,11 @@ final class SimNode {
   /// Starts the process, which remembers only what is on its disk.
   void start() {
     up = true;
+    boolean hasRested = recordRings.hasRested();
     recordRings = new RingHolder(recordRings.current(), recordRings.previous(), cluster.clock);
+    if (hasRested) {
+      recordRings.rested(recordRings.current(), false);
+    }
     loops.clear();
     healths.clear();
     fragments.restart();

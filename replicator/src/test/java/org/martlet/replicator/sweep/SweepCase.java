@@ -57,6 +57,10 @@ abstract class SweepCase {
   int reportsAsked;
   private long sequence;
 
+  SweepCase() {
+    records.rested(records.current(), true);
+  }
+
   private Report report(Endpoint server, int policy) throws ReplicaFault {
     reportsAsked++;
     return Optional.ofNullable(reports.get(server.port()))

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.Departure;
 import org.martlet.replicator.sweep.HandoverReports.Report;
 
 class SweeperTest extends SweepCase {
@@ -112,6 +113,77 @@ class SweeperTest extends SweepCase {
     reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
     reports.remove(6201);
     assertThat(after(70 * MINUTE)).isEqualTo(2);
+  }
+
+  /// The new primaries have seen one version of the body deleted, and lack the other.
+  @Test
+  void notesProveNothingWhileAnotherVersionOfTheBodyMayBeOnItsWay() {
+    BodyName body = deleted();
+    seenReplaced(body);
+    records.replace(ring(2, 0, 3, 4));
+    records.settled(records.previous());
+    records.replace(ring(3, 0, 1, 2));
+    records.settled(records.previous());
+    reports.put(6200, new Report(3, Set.of("d0", "d1", "d2"), Set.of("d3", "d4"), Set.of()));
+
+    assertThat(after(5 * HOUR)).isEqualTo(3);
+  }
+
+  /// No server of the ring has ever seen the servers that have the records.
+  @ParameterizedTest
+  @ValueSource(strings = {"moving", "old ring", "silent"})
+  void aRingThatReplacesAllPrimariesCostsNoBody(String former) {
+    BodyName body = withoutNote();
+    replaceAllAfter(departure(6201), departure(6202), departure(6203));
+    for (int port = 6201; port <= 6203; port++) {
+      switch (former) {
+        case "moving" -> reports.put(port, new Report(2, Set.of(), Set.of("d9"), Set.of()));
+        case "old ring" -> reports.put(port, new Report(1, Set.of("d9"), Set.of(), Set.of()));
+        default -> {}
+      }
+    }
+    assertThat(after(former.equals("silent") ? 3 * HOUR : 9 * HOUR)).isEqualTo(3);
+
+    devices.forEach(device -> device.verdicts.put(body, Verdict.NAMED));
+    reports.put(6201, new Report(2, Set.of("d9"), Set.of(), Set.of()));
+    reports.put(6202, new Report(2, Set.of("d9"), Set.of(), Set.of()));
+    seenReplaced(deleted());
+    assertThat(after(3 * MINUTE)).isEqualTo(3);
+    assertThat(local.fragments).containsOnlyKeys(body.fragment(0));
+  }
+
+  @Test
+  void serversThatHaveLeftAreGivenUpWhenTheirDisksCannotReturn() {
+    replaceAllAfter(departure(6201), departure(6202));
+    seenReplaced(deleted());
+    assertThat(after(3 * HOUR)).isEqualTo(3);
+    assertThat(after(3 * MINUTE)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 3"})
+  void deadServersAddUpOnlyUntilTheirRecordsAreCopied(boolean isCopied, int left) {
+    Departure first = departure(6201);
+    replaceAllAfter(first);
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of(), isCopied));
+    seenReplaced(deleted());
+    assertThat(after(3 * MINUTE)).isZero();
+
+    records.replace(ring(3, 0, 1, 2).with(List.of(first, departure(6202))));
+    records.settled(records.previous());
+    reports.put(6200, new Report(3, ALL, Set.of(), Set.of()));
+    seenReplaced(deleted());
+    assertThat(after(3 * MINUTE)).isEqualTo(left);
+  }
+
+  private Departure departure(int port) {
+    return new Departure("127.0.0.1", port, List.of("d9"), wall.instant(), 1 / 3.0);
+  }
+
+  private void replaceAllAfter(Departure... departures) {
+    records.replace(ring(2, 2, 3, 4).with(List.of(departures)));
+    records.settled(records.previous());
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
   }
 
   @Test

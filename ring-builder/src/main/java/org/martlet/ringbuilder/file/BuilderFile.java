@@ -13,11 +13,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.AtomicFile;
+import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.DirectoryOwner;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
@@ -154,7 +156,11 @@ public final class BuilderFile implements AutoCloseable {
   /// @throws RingBuilderException if nothing is assigned yet
   public void saveWithRing(RingBuilder builder, RingFormat format)
       throws RingBuilderException, IOException {
-    Ring ring = builder.toWrittenRing();
+    Ring next = builder.toWrittenRing();
+    Ring ring =
+        writtenRing()
+            .map(old -> next.with(Departure.between(old, next, Instant.now())))
+            .orElse(next);
     // The builder comes first: a ring that no builder remembers could not be rebalanced. If the
     // ring cannot be written, the next rebalance writes it.
     save(builder);

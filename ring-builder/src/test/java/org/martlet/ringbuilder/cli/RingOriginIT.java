@@ -1,6 +1,7 @@
 package org.martlet.ringbuilder.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,9 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +47,26 @@ class RingOriginIT {
   private void changeAndRebalance(String weight) {
     shell.done("set_weight", "d0", weight);
     shell.done("rebalance", "1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2"})
+  void aRingNamesTheDevicesThatHaveLeft(String format) throws IOException {
+    shell.done("set_info", "d1", "127.0.0.2:6202/d2");
+    shell.done("write_ring", "--format-version", format);
+    assertThat(RingFile.read(ring).departures()).isEmpty();
+
+    shell.done("remove", "d0");
+    shell.done("rebalance", "1");
+    shell.done("set_weight", "d1", "50");
+    shell.done("write_ring");
+
+    assertThat(RingFile.read(ring).departures())
+        .extracting(Departure::port, Departure::devices, Departure::share)
+        .containsExactly(tuple(6201, List.of("d1"), 1 / 3.0));
+    byte[] before = Files.readAllBytes(ring);
+    shell.done("write_ring");
+    assertThat(ring).hasBinaryContent(before);
   }
 
   @Test
