@@ -1,5 +1,7 @@
 package org.martlet.launcher.role;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -60,8 +62,17 @@ final class SweepService implements Service {
             cluster.signature(runtime.clock()),
             new Timeouts(CHECK_TIMEOUT, CHECK_TIMEOUT, CHECK_TIMEOUT),
             Budget.unlimited());
-    return new OrphanCheck(
-        swept(cluster, wire, reclaimAge), System::nanoTime, Thread::startVirtualThread);
+    var check =
+        new OrphanCheck(
+            swept(cluster, wire, reclaimAge), System::nanoTime, Thread::startVirtualThread);
+    FunctionCounter.builder("martlet.replication.orphans.found", check, OrphanCheck::found)
+        .description("records without a body that this server has refused")
+        .register(runtime.metrics().registry());
+    Gauge.builder("martlet.replication.orphans.kept", check, OrphanCheck::kept)
+        .description(
+            "records without a body that stay on their device, since the body's disks may return")
+        .register(runtime.metrics().registry());
+    return check;
   }
 
   private static SweptCluster swept(Cluster cluster, CallEnvironment wire, Duration reclaimAge) {

@@ -59,6 +59,7 @@ class ReturningDiskIT extends NodeCase {
     putCold("overwritten");
     putCold("new");
     putCold("retried");
+    putCold("created");
     set("AUTH_test", ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&to=COLD.from.1");
     Waiting.await("the rewrite", () -> body(0, "o").isPresent());
     Instant commitBy = body(0, "o").orElseThrow().commitBy();
@@ -71,6 +72,14 @@ class ReturningDiskIT extends NodeCase {
         "replication", () -> body(1, "whole").isPresent() && body(2, "whole").isPresent());
     assertAcknowledgedObjects();
     Waiting.await("the good form on d0", () -> body(0, "o").isEmpty() && head(moved).isLive());
+    Waiting.await(
+        "the end of new names", () -> body(0, "new").isEmpty() && body(0, "created").isEmpty());
+    Place overwritten = devices.place(ObjectPath.object("AUTH_test", "c", "overwritten"), 0);
+    Waiting.await(
+        "the acknowledged write on d0",
+        () -> body(0, "overwritten").isEmpty() && head(overwritten).isLive());
+    assertThat(request("GET", "/v1" + C + "new", "").statusCode()).isEqualTo(404);
+    send("PUT", C + "created", BODY, "If-None-Match", "*");
     send("POST", C + "overwritten", "", "X-Object-Meta-Color", "blue");
     send("PUT", C + "retried", BODY);
     assertThat(get(C + "retried")).isEqualTo(BODY);
@@ -82,7 +91,7 @@ class ReturningDiskIT extends NodeCase {
         "the end of the handover",
         () -> rings.current().version() == 2 && rings.previous().isEmpty());
     assertAcknowledgedObjects();
-    assertThat(body(0, "new")).as("kept, as its disks may return").isPresent();
+
     assertThat(body(3, "new")).isEmpty();
   }
 

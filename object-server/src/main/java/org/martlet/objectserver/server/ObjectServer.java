@@ -146,16 +146,12 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
       CommitGate gate) {
     Primaries primaries = new Primaries(cluster.objects());
     WholeBody whole = new WholeBody(surroundings.bodies());
+    LateRecords late = new LateRecords(cluster.bodies(), surroundings.clock());
     return new ReplicationHandler(
         new DigestExchange(primaries, whole),
         new RecordReads(primaries, whole, buffers, readChunk, surroundings.ticker()::read),
-        new RecordMerger(
-            cluster.hasher(),
-            primaries,
-            listings,
-            surroundings.clock(),
-            new LateRecords(cluster.bodies(), surroundings.clock())),
-        new ForgetHandler(primaries, whole),
+        new RecordMerger(cluster.hasher(), primaries, listings, surroundings.clock(), late),
+        new ForgetHandler(primaries, whole, late),
         new ReplicationHandler.DeviceQueries(
             new RepairHandler(whole),
             new ExpiringHandler(surroundings.ticker()::read),

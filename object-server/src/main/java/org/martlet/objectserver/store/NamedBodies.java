@@ -20,6 +20,9 @@ public interface NamedBodies {
   /// gone: the index has the ids.
   Search search(ObjectKey own, Set<BodyId> wanted) throws StoreFault;
 
+  /// Whether a record has a coded body, by the index alone.
+  boolean isCoded(ObjectKey record) throws StoreFault;
+
   /// Whether the device has written a note of this body. It forgets that with the compaction of a
   /// note that was taken.
   boolean hasNoted(ObjectKey own, BodyId body) throws StoreFault;

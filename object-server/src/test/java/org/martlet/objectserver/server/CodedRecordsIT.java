@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk;
@@ -205,6 +207,21 @@ class CodedRecordsIT {
     assertThat(ask(first)).containsExactly(Verdict.UNSURE);
     put(body(0));
     assertThat(ask(first)).containsExactly(REPLACED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"body-gone, 404, DENIED", "outvoted, 404, UNSURE", "if-body-gone, 200, NAMED"})
+  void aDeviceForgetsAWriteByTheReasonThatItIsGiven(String reason, int status, Verdict then)
+      throws Exception {
+    CodedBody body = body(0);
+    put(body);
+    passDeadline();
+    long sequence = node.store().lookup(ObjectKey.whole(0, HASH)).orElseThrow().sequence();
+    byte[] item = ForgetItem.encode(List.of(new ForgetItem(RecordName.of(HASH), sequence)));
+    peer("POST", "forget?policy=0&reason=" + reason, item);
+
+    assertThat(get().status()).isEqualTo(status);
+    assertThat(ask(body)).containsExactly(then);
   }
 
   @Test

@@ -54,6 +54,7 @@ public final class ObjectExchange implements SpaceExchange {
   private final ObjectReplica local;
   private final Function<RingDevice, ObjectReplica> peers;
   private final Pusher pusher;
+  private final Orphans orphans;
 
   /// @param local the local device, used like any other
   /// @param peers finds a device; sends nothing yet
@@ -61,6 +62,7 @@ public final class ObjectExchange implements SpaceExchange {
     this.local = local;
     this.peers = peers;
     this.pusher = new Pusher(local);
+    this.orphans = new Orphans(local, peers);
   }
 
   @Override
@@ -95,6 +97,7 @@ public final class ObjectExchange implements SpaceExchange {
       same &= found.isClean();
       Map<RecordName, Pusher.Pushed> results = new HashMap<>();
       pusher.push(pass, there, found.pushes(), results);
+      orphans.forgetAmong(pass, results);
       pass.missing().add(peer, found.expected());
       boolean allSent = ours.entries().isEmpty() && ours.covered().equals(from);
       if (allSent && !same && !pass.missing().isWanted()) {
@@ -173,7 +176,8 @@ public final class ObjectExchange implements SpaceExchange {
   private static boolean hasCome(Pusher.@Nullable Pushed pushed) {
     return pushed != null
         && (pushed.result().outcome() == MergeResult.Outcome.MERGED
-            || pushed.result().outcome() == MergeResult.Outcome.BODY_MISSING);
+            || pushed.result().outcome() == MergeResult.Outcome.BODY_MISSING
+            || pushed.result().outcome() == MergeResult.Outcome.BODY_GONE);
   }
 
   @Override
@@ -289,13 +293,14 @@ public final class ObjectExchange implements SpaceExchange {
       }
       push();
       List<ForgetItem> drops = new ArrayList<>();
-      long held = 0;
+      List<ForgetItem> unknown = new ArrayList<>();
       long aside = 0;
       long silent = 0;
       for (RecordEntry copy : copies) {
         switch (decide(copy)) {
           case HandoffDecision.Drop drop -> drops.add(new ForgetItem(drop.name(), drop.sequence()));
-          case HandoffDecision.Hold hold -> held++;
+          case HandoffDecision.Hold hold ->
+              unknown.add(new ForgetItem(copy.name(), copy.sequence()));
           case HandoffDecision.SetAside orphan -> aside++;
           case HandoffDecision.Push push -> staying.add(copy.name());
           case HandoffDecision.Wait wait -> {
@@ -311,8 +316,14 @@ public final class ObjectExchange implements SpaceExchange {
       } else {
         drops.forEach(drop -> staying.add(drop.name()));
       }
+      // They are never pushed, so only the device itself can find the orphans among them.
+      Set<RecordName> held = new HashSet<>();
+      forget(local, ObjectReplica.Reason.IF_BODY_GONE, unknown, held);
       return new Handover(
-          copies.size() - staying.size() - held - aside, staying.size(), silent, held);
+          copies.size() - staying.size() - held.size() - aside,
+          staying.size(),
+          silent,
+          held.size());
     }
 
     private boolean isForSilentOnly(HandoffDecision.Wait wait) {
@@ -423,6 +434,7 @@ public final class ObjectExchange implements SpaceExchange {
       }
       Map<RecordName, PrimaryReport> answers = reports.getOrDefault(primary.id(), new HashMap<>());
       results.forEach((name, pushed) -> take(primary, name, pushed, answers));
+      orphans.forgetAmong(pass, results);
     }
 
     private void take(
@@ -441,8 +453,8 @@ public final class ObjectExchange implements SpaceExchange {
           pass.progress().ringsDiffer(primary);
           answers.put(name, new PrimaryReport.NotPrimary());
         }
-        case BODY_MISSING -> answers.put(name, new PrimaryReport.BodyMissing());
-        case BODY_NEEDED, TRY_LATER, FULL, REFUSED, BODY_AWAY, BODY_GONE -> {}
+        case BODY_MISSING, BODY_GONE -> answers.put(name, new PrimaryReport.BodyMissing());
+        case BODY_NEEDED, TRY_LATER, FULL, REFUSED, BODY_AWAY -> {}
       }
     }
   }

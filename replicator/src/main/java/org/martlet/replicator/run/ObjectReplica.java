@@ -72,6 +72,11 @@ public interface ObjectReplica extends Replica {
     /// A tombstone past its time.
     PURGED,
     /// A coded record for which a peer has answered [MergeResult.Outcome#BODY_GONE].
-    BODY_GONE
+    BODY_GONE,
+    /// The same, where other primaries have an earlier record. The device has no vote for the name
+    /// until it has that, too.
+    OUTVOTED,
+    /// Any record. The device keeps it unless its own check gives [MergeResult.Outcome#BODY_GONE].
+    IF_BODY_GONE
   }
 }

@@ -9,7 +9,6 @@ import java.util.Set;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.replicator.plan.PushContent;
@@ -114,10 +113,10 @@ final class Pusher {
 
   private List<RecordName> send(
       Pass pass, ObjectReplica to, List<RecordFrame> frames, Map<RecordName, Pushed> results)
-      throws ReplicaFault, LocalFault {
+      throws ReplicaFault {
     List<MergeResult> answers = to.merge(frames);
     List<RecordName> bodiless = new ArrayList<>();
-    List<ForgetItem> gone = new ArrayList<>();
+
     boolean tryLater = false;
     long merged = 0;
     long bytes = 0;
@@ -130,14 +129,11 @@ final class Pusher {
         case MERGED -> merged++;
         case BODY_NEEDED -> bodiless.add(head.name());
         case TRY_LATER, FULL -> tryLater = true;
-        case BODY_GONE -> gone.add(new ForgetItem(head.name(), head.sequence()));
-        case NOT_PRIMARY, REFUSED, BODY_AWAY, BODY_MISSING -> {}
+        case NOT_PRIMARY, REFUSED, BODY_AWAY, BODY_MISSING, BODY_GONE -> {}
       }
     }
     pass.progress().moved(merged, bytes);
-    if (!gone.isEmpty()) {
-      LocalFault.in(() -> local.forget(ObjectReplica.Reason.BODY_GONE, gone));
-    }
+
     if (tryLater) {
       throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "it is busy or full");
     }

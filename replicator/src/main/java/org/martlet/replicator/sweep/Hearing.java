@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.ring.Ring;
@@ -24,7 +25,13 @@ record Hearing(
   ///
   /// @param since when its disk became a device
   /// @param ringAge how long it has had its ring
-  record Testimony(Verdict verdict, Instant since, Duration ringAge) {}
+  record Testimony(Verdict verdict, Instant since, Duration ringAge) {
+    static List<Testimony> of(BodyReferences.Answer answer) {
+      return answer.verdicts().stream()
+          .map(verdict -> new Testimony(verdict, answer.deviceSince(), answer.ringAge()))
+          .toList();
+    }
+  }
 
   List<RingDevice> primaries() {
     return ring.primaries(ring.partition(suspect.name().hash()));

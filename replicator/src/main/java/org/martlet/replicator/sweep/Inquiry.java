@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
@@ -111,9 +110,6 @@ final class Inquiry {
 
   private List<Testimony> testimonies(RingDevice device, List<Question> questions)
       throws ReplicaFault {
-    BodyReferences.Answer answer = cluster.references().apply(device).ask(questions);
-    return answer.verdicts().stream()
-        .map(verdict -> new Testimony(verdict, answer.deviceSince(), answer.ringAge()))
-        .toList();
+    return Testimony.of(cluster.references().apply(device).ask(questions));
   }
 }

@@ -11,11 +11,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Question;
@@ -23,6 +28,8 @@ import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.sweep.Hearing.Testimony;
+import org.martlet.replicator.sweep.Pinning.Found;
 import org.martlet.replicator.sweep.Pinning.Presence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class OrphanCheck implements BodyCheck {
   private static final Logger LOG = LoggerFactory.getLogger(OrphanCheck.class);
   private static final int MAX_ORPHANS = 10_000;
+
+  /// An orphan that no pass has offered for so long was replaced, or its disk is gone.
+  private static final Duration OUT_OF_SIGHT = Duration.ofHours(1);
+
+  /// When an orphan was offered first, and last.
+  private record Sight(long first, long last, boolean isKept) {}
 
   /// @param heard lacks the primaries that have not responded
   private record Votes(int primaries, List<Verdict> heard) {
@@ -59,8 +72,9 @@ public final class OrphanCheck implements BodyCheck {
   private final SweptCluster cluster;
   private final LongSupplier nanos;
   private final Batches batches;
-  private final Map<BodyName, Long> missingSince =
-      CacheBuilder.newBuilder().maximumSize(MAX_ORPHANS).<BodyName, Long>build().asMap();
+  private final Map<BodyName, Sight> orphans =
+      CacheBuilder.newBuilder().maximumSize(MAX_ORPHANS).<BodyName, Sight>build().asMap();
+  private final LongAdder found = new LongAdder();
 
   /// @param cluster with short timeouts: a merge waits for its responses
   /// @param nanos a monotonic clock
@@ -75,53 +89,110 @@ public final class OrphanCheck implements BodyCheck {
   public Map<Offer, Outcome> refusals(List<Offer> offers) {
     Map<Offer, Votes> votes = votes(offers, 0);
     addFormerMajorities(votes);
-    Map<Offer, Presence> bodies = search(withoutMajority(votes));
+    Map<Offer, Found> bodies = search(withoutMajority(votes));
+    Set<Offer> swept = swept(bodies);
     Map<Offer, Outcome> refusals = new HashMap<>();
     votes.forEach(
         (offer, its) ->
-            refusal(offer, its, bodies.getOrDefault(offer, Presence.IN_DOUBT))
+            refusal(offer, its, bodies.getOrDefault(offer, Found.NOTHING).presence(), swept)
                 .ifPresentOrElse(
-                    why -> refusals.put(offer, why), () -> missingSince.remove(offer.name())));
+                    why -> refusals.put(offer, why), () -> orphans.remove(offer.name())));
     return refusals;
   }
 
-  private Optional<Outcome> refusal(Offer offer, Votes votes, Presence body) {
+  /// How many different orphans it has been offered since the start.
+  public long found() {
+    return found.sum();
+  }
+
+  /// How many of them their devices have to keep for now.
+  public long kept() {
+    long now = nanos.getAsLong();
+    return orphans.values().stream()
+        .filter(sight -> sight.isKept() && now - sight.last() < OUT_OF_SIGHT.toNanos())
+        .count();
+  }
+
+  private Optional<Outcome> refusal(Offer offer, Votes votes, Presence body, Set<Offer> swept) {
     if (votes.hasMajority() || body == Presence.WHOLE) {
       return Optional.empty();
     }
-    if (body == Presence.MISSING && !votes.mayHaveMajority()) {
-      return Optional.of(orphan(offer));
+    if (swept.contains(offer) || (body == Presence.MISSING && !votes.mayHaveMajority())) {
+      return Optional.of(orphan(offer, swept.contains(offer)));
     }
     return offer.replaces() == Replaces.NO_OBJECT && votes.isUnopposed()
         ? Optional.empty()
         : Optional.of(Outcome.BODY_AWAY);
   }
 
-  /// It may be the last record of a body whose disks are out. So it goes only if its content exists
-  /// in another form, or when those disks cannot come back any more.
-  private Outcome orphan(Offer offer) {
+  /// It may be the last record of a body whose disks are out. So it goes only if that is ruled out,
+  /// if its content exists in another form, or when those disks cannot come back any more.
+  private Outcome orphan(Offer offer, boolean wasSwept) {
     long now = nanos.getAsLong();
-    Long since = missingSince.putIfAbsent(offer.name(), now);
-    if (since == null) {
+    Sight before = orphans.get(offer.name());
+    if (before == null) {
+      found.increment();
       LOG.warn(
           "a record of {} is not replicated: no majority has it, and its body {} is missing",
           offer.owner(),
           offer.body().id());
     }
-    boolean isOld =
-        since != null && Duration.ofNanos(now - since).compareTo(cluster.reclaimAge()) > 0;
-    return isOld || hasAnotherForm(offer) ? Outcome.BODY_GONE : Outcome.BODY_MISSING;
+    long first = before == null ? now : before.first();
+    boolean goes =
+        now - first > cluster.reclaimAge().toNanos()
+            || ((wasSwept || offer.replaces() == Replaces.ANOTHER_FORM)
+                && replacesAWholeBody(offer));
+    orphans.put(offer.name(), new Sight(first, now, !goes));
+    return goes ? Outcome.BODY_GONE : Outcome.BODY_MISSING;
   }
 
-  /// The earlier form may come from a snapshot, and have lost its own body long ago.
-  private boolean hasAnotherForm(Offer offer) {
-    return offer.replaces() == Replaces.ANOTHER_FORM
-        && offer.replaced().stream()
-            .map(
-                body ->
-                    new Offer(
-                        offer.owner(), offer.hash(), body, Replaces.NO_OBJECT, Optional.empty()))
-            .allMatch(earlier -> search(List.of(earlier)).get(earlier) == Presence.WHOLE);
+  /// The earlier record may come from a snapshot, and have lost its own body long ago.
+  private boolean replacesAWholeBody(Offer offer) {
+    return offer.replaced().stream()
+        .map(
+            body ->
+                new Offer(offer.owner(), offer.hash(), body, Replaces.NO_OBJECT, Optional.empty()))
+        .map(earlier -> search(List.of(earlier)).getOrDefault(earlier, Found.NOTHING))
+        .allMatch(body -> body.presence() == Presence.WHOLE);
+  }
+
+  /// The records whose bodies have gone from disks that are still there, and that such disks deny.
+  /// New disks lack everything, and so say nothing.
+  private Set<Offer> swept(Map<Offer, Found> bodies) {
+    Map<Offer, Found> suspects = Maps.filterValues(bodies, body -> !body.lacking().isEmpty());
+    SetMultimap<RingDevice, Offer> asked = LinkedHashMultimap.create();
+    suspects.forEach(
+        (offer, body) ->
+            Stream.concat(primaries(offer, 0).stream(), body.lacking().stream())
+                .forEach(device -> asked.put(device, offer)));
+    Table<RingDevice, Offer, Testimony> said =
+        batches.send(
+            asked,
+            (device, some) ->
+                Testimony.of(
+                    cluster
+                        .references()
+                        .apply(device)
+                        .ask(some.stream().map(one -> question(one, primaries(one, 0))).toList())));
+    return Set.copyOf(
+        Maps.filterEntries(
+                suspects, one -> wasSwept(one.getKey(), one.getValue(), said.column(one.getKey())))
+            .keySet());
+  }
+
+  private boolean wasSwept(Offer offer, Found body, Map<RingDevice, Testimony> said) {
+    Predicate<Testimony> isOld = one -> one.since().isBefore(offer.body().commitBy());
+    Scheme scheme = offer.body().scheme();
+    List<RingDevice> primaries = primaries(offer, 0);
+    List<Testimony> votes = primaries.stream().map(said::get).filter(Objects::nonNull).toList();
+    long naming = votes.stream().filter(one -> one.verdict() == Verdict.NAMED).count();
+    long denying = votes.stream().filter(one -> one.verdict().denies()).filter(isOld).count();
+    long lacking =
+        body.lacking().stream().map(said::get).filter(Objects::nonNull).filter(isOld).count();
+    return lacking >= Math.min(scheme.parity() + 1, scheme.fragments() - 1)
+        && lacking > 0
+        && naming <= primaries.size() / 2
+        && naming + denying > primaries.size() / 2;
   }
 
   /// While a record moves, its majority may still be on the primaries of a previous ring.
@@ -172,19 +243,19 @@ public final class OrphanCheck implements BodyCheck {
   }
 
   /// @return lacks the bodies of unknown policies, and those whose pins may end too early
-  private Map<Offer, Presence> search(List<Offer> offers) {
+  private Map<Offer, Found> search(List<Offer> offers) {
     long began = nanos.getAsLong();
-    Map<Offer, Presence> found = new HashMap<>();
+    Map<Offer, Found> bodies = new HashMap<>();
     offers.stream()
         .collect(Collectors.groupingBy(offer -> offer.body().policy()))
-        .forEach((policy, its) -> found.putAll(search(policy, its)));
+        .forEach((policy, its) -> bodies.putAll(search(policy, its)));
     if (nanos.getAsLong() - began > cluster.times().grace().toNanos()) {
-      found.values().removeIf(body -> body == Presence.WHOLE);
+      bodies.values().removeIf(body -> body.presence() == Presence.WHOLE);
     }
-    return found;
+    return bodies;
   }
 
-  private Map<Offer, Presence> search(int policy, List<Offer> offers) {
+  private Map<Offer, Found> search(int policy, List<Offer> offers) {
     Batches.Call<BodyName, Integer> pin =
         (device, names) -> cluster.fragments().apply(device).pin(policy, names);
     return cluster

@@ -235,6 +235,35 @@ class ReplicatorTest {
     assertThat(primary(2).device.knowsAll).isTrue();
   }
 
+  @Test
+  void aDeviceGetsBackWhatItsOrphanHasReplacedAlsoWhileAPrimaryIsAway() {
+    ModelState acknowledged = put(primary(1), primary(2));
+    primary(2).crash();
+    pass(1);
+    primary(1).device.swept.add(put(primary(0)));
+    primary(0).device.gone.add(HASH);
+
+    primary(0).replicator.passNow();
+    step(primary(0), "pass-");
+
+    assertThat(primary(0).device.state(HASH)).isEqualTo(acknowledged);
+  }
+
+  @Test
+  void anOldOrphanOnAHandoffHoldsUpNoRing() {
+    other.device.write(HASH, ModelState.put(1, 7, 1));
+    other.device.clearDue();
+    other.replicator.passNow();
+    step(other, "pass-");
+    assertThat(status(other).backlog().handoffsHeld()).isOne();
+
+    other.device.gone.add(HASH);
+    other.replicator.passNow();
+    step(other, "pass-");
+    assertThat(status(other).backlog().handoffsHeld()).isZero();
+    assertThat(status(other).ring().settled()).isTrue();
+  }
+
   /// As in a new cluster, whose nodes start one after the other.
   @Test
   void newDevicesVoteAsSoonAsTheLastOneIsThereAndNotBefore() {

@@ -50,6 +50,12 @@ final class SimDevice {
   /// Records that it refuses, because their coded bodies are missing.
   final Set<RecordName> orphans = new HashSet<>();
 
+  /// Names whose records here have no body, as the device would find out.
+  final Set<RecordName> gone = new HashSet<>();
+
+  /// States that it refuses, because their coded bodies were swept.
+  final Set<ModelState> swept = new HashSet<>();
+
   int inTouch;
   boolean knowsAll;
 
@@ -249,6 +255,9 @@ final class SimDevice {
     if (full) {
       return new MergeResult(MergeResult.Outcome.TRY_LATER, null);
     }
+    if (swept.contains(state)) {
+      return new MergeResult(MergeResult.Outcome.BODY_GONE, null);
+    }
     if (orphans.contains(hash)) {
       return new MergeResult(MergeResult.Outcome.BODY_MISSING, null);
     }
@@ -273,7 +282,7 @@ final class SimDevice {
     boolean allowed =
         switch (reason) {
           case DROPPED -> !isPrimaryOf(item.name());
-          case BODY_GONE -> false;
+          case BODY_GONE, OUTVOTED, IF_BODY_GONE -> gone.contains(item.name());
           case PURGED -> held.state().data().deleted();
         };
     if (!allowed || held.sequence() != item.sequence()) {

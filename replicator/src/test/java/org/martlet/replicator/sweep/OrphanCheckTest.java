@@ -65,18 +65,39 @@ class OrphanCheckTest extends SweepCase {
   @Test
   void anotherWriteStaysWhileDisksMayComeBack() {
     sweepOthers();
+    devices.get(3).since = wall.instant();
     assertThat(offer(Replaces.ANOTHER_WRITE)).isEqualTo(Outcome.BODY_MISSING);
     nanos.advance(cluster.reclaimAge());
     assertThat(offer(Replaces.NO_OBJECT)).isEqualTo(Outcome.BODY_MISSING);
+    assertThat(check.kept()).isOne();
     nanos.advance(Duration.ofSeconds(1));
     assertThat(offer(Replaces.ANOTHER_WRITE)).isEqualTo(Outcome.BODY_GONE);
+    assertThat(check.kept()).isZero();
+    assertThat(check.found()).isOne();
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void aSilentDeviceLeavesItOpen(int silent) {
+  @ValueSource(booleans = {false, true})
+  void aWriteWhoseBodyWasSweptGoesAtOnceAlsoWhileAPrimaryIsAway(boolean isAway) {
     sweepOthers();
-    devices.get(silent).away = true;
+    devices.get(2).away = isAway;
+    assertThat(offer(Replaces.ANOTHER_WRITE)).isEqualTo(Outcome.BODY_GONE);
+    assertThat(offer(Replaces.NO_OBJECT)).isEqualTo(Outcome.BODY_GONE);
+  }
+
+  @Test
+  void newDisksOfTheRecordAreNoWitnesses() {
+    sweepOthers();
+    devices.subList(1, 3).forEach(device -> device.since = wall.instant());
+    assertThat(offer(Replaces.NO_OBJECT)).isEqualTo(Outcome.BODY_MISSING);
+    devices.get(2).away = true;
+    assertThat(offer(Replaces.NO_OBJECT)).isEqualTo(Outcome.BODY_AWAY);
+  }
+
+  @Test
+  void aSilentPrimaryOfTheBodyLeavesItOpen() {
+    sweepOthers();
+    devices.get(3).away = true;
 
     assertThat(offer(Replaces.ANOTHER_FORM)).isEqualTo(Outcome.BODY_AWAY);
   }

@@ -3,6 +3,7 @@ package org.martlet.objectserver.server.peer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Refused;
@@ -28,15 +29,19 @@ public final class ForgetHandler {
   private enum Reason {
     DROPPED,
     PURGED,
-    BODY_GONE
+    BODY_GONE,
+    OUTVOTED,
+    IF_BODY_GONE
   }
 
   private final Primaries primaries;
   private final WholeBody bodies;
+  private final LateRecords late;
 
-  public ForgetHandler(Primaries primaries, WholeBody bodies) {
+  public ForgetHandler(Primaries primaries, WholeBody bodies, LateRecords late) {
     this.primaries = primaries;
     this.bodies = bodies;
+    this.late = late;
   }
 
   CompletableFuture<Response> forget(Device device, int policy, ReplicationQuery query, Body body) {
@@ -47,7 +52,19 @@ public final class ForgetHandler {
         ForgetItem.MAX_BYTES,
         bytes -> {
           List<ForgetItem> items = ForgetItem.decode(bytes);
-          return device.lane().callAsync(() -> forget(device, policy, reason, items));
+          if (reason != Reason.IF_BODY_GONE) {
+            return device.lane().callAsync(() -> forget(device, policy, reason, items, Set.of()));
+          }
+          List<ObjectKey> keys =
+              items.stream().map(item -> ObjectKey.whole(policy, item.name())).toList();
+          return device
+              .lane()
+              .callAsync(() -> late.orphansAmong(device, keys))
+              .thenCompose(
+                  orphans ->
+                      device
+                          .lane()
+                          .callAsync(() -> forget(device, policy, reason, items, orphans)));
         });
   }
 
@@ -56,16 +73,20 @@ public final class ForgetHandler {
       case "dropped" -> Reason.DROPPED;
       case "purged" -> Reason.PURGED;
       case "body-gone" -> Reason.BODY_GONE;
-      default -> throw new Refused(400, "The reason must be dropped, purged or body-gone");
+      case "outvoted" -> Reason.OUTVOTED;
+      case "if-body-gone" -> Reason.IF_BODY_GONE;
+      default ->
+          throw new Refused(
+              400, "The reason must be dropped, purged, body-gone, outvoted or if-body-gone");
     };
   }
 
   private CompletableFuture<Response> forget(
-      Device device, int policy, Reason reason, List<ForgetItem> items) {
+      Device device, int policy, Reason reason, List<ForgetItem> items, Set<ObjectKey> orphans) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (ForgetItem item : items) {
       try {
-        outcomes.add(forget(device, policy, reason, item));
+        outcomes.add(forget(device, policy, reason, item, orphans));
       } catch (StoreFault e) {
         outcomes.add(CompletableFuture.completedFuture(Outcome.TRY_LATER));
       }
@@ -79,17 +100,20 @@ public final class ForgetHandler {
   }
 
   private CompletableFuture<Outcome> forget(
-      Device device, int policy, Reason reason, ForgetItem item) throws StoreFault {
+      Device device, int policy, Reason reason, ForgetItem item, Set<ObjectKey> orphans)
+      throws StoreFault {
     ObjectKey key = ObjectKey.whole(policy, item.name());
     Optional<DataVersion> orphan =
-        reason == Reason.BODY_GONE
+        reason == Reason.BODY_GONE || reason == Reason.OUTVOTED
             ? device.store().read(key).map(found -> found.record().state().data())
             : Optional.empty();
     boolean isToStay =
         switch (reason) {
           case DROPPED -> primaries.isPrimary(policy, item.hash(), device);
           case PURGED -> isToStay(device, key);
-          case BODY_GONE -> orphan.filter(data -> !data.isCoded()).isPresent();
+          case BODY_GONE, OUTVOTED -> orphan.filter(data -> !data.isCoded()).isPresent();
+          case IF_BODY_GONE ->
+              !orphans.contains(key) || primaries.isPrimary(policy, item.hash(), device);
         };
     if (isToStay) {
       return CompletableFuture.completedFuture(Outcome.CHANGED);
@@ -101,8 +125,8 @@ public final class ForgetHandler {
         .submit(new Mutation.Forget(key, logged, item.sequence()))
         .thenCompose(
             outcome -> {
-              if (orphan.filter(Forms::isRewritten).isPresent()) {
-                // It was also a replica of its object: no vote until the earlier form is back.
+              if (reason == Reason.OUTVOTED || orphan.filter(Forms::isRewritten).isPresent()) {
+                // It was also a replica of its object: no vote until the earlier record is back.
                 device.gaps().add(key);
               }
               return outcome(device, key, item, outcome);

@@ -1,11 +1,13 @@
 package org.martlet.objectserver.server.peer;
 
+import com.google.common.collect.Maps;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyCheck;
@@ -19,9 +21,11 @@ import org.martlet.objectserver.server.peer.RecordMerger.Verdict;
 import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
 import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Forms;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.StoredObject;
 
 /// Puts before a [BodyCheck] the records that would give a device a coded body after its commit
 /// window.
@@ -60,10 +64,49 @@ public record LateRecords(BodyCheck bodies, InstantSource clock) {
         Thread::startVirtualThread);
   }
 
+  /// Those of the device's own records whose bodies are gone. Blocks on the device, but not on
+  // others.
+  CompletableFuture<Set<ObjectKey>> orphansAmong(Device device, List<ObjectKey> records)
+      throws StoreFault {
+    Map<ObjectKey, Offer> offers = new HashMap<>();
+    for (ObjectKey key : records) {
+      if (device.store().bodies().isCoded(key)) {
+        device
+            .store()
+            .read(key)
+            .map(StoredObject::record)
+            .flatMap(
+                record ->
+                    lateBody(record)
+                        .map(
+                            body ->
+                                new Offer(
+                                    record.path(),
+                                    key.hash(),
+                                    body,
+                                    Replaces.NO_OBJECT,
+                                    Optional.empty())))
+            .ifPresent(offer -> offers.put(key, offer));
+      }
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Map<Offer, Outcome> refusals =
+              bodies.refusals(offers.values().stream().distinct().toList());
+          return Set.copyOf(
+              Maps.filterValues(offers, offer -> refusals.get(offer) == Outcome.BODY_GONE)
+                  .keySet());
+        },
+        Thread::startVirtualThread);
+  }
+
+  private Optional<CodedBody> lateBody(ObjectRecord record) {
+    return record.state().data().coded().filter(body -> clock.instant().isAfter(body.commitBy()));
+  }
+
   private Optional<Offer> offer(Device device, ObjectRecord record) throws StoreFault {
     DataVersion data = record.state().data();
-    Optional<CodedBody> late =
-        data.coded().filter(body -> clock.instant().isAfter(body.commitBy()));
+    Optional<CodedBody> late = lateBody(record);
     if (late.isEmpty() || record.key().facet().isQueued()) {
       return Optional.empty();
     }

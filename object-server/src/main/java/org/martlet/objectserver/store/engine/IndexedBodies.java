@@ -70,6 +70,13 @@ record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
   }
 
   @Override
+  public boolean isCoded(ObjectKey record) throws StoreFault {
+    return read(() -> Optional.ofNullable(parts.index().get(record)))
+        .map(IndexEntry::codedBody)
+        .isPresent();
+  }
+
+  @Override
   public boolean hasNoted(ObjectKey own, BodyId body) throws StoreFault {
     return read(() -> parts.index().get(own.noteOf(body)) != null);
   }

@@ -190,6 +190,8 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
           case DROPPED -> "dropped";
           case PURGED -> "purged";
           case BODY_GONE -> "body-gone";
+          case OUTVOTED -> "outvoted";
+          case IF_BODY_GONE -> "if-body-gone";
         };
     return calls()
         .post(
