@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param connect for making a connection
 /// @param response from the last sent byte (or the head, if the client waits for 100) to the head
-///     of the answer
+///     of the answer; and for a TLS handshake
 /// @param idle between two pieces of a body, in either direction
 public record Timeouts(Duration connect, Duration response, Duration idle) {
   public Timeouts {

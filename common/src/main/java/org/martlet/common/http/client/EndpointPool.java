@@ -337,13 +337,11 @@ final class EndpointPool {
             TimeUnit.NANOSECONDS);
   }
 
+  /// Always in a task: while the loop handles a batch of events, a new socket could get the
+  /// descriptor of one that was just closed, and with it that one's event.
   private void connect(ClientCall call, InetSocketAddress address) {
     EventLoop home = call.home();
     EventLoop loop = home == null ? loopsFor(call).next() : home;
-    if (loop.inEventLoop()) {
-      connect(call, address, loop);
-      return;
-    }
     try {
       loop.execute(() -> orFail(call, () -> connect(call, address, loop)));
     } catch (RejectedExecutionException e) {
@@ -355,8 +353,9 @@ final class EndpointPool {
   private void connect(ClientCall call, InetSocketAddress address, EventLoop loop) {
     ClientConnection connection = new ClientConnection(this);
     try {
+      // The kernel of a busy server accepts at once, but the handshake needs its process.
       Optional<SslHandler> tls =
-          client.tls().handler(client.loops().allocator(), endpoint, call.timeouts().connect());
+          client.tls().handler(client.loops().allocator(), endpoint, call.timeouts().response());
       ChannelFuture connected =
           client
               .bootstrap(loop, call.timeouts().connect())

@@ -63,7 +63,8 @@ final class Listener extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object connection) {
     tookSome = true;
-    ctx.fireChannelRead(connection);
+    // Its descriptor may be that of a socket whose last event is still to come in this batch.
+    ctx.executor().execute(() -> ctx.fireChannelRead(connection));
   }
 
   @Override

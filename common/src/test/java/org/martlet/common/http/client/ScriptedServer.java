@@ -104,6 +104,10 @@ public final class ScriptedServer implements AutoCloseable {
       return this;
     }
 
+    void stopSending() throws IOException {
+      socket.shutdownOutput();
+    }
+
     void reset() throws IOException {
       socket.setSoLinger(true, 0);
       socket.close();

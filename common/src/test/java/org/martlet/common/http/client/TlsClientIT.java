@@ -3,6 +3,7 @@ package org.martlet.common.http.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,8 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.server.Loopback;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.tls.ClientTlsConfig;
 import org.martlet.common.tls.ServerTlsConfig;
@@ -168,6 +171,27 @@ class TlsClientIT {
       HttpClient.Call call =
           loopback.client().send(silent.endpoint(), get(), new Timeouts(soon, soon, soon));
       assertThat(Loopback.faultOf(call.response())).hasMessageContaining("in time");
+    }
+  }
+
+  /// Its kernel accepts at once, while a busy process may take long for the handshake.
+  @Test
+  void theHandshakeHasTheTimeOfAResponse() throws Exception {
+    try (ScriptedServer silent = ScriptedServer.running((peer, number) -> peer.readToEnd());
+        EventLoops loops = TestLoops.start(1);
+        NettyHttpClient client =
+            new NettyHttpClient(
+                loops,
+                HttpClientConfig.DEFAULT,
+                ClientTls.of(authority.trusted()),
+                new SimpleMeterRegistry())) {
+      Duration response = Duration.ofMillis(1500);
+      long began = System.nanoTime();
+      HttpClient.Call call =
+          client.send(
+              silent.endpoint(), get(), new Timeouts(Duration.ofSeconds(1), response, response));
+      assertThat(Loopback.faultOf(call.response())).hasMessageContaining("TLS in time");
+      assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(response);
     }
   }
 
