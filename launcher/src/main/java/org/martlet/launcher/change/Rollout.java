@@ -181,6 +181,9 @@ final class Rollout {
       if (next.isEmpty()) {
         return true;
       }
+      if (!Steps.isUrgent(seen)) {
+        FirstVotes.grant(client, seen, next.get());
+      }
       layout = store.change(now -> now.revision() == seen.revision() ? next.get() : now);
       report.stepped(layout);
       dismiss(seen, layout);
