@@ -58,7 +58,7 @@ const Forecast = ({ plan }) => html`<${Facts} rows=${{
     Afterwards: `${count(plan.replicas, 'replica')}, and room for ${sizeText(plan.room_bytes)} of objects`
       + plan.erasure.map(one => `, or ${sizeText(one.room_bytes)} with erasure coding ${one.scheme}`).join(''),
     ...Object.fromEntries(Object.entries(plan.failure_of)
-      .map(([what, one]) => [`If one ${what} stops later`, one.text])),
+      .map(([what, one]) => [`If one ${what.replace('_and_', ' is dead and one ')} stops later`, one.text])),
   }} />
   <details><summary>The disks afterwards</summary>
     <${WideTable} label="The disks afterwards" heads=${['Machine', 'Disk', 'Size', 'Of all objects']}

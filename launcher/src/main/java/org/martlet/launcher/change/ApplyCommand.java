@@ -73,7 +73,9 @@ public final class ApplyCommand extends LayoutCommand {
   void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
     checkOptions();
     Optional<ErasureWish> policy = erasure.wish();
-    UnaryOperator<Layout> wished = layout -> wished(layout, policy, cluster.config().policies());
+    UsualReplicas usualReplicas = new UsualReplicas(cluster);
+    UnaryOperator<Layout> wished =
+        layout -> wished(layout, policy, cluster.config().policies(), usualReplicas);
     PrintWriter progress = json ? err : out;
     LayoutStore usual = new LayoutStore(cluster, client);
     LayoutStore store = force ? usual.withoutMajority() : usual;
@@ -117,10 +119,16 @@ public final class ApplyCommand extends LayoutCommand {
     }
   }
 
-  private Layout wished(Layout layout, Optional<ErasureWish> policy, StoragePolicies ofFile) {
+  private Layout wished(
+      Layout layout, Optional<ErasureWish> policy, StoragePolicies ofFile, UsualReplicas usual) {
     try {
       Layout with = policy.map(wish -> wish.in(layout, ofFile)).orElse(layout);
-      return replicas == null ? with : with.wanting(replicas);
+      if (replicas != null) {
+        return with.wanting(replicas);
+      }
+      return policy.flatMap(ErasureWish::recordReplicas).isPresent()
+          ? with
+          : usual.in(layout, with, policy.filter(ErasureWish::keepsOthers).isPresent());
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

@@ -40,7 +40,7 @@ final class ErasureOptions {
       names = "--record-replicas",
       paramLabel = "N",
       description =
-          "With --erasure: keep at least N replicas of records and listings. With M+1, the default, M failures lose nothing; with 2M+1, requests go on, too.")
+          "With --erasure: keep at least N replicas of records and listings. With M+1, M failures lose nothing; with 2M+1, requests go on, too. Default: M+1, and 5 from five machines on.")
   private @Nullable Integer recordReplicas;
 
   @Option(

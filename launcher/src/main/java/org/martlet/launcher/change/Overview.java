@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.erasure.Scheme;
 import org.martlet.launcher.layout.AddedPolicy;
 import org.martlet.launcher.layout.Disk;
+import org.martlet.launcher.layout.FiveReplicas;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutRing;
 import org.martlet.launcher.layout.Member;
@@ -46,6 +48,9 @@ record Overview(Layout layout) {
     facts.put("replicas", Pending.number(layout.objects().replicas()));
     facts.put("room for", Words.size(layout.room(layout.objects())) + " of objects");
     outages().forEach((what, outage) -> facts.put("if a " + what + " fails", outage.inWords()));
+    if (FiveReplicas.suit(layout)) {
+      facts.putAll(diskAndMachine());
+    }
     for (LayoutRing ring : fragmentRings()) {
       String gives = SchemeOffer.of(layout, ring).inWords();
       policyOf(ring)
@@ -61,6 +66,35 @@ record Overview(Layout layout) {
     }
     offer().ifPresent(offer -> facts.put("erasure coding", offer.advice()));
     return facts;
+  }
+
+  /// What that costs, and what would prevent it.
+  private Map<String, String> diskAndMachine() {
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("if a disk and a machine fail", Outage.ofDiskAndMachine(layout).inWords());
+    List<String> remedies =
+        layout.rings().stream()
+            .filter(ring -> Outage.ofDiskAndMachine(layout, ring).withoutMajority() > 0)
+            .map(Overview::remedy)
+            .distinct()
+            .toList();
+    if (!remedies.isEmpty()) {
+      facts.put("to serve then", String.join("; ", remedies));
+    }
+    return facts;
+  }
+
+  private static String remedy(LayoutRing ring) {
+    if (ring.scheme().isEmpty()) {
+      return ring.wantedReplicas() < FiveReplicas.FIVE
+          ? "martlet cluster apply --replicas 5, which holds for replicated buckets, too"
+          : "each of five machines needs a replica: see to zones and weights";
+    }
+    Scheme scheme = ring.scheme().get();
+    return scheme.parity() == 1
+        ? scheme + " bears only one fault"
+        : "%s needs its fragments on %d machines"
+            .formatted(scheme, Math.ceilDiv(scheme.fragments(), scheme.parity() - 1));
   }
 
   private List<LayoutRing> fragmentRings() {
@@ -140,14 +174,17 @@ record Overview(Layout layout) {
     }
     offer().ifPresent(offer -> put(offer, json.putObject("erasure_offer")));
     ObjectNode failures = json.putObject("failure_of");
-    outages()
-        .forEach(
-            (what, outage) ->
-                failures
-                    .putObject(what)
-                    .put("without_majority", outage.withoutMajority())
-                    .put("without_replica", outage.withoutReplica())
-                    .put("text", outage.inWords()));
+    Map<String, Outage> outages = outages();
+    if (FiveReplicas.suit(layout)) {
+      outages.put("disk_and_machine", Outage.ofDiskAndMachine(layout));
+    }
+    outages.forEach(
+        (what, outage) ->
+            failures
+                .putObject(what)
+                .put("without_majority", outage.withoutMajority())
+                .put("without_replica", outage.withoutReplica())
+                .put("text", outage.inWords()));
     return json;
   }
 }

@@ -1,12 +1,14 @@
 package org.martlet.launcher.layout;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
@@ -35,6 +37,45 @@ public record Outage(double withoutMajority, double withoutReplica) {
   /// The worst that the failure of one zone does.
   public static Outage ofZone(Layout layout) {
     return worst(layout, (member, device) -> member.zone());
+  }
+
+  /// The worst that the failure of one machine and of a disk of another does.
+  public static Outage ofDiskAndMachine(Layout layout) {
+    return layout.rings().stream()
+        .map(ring -> ofDiskAndMachine(layout, ring))
+        .reduce(NONE, Outage::max);
+  }
+
+  /// The same for the data of one ring.
+  public static Outage ofDiskAndMachine(Layout layout, LayoutRing ring) {
+    Optional<Integer> k = ring.scheme().map(Scheme::data);
+    return domains(layout, ring, (member, device) -> member.address()).stream()
+        .map(
+            machine ->
+                new Outage(
+                    withWorstDisk(ring.ring(), machine, all -> k.orElse(all / 2 + 1)),
+                    withWorstDisk(ring.ring(), machine, all -> k.orElse(1))))
+        .reduce(NONE, Outage::max);
+  }
+
+  /// The share of partitions with too few devices, if one more fails besides these.
+  ///
+  /// @param needed by the number of a partition's devices
+  private static double withWorstDisk(Ring ring, Set<DeviceId> failed, IntUnaryOperator needed) {
+    int anyway = 0;
+    Map<DeviceId, Integer> dependent = new HashMap<>();
+    for (int part = 0; part < ring.partitionCount(); part++) {
+      List<DeviceId> primaries = ring.assigned(new PartitionId(part));
+      List<DeviceId> left = primaries.stream().filter(one -> !failed.contains(one)).toList();
+      int spare = left.size() - needed.applyAsInt(primaries.size());
+      if (spare < 0) {
+        anyway++;
+      } else if (spare == 0) {
+        left.forEach(device -> dependent.merge(device, 1, Integer::sum));
+      }
+    }
+    int worst = dependent.values().stream().max(Integer::compare).orElse(0);
+    return (double) (anyway + worst) / ring.partitionCount();
   }
 
   /// The same for a ring without a record, whose machines are its addresses.

@@ -22,7 +22,8 @@ public record Pending(List<String> lines) {
     for (LayoutRing ring : layout.rings()) {
       double wanted = layout.replicasOf(ring);
       if (wanted != ring.replicas()) {
-        lines.add("keep " + number(wanted) + (wanted == 1 ? " replica" : " replicas"));
+        String replicas = number(wanted) + (wanted == 1 ? " replica" : " replicas");
+        lines.add("keep " + replicas + (layout.schemes().isEmpty() ? "" : content(layout, ring)));
       }
     }
     layout.policies().stream()
@@ -32,6 +33,21 @@ public record Pending(List<String> lines) {
                 lines.add(
                     "add policy " + policy.name() + ", with erasure coding " + policy.scheme()));
     return new Pending(lines.stream().distinct().toList());
+  }
+
+  /// The rings of a coded cluster may differ in their replicas.
+  private static String content(Layout layout, LayoutRing ring) {
+    if (!ring.hasObjects()) {
+      return " of listings";
+    }
+    return layout.policies().stream()
+        .filter(policy -> policy.recordRing().equals(ring.name()))
+        .map(policy -> " of the records and small objects of " + policy.name())
+        .findFirst()
+        .orElse(
+            ring.name().equals(Layout.OBJECT)
+                ? " of users, keys, and all objects in buckets of the first policy"
+                : " in the ring " + ring.name());
   }
 
   private static List<String> of(Layout layout, Member member) {

@@ -17,15 +17,19 @@ public record SchemeOffer(Scheme scheme, long room, int machines) {
 
   private static final String TRIAL = "fragments-9999";
 
-  /// Of the usual schemes that fit, the one with the most room, if that is more than now.
+  /// Of the usual schemes that fit, the one with the most room, if that is more than now. From five
+  /// machines on, those come first that serve with a dead disk and a restarting machine.
   public static Optional<SchemeOffer> best(Layout layout) {
     return OFFERED.stream()
         .flatMap(scheme -> tried(layout, scheme).stream())
-        .filter(offer -> offer.room() > layout.room(layout.objects()))
-        .max(Comparator.comparingLong(SchemeOffer::room));
+        .filter(trial -> trial.offer.room() > layout.room(layout.objects()))
+        .max(Comparator.comparing(Trial::bearsTwo).thenComparingLong(trial -> trial.offer.room()))
+        .map(Trial::offer);
   }
 
-  private static Optional<SchemeOffer> tried(Layout layout, Scheme scheme) {
+  private record Trial(SchemeOffer offer, boolean bearsTwo) {}
+
+  private static Optional<Trial> tried(Layout layout, Scheme scheme) {
     try {
       Layout with =
           NewRings.withFragments(
@@ -33,7 +37,9 @@ public record SchemeOffer(Scheme scheme, long room, int machines) {
               TRIAL,
               scheme,
               Math.min(Layout.PART_POWER, layout.objects().ring().partPower()));
-      return Optional.of(of(with, with.ring(TRIAL).orElseThrow()));
+      LayoutRing ring = with.ring(TRIAL).orElseThrow();
+      boolean bearsTwo = FiveReplicas.suit(with) && SchemeFit.mostOnMachine(ring) < scheme.parity();
+      return Optional.of(new Trial(of(with, ring), bearsTwo));
     } catch (IllegalArgumentException unfit) {
       return Optional.empty();
     }

@@ -62,6 +62,12 @@ record Estimate(Hardware hardware, Assumptions assumed, Scheme scheme, int repli
     return tolerance((replicas - 1) / 2);
   }
 
+  /// The same with a dead disk, and any other machine away.
+  boolean servesWithoutDiskAndMachine() {
+    return Math.ceilDiv(replicas, hardware.machines()) < (replicas - 1) / 2
+        && Math.ceilDiv(bodies().fragments(), hardware.machines()) < bodies().parity();
+  }
+
   private Tolerance tolerance(int spareRecords) {
     return new Tolerance(
         Math.min(spareRecords, bodies().parity()),

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.ByteSize;
+import org.martlet.launcher.layout.FiveReplicas;
 import org.martlet.launcher.layout.SchemeFit;
 import org.martlet.launcher.terminal.SchemeOption;
 import org.martlet.launcher.terminal.UserMistake;
@@ -214,7 +215,7 @@ public final class PlanCommand implements Runnable {
       return new Estimate(hardware, assumed, scheme, scheme.fragments());
     }
     int records =
-        recordReplicas != null ? recordReplicas : SchemeFit.usualReplicas(scheme, machines);
+        recordReplicas != null ? recordReplicas : FiveReplicas.ofRecords(scheme, machines);
     check("--record-replicas of " + scheme, records, scheme.parity() + 1, mostReplicas());
     return new Estimate(hardware, assumed, scheme, records);
   }

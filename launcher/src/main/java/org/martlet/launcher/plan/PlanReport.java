@@ -34,6 +34,9 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
             row("data survives: disks, or machines", one -> both(one.survives())),
             row("reads go on: disks, or machines", one -> both(one.serves())),
             row(
+                "  with a disk and a machine",
+                one -> one.servesWithoutDiskAndMachine() ? "yes" : "no"),
+            row(
                 "repair of a disk",
                 one -> one.replicas() == 1 ? "-" : Words.duration(Math.round(one.repairSeconds()))),
             row("yearly chance of loss", one -> chance(one.yearlyLoss())),
@@ -112,6 +115,7 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
           .put("overhead", one.overhead())
           .putPOJO("survives", one.survives())
           .putPOJO("serves", one.serves())
+          .put("serves_without_disk_and_machine", one.servesWithoutDiskAndMachine())
           .put("repair_seconds", Math.round(one.repairSeconds()))
           .putObject("yearly_loss")
           .put("any", one.yearlyLoss())

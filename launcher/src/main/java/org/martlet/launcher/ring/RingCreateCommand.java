@@ -17,6 +17,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.layout.FiveReplicas;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Ports;
 import org.martlet.launcher.layout.SchemeFit;
@@ -117,7 +118,12 @@ final class RingCreateCommand implements Callable<Integer> {
     Map<String, Integer> rings = new LinkedHashMap<>();
     for (String ring :
         List.of(Layout.ACCOUNT, Layout.CONTAINER, Layout.OBJECT, StoragePolicy.ringName(policy))) {
-      rings.put(ring, Math.min(replicas, hosts.size() * disks.size()));
+      boolean hasReplicatedBuckets = ring.equals(Layout.OBJECT) && policy != 0;
+      int wanted =
+          erasure == null || hasReplicatedBuckets
+              ? replicas
+              : FiveReplicas.ofRecords(erasure, hosts.size());
+      rings.put(ring, Math.min(wanted, hosts.size() * disks.size()));
     }
     if (erasure != null) {
       Optional<String> lack =

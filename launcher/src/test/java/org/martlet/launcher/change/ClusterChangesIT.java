@@ -34,6 +34,7 @@ import org.martlet.console.ClusterChanges;
 import org.martlet.console.ClusterChanges.Act;
 import org.martlet.console.ClusterChanges.Wish;
 import org.martlet.console.ClusterFacts;
+import org.martlet.launcher.cluster.LayoutCopies;
 import org.martlet.launcher.cluster.Progress;
 import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.launcher.layout.Layout;
@@ -131,6 +132,55 @@ class ClusterChangesIT {
     TestMachine second = started(first.invite(root, 2));
     assertThat(second.cluster().policies()).isEqualTo(policies);
     assertThat(second.run(new ApplyCommand(), "--yes")).contains("loss of one machine");
+  }
+
+  @Test
+  void aMachineMayFailWhileANewOneIsBeingFilled() throws Exception {
+    TestMachine first = grown(3);
+    assertThat(first.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    Registers load = new Registers(List.of(first));
+    load.stop();
+    TestMachine third = machines.getLast();
+    started(first.invite(root, 4));
+    Layout joined = first.store().read();
+
+    // What a rollout does, with a death after which the new disk cannot be filled.
+    FirstVotes.grant(first.client(), joined, step(joined));
+    kill(third);
+    Layout moving = first.store().change(ClusterChangesIT::step);
+    new LayoutCopies(first.cluster(), first.client()).spread(moving);
+
+    load.checkAll(first);
+    assertThat(first.objects().replace("new", Optional.empty(), new byte[1], Optional.empty()))
+        .isTrue();
+  }
+
+  @Test
+  void fiveCodedMachinesServeWithoutTwoOfThem() throws Exception {
+    TestMachine first = grown(5);
+    Registers load = new Registers(List.of(first));
+    load.stop();
+
+    assertThat(first.run(new ApplyCommand(), "--dry-run", "--erasure", "3+2"))
+        .contains("keep 5 replicas of listings", "martlet cluster apply --replicas 5")
+        .doesNotContain("keep 5 replicas of users")
+        .containsPattern("if a disk and a machine fail +nothing is lost, but");
+    assertThat(first.run(new ApplyCommand(), "--yes", "--erasure", "3+2", "--default"))
+        .contains("keep 5 replicas of users, keys", DONE)
+        .containsPattern("if a disk and a machine fail +nothing is lost, and all requests");
+
+    kill(machines.getLast());
+    kill(machines.getLast());
+    load.checkAll(first);
+  }
+
+  /// @return the first of so many machines, which have joined
+  private TestMachine grown(int count) throws Exception {
+    TestMachine first = started(TestMachine.first(root, 1));
+    for (int number = 2; number <= count; number++) {
+      started(first.invite(root, number));
+    }
+    return first;
   }
 
   @Test

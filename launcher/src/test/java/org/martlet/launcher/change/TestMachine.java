@@ -207,6 +207,10 @@ public final class TestMachine implements AutoCloseable {
     return cluster;
   }
 
+  NodeClient client() {
+    return client;
+  }
+
   Layout copy() {
     return cluster.layout().orElseThrow();
   }

@@ -65,7 +65,17 @@ class ErasureStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,", "4,2+2", "12,8+3", "6 6,2+2", "1 1 1,", "4 2 2,4+2", "3 3 3 3,8+3"})
+  @CsvSource({
+    "3,",
+    "4,2+2",
+    "12,8+3",
+    "6 6,2+2",
+    "1 1 1,",
+    "4 2 2,4+2",
+    "3 3 3 3,8+3",
+    "3 3 3 3 3,3+2",
+    "2 2 2 2 2 2,8+3"
+  })
   void theOfferFitsTheMachinesAndDisks(String disks, String scheme) {
     assertThat(SchemeOffer.best(joined(disks)).map(offer -> offer.scheme().toString()))
         .isEqualTo(Optional.ofNullable(scheme));
@@ -129,6 +139,61 @@ class ErasureStepsTest {
     assertThatThrownBy(() -> wish("4+2", null, 2, false).in(THREE, OF_FILE))
         .hasMessageContaining("at least 3 replicas");
     assertThatThrownBy(() -> CODED.wanting(2)).hasMessageContaining("at least 3 replicas");
+  }
+
+  private static Layout raised(Layout stored, String scheme, boolean firstPolicyIsUnused) {
+    Layout wished = wish(scheme).in(stored, OF_FILE);
+    return applied(FiveReplicas.raised(stored, wished, () -> firstPolicyIsUnused));
+  }
+
+  private static List<String> replicas(Layout layout) {
+    return layout.rings().stream().map(ring -> ring.name() + " " + (int) ring.replicas()).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1 1 1 1 1,3+2", "2 2 2 2 2 2,4+2", "2 2 2 2 2 2,8+3"})
+  void fiveMachinesServeWithADeadDiskAndARestartingMachine(String disks, String scheme) {
+    Layout stored = applied(joined(disks));
+
+    assertThat(Outage.ofDiskAndMachine(applied(wish(scheme).in(stored, OF_FILE))))
+        .extracting(Outage::withoutMajority)
+        .isNotEqualTo(0.0);
+    assertThat(Outage.ofDiskAndMachine(raised(stored, scheme, true))).isEqualTo(new Outage(0, 0));
+  }
+
+  @Test
+  void aMachineWithAllTheParityCannotBeAwayWithADeadDisk() {
+    Layout layout = raised(applied(joined("2 2 2 2 2")), "4+2", true);
+
+    assertThat(Outage.ofDiskAndMachine(layout, layout.objects())).isEqualTo(new Outage(0, 0));
+    assertThat(Outage.ofDiskAndMachine(layout).withoutMajority()).isPositive();
+  }
+
+  @Test
+  void replicatedBucketsGetNoFurtherReplicasUnasked() {
+    Layout layout = raised(applied(joined("1 1 1 1 1")), "3+2", false);
+
+    assertThat(replicas(layout))
+        .containsExactly("account 5", "container 5", "fragments-1 5", "object 3", "object-1 5");
+    assertThat(Outage.ofDiskAndMachine(layout).withoutMajority()).isPositive();
+    assertThat(replicas(raised(applied(joined("1 1 1 1 1")), "2+1", true)))
+        .allMatch(ring -> ring.endsWith(" 3"));
+  }
+
+  @Test
+  void theFifthMachineRaisesTheReplicasOnceAndThePlanSaysOfWhat() {
+    Layout four = CODED.with(equal(4, 3));
+    assertThat(FiveReplicas.raised(four, four, () -> true)).isSameAs(four);
+
+    Layout five = four.with(equal(5, 3));
+    assertThat(Pending.of(FiveReplicas.raised(five, five, () -> true)).lines())
+        .contains(
+            "keep 5 replicas of listings",
+            "keep 5 replicas of the records and small objects of ec-4-2",
+            "keep 5 replicas of users, keys, and all objects in buckets of the first policy");
+
+    Layout six = applied(five).with(equal(6, 3));
+    assertThat(FiveReplicas.raised(six, six, () -> true)).isSameAs(six);
   }
 
   @Test

@@ -50,7 +50,7 @@ class PlanCommandTest {
   @CsvSource({
     "--replicas 3, usable_bytes, 307.2e12",
     "--erasure 8+3, usable_bytes, 670.3e12",
-    "--erasure 8+3 --object-size 1KiB, usable_bytes, 115.2e12",
+    "--erasure 8+3 --object-size 1KiB, usable_bytes, 92.16e12",
     "--replicas 3, repair_seconds, 81380",
     "--replicas 3 --machines 3, repair_seconds, 190735",
     "--erasure 8+3, repair_seconds, 391300",
@@ -61,8 +61,9 @@ class PlanCommandTest {
     "--erasure 8+3 --spread --disk-rate 10MB, repair_seconds, 145800",
     "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 391300",
     "--erasure 8+3 --machines 10, survives/machines, 2",
-    "--erasure 4+2, serves/disks, 1",
-    "--erasure 4+2 --record-replicas 5, serves/machines, 2",
+    "--erasure 4+2 --record-replicas 3, serves/disks, 1",
+    "--erasure 4+2 --machines 4, serves/disks, 1",
+    "--erasure 4+2, serves/machines, 2",
     "--replicas 1 --machines 1 --disks 1, yearly_loss/any, 0.0198",
   })
   void agreesWithPlainArithmetic(String arguments, String pointer, double expected) {
@@ -127,6 +128,20 @@ class PlanCommandTest {
                   + random.nextInt(hardware.disks()));
     }
     return disks;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--erasure 4+2, yes",
+    "--erasure 8+3, yes",
+    "--erasure 3+2 --machines 5, yes",
+    "--erasure 4+2 --machines 5, no",
+    "--erasure 2+2 --machines 4, no",
+    "--erasure 8+3 --record-replicas 4, no",
+    "--replicas 3, no"
+  })
+  void saysWhetherReadsGoOnWithADeadDiskAndARestartingMachine(String arguments, String answer) {
+    assertThat(run(arguments)).containsPattern("with a disk and a machine +" + answer);
   }
 
   @ParameterizedTest
