@@ -15,6 +15,7 @@ import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
@@ -22,6 +23,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.LockableVersion;
 
@@ -130,6 +132,24 @@ class ReconcilerTest {
     assertThat(settled).isZero();
     reconciler.pass();
     assertThat(settled).isEqualTo(1);
+  }
+
+  @Test
+  void aManifestOfPartsIsNotMovedBehindTheBackOfItsLedger() {
+    int unknownPolicy = 7;
+    LedgerMark mark =
+        new LedgerMark(
+            "0".repeat(32), unknownPolicy, ObjectPath.container(".uploads_AUTH_a", "c~parts-1"));
+    cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
+    for (int device : PRIMARIES) {
+      mark.addedTo(new Headers(), OBJECT, WRONG)
+          .forEach(cluster.on(device, WRONG, OBJECT).headers::put);
+    }
+    Reconciler reconciler = on(0);
+    reconciler.pass();
+    assertThat(reconciler.status().lastError().orElseThrow()).contains(".ledgers");
+    assertThat(cluster.isLive(0, WRONG, OBJECT)).isTrue();
+    assertThat(cluster.find(0, RIGHT, OBJECT)).isEmpty();
   }
 
   @Test

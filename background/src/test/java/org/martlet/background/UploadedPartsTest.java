@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.background.segments.SegmentRemoverConfig;
+import org.martlet.background.segments.SegmentScan;
+import org.martlet.background.segments.WaitingParts;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
 
@@ -33,11 +41,25 @@ class UploadedPartsTest {
   private final FakeCluster cluster = new FakeCluster();
   private final FakeListings listings = new FakeListings(cluster);
   private final FakeClock clock = new FakeClock(WRITTEN + 10 * Duration.ofDays(1).toSeconds());
+  private boolean hasOlderData = true;
+  private boolean isHeld;
+  private final PartScans scans =
+      new PartScans() {
+        @Override
+        public boolean hasOlderData(ObjectPath parts) {
+          return hasOlderData;
+        }
+
+        @Override
+        public boolean isHeld(String upload) {
+          return isHeld && upload.equals("id");
+        }
+      };
   private final SegmentRemover remover =
       new SegmentRemover(
           SegmentRemoverConfig.DEFAULT,
           cluster.backends(listings),
-          PartScans.ALWAYS,
+          scans,
           List.of(
               cluster.local(
                   0,
@@ -135,6 +157,93 @@ class UploadedPartsTest {
     passes(1);
     assertThat(done[0]).isTrue();
     passes(6);
+    assertThat(there()).containsExactly("id/bytes/1");
+  }
+
+  @Test
+  void whereLedgersDoTheWorkTheAccountIsReadOnlyOnceAMonth() {
+    hasOlderData = false;
+    open();
+    AtomicInteger readings = new AtomicInteger();
+    cluster.before = (device, request) -> readings.addAndGet(isReading(request) ? 1 : 0);
+    passes(60);
+    assertThat(readings).hasValue(2 * PRIMARIES.size());
+    end();
+    passes(64);
+    assertThat(there()).isEmpty();
+  }
+
+  /// Whether a request begins a reading of the account.
+  private static boolean isReading(Request request) {
+    return request.rawPath().endsWith("/" + ACCOUNT) && !request.rawQuery().contains("marker");
+  }
+
+  @Test
+  void aDownloadKeepsThePartsThatTheScanHasFound() {
+    isHeld = true;
+    passes(6);
+    assertThat(there()).hasSize(3);
+    isHeld = false;
+    passes(4);
+    assertThat(there()).isEmpty();
+  }
+
+  private void count(long parts) {
+    listings.attributes.get("photos~parts-0").set("X-Container-Object-Count", parts);
+  }
+
+  @Test
+  void ofVeryManyPartsTheScanRemembersOnlyTheirUploads() {
+    count(200_000_000);
+    put(part("other/bytes/1"), WRITTEN);
+    finish(ObjectPath.object(ACCOUNT, "photos", "key"));
+    passes(4);
+    assertThat(there()).hasSize(3);
+    assertThat(cluster.isLive(0, 0, part("other/bytes/1"))).isFalse();
+  }
+
+  /// Runs the operator's command, and something while it waits for requests that are under way.
+  private SegmentScan.Removed freeNow(PartHolds.State held, Runnable meanwhile) throws Exception {
+    List<SegmentScan.Removed> results = new ArrayList<>();
+    WaitingParts.Holds holds =
+        new WaitingParts.Holds() {
+          @Override
+          public void awaitGrace() {
+            meanwhile.run();
+          }
+
+          @Override
+          public PartHolds.State state(String upload) {
+            return held;
+          }
+        };
+    WaitingParts.Listener listener =
+        new WaitingParts.Listener() {
+          @Override
+          public void found(SegmentScan.Segment part) {}
+
+          @Override
+          public void removed(SegmentScan.Removed removed) {
+            results.add(removed);
+          }
+
+          @Override
+          public void failed(String account, ReplicaFault fault) {
+            throw new AssertionError(fault);
+          }
+        };
+    new WaitingParts(cluster.backends(listings), holds, 1, clock, listener)
+        .run(Set.of(PARTS), clock.instant(), true);
+    return results.getFirst();
+  }
+
+  @Test
+  void theCommandKeepsWhatIsHeldOrMayBeAndWhatACompletionUnderWayNames() throws Exception {
+    count(3);
+    assertThat(freeNow(PartHolds.State.HELD, () -> {}).left()).isEqualTo(3);
+    assertThat(freeNow(PartHolds.State.UNKNOWN, () -> {}).left()).isEqualTo(3);
+    assertThat(there()).hasSize(3);
+    freeNow(PartHolds.State.FREE, () -> finish(ObjectPath.object(ACCOUNT, "photos", "key")));
     assertThat(there()).containsExactly("id/bytes/1");
   }
 

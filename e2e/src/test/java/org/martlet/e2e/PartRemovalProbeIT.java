@@ -1,6 +1,7 @@
 package org.martlet.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.martlet.e2e.SegmentsIT.expect;
 
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +264,15 @@ class PartRemovalProbeIT {
             first.write(download.readNBytes(Math.min(1_000, LARGE - first.size())));
             return files() == (long) count * FILES;
           });
+      Upload open = new Upload("slow", "open").with(1, bytes("open", LARGE));
+      JsonNode used =
+          JsonMapper.shared().readTree(martlet("status", "--json").output()).at("/capacity/used");
+      assertThat(used.path("waiting_parts_bytes").asDouble())
+          .isCloseTo(1.5 * count * LARGE, withinPercentage(10));
+      assertThat(used.path("open_uploads_bytes").asDouble())
+          .isCloseTo(1.5 * LARGE, withinPercentage(10));
+      open.abort();
+      assertThat(martlet("segments", "--parts", "--delete").output()).contains("stay for now");
       first.write(download.readNBytes(LARGE - first.size()));
       assertThat(Arrays.equals(first.toByteArray(), bytes("film1", LARGE))).isTrue();
       for (int number = 2; number <= count; number++) {
@@ -314,22 +325,19 @@ class PartRemovalProbeIT {
     awaitRemovers();
     // What a killed proxy was writing is left to the scan.
     Waiting.await(
-        "the command to free the rest", PATIENCE, () -> freeWaitingParts() && files() == 0);
+        "the command to free the rest",
+        PATIENCE,
+        () -> martlet("segments", "--parts", "--delete").exitCode() == 0);
+    awaitParts(0);
   }
 
-  private boolean freeWaitingParts() {
-    List<String> command =
-        List.of(
-            MartletProcess.home().resolve("martlet").toString(),
-            "segments",
-            "--parts",
-            "--delete",
-            "--cluster",
-            cluster.clusterFile().toString());
-    try (MartletProcess process =
-        MartletProcess.start(
-            Map.of("MARTLET_CLUSTER__ERASURE__GRACE", GRACE.toSeconds() + " s"), command)) {
-      return process.exitCode() == 0;
+  private MartletProcess.Finished martlet(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst(MartletProcess.home().resolve("martlet").toString());
+    command.addAll(List.of("--cluster", cluster.clusterFile().toString()));
+    Map<String, String> grace = Map.of("MARTLET_CLUSTER__ERASURE__GRACE", GRACE.toSeconds() + " s");
+    try (MartletProcess process = MartletProcess.start(grace, command)) {
+      return new MartletProcess.Finished(process.exitCode(), process.output());
     }
   }
 

@@ -15,20 +15,6 @@ import org.martlet.common.protocol.UploadNames;
 
 /// What the [SegmentRemover] must know about a container of parts.
 public interface PartScans {
-  /// For a cluster without ledgers and without holds.
-  PartScans ALWAYS =
-      new PartScans() {
-        @Override
-        public boolean hasOlderData(ObjectPath parts) {
-          return true;
-        }
-
-        @Override
-        public boolean isHeld(String upload) {
-          return false;
-        }
-      };
-
   /// Whether its oldest upload has no ledger that could free the parts.
   boolean hasOlderData(ObjectPath parts) throws ReplicaFault;
 

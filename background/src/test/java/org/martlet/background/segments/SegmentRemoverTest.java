@@ -17,6 +17,18 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 
 class SegmentRemoverTest {
+  private static final PartScans NO_PARTS =
+      new PartScans() {
+        @Override
+        public boolean hasOlderData(ObjectPath parts) {
+          throw new AssertionError(parts + " has segments");
+        }
+
+        @Override
+        public boolean isHeld(String upload) {
+          throw new AssertionError(upload + " is no upload");
+        }
+      };
   private static final String ACCOUNT = "AUTH_test";
   private static final List<Integer> PRIMARIES = List.of(0, 1, 2);
   private static final long WRITTEN = 1_000_000;
@@ -67,7 +79,7 @@ class SegmentRemoverTest {
     return new SegmentRemover(
         SegmentRemoverConfig.DEFAULT,
         cluster.backends(listings),
-        PartScans.ALWAYS,
+        NO_PARTS,
         List.of(cluster.local(device, source)),
         clock);
   }

@@ -163,6 +163,19 @@ class VersionRowsTest {
   }
 
   @Test
+  void aPolicyWithoutRowsIsListedWithoutAWalk() throws Exception {
+    try (Listings listings = Listings.empty()) {
+      merge(
+          listings,
+          IntStream.range(1, 500).mapToObj(n -> version("o" + n, n, 1)).toArray(ListingRow[]::new));
+      listings.takeLooks();
+      assertThat(versions(listings, query(100, "", "").orPolicy(1), Optional.empty())).isEmpty();
+      assertThat(listings.takeLooks()).isLessThan(10);
+      assertThat(versions(listings, query(100, "", "").orPolicy(0), Optional.empty())).hasSize(100);
+    }
+  }
+
+  @Test
   void aContainerWithAMarkerAloneIsNotEmpty() throws Exception {
     try (Listings listings = Listings.empty()) {
       merge(listings, marker("o", 2, false));

@@ -62,9 +62,9 @@ final class PartsSurvey {
           new AccountSurvey(nodes.cluster(), InstantSource.system()).stored(nodes, asked, end);
       for (AccountSurvey.Account owner : accounts.values()) {
         if (accounts.containsKey(UploadNames.account(owner.account()))) {
-          ObjectPath path = ObjectPath.account(owner.account());
-          long parts = storedParts(owner.account());
-          long ofUploads = parts == 0 ? 0 : new OpenPartsCount(this::list).of(path).bytes();
+          List<ObjectPath> containers = containers(UploadNames.account(owner.account()));
+          long parts = storedParts(containers);
+          long ofUploads = parts == 0 ? 0 : ofUploads(containers);
           open += ofUploads;
           unneeded += parts <= ofUploads ? 0 : Math.max(0, parts - ofUploads - ofObjects(owner));
         }
@@ -79,13 +79,24 @@ final class PartsSurvey {
   }
 
   /// An account learns the figures of its containers seconds later, so this asks those.
-  private long storedParts(String owner) throws IOException {
+  private long storedParts(List<ObjectPath> containers) {
     long bytes = 0;
-    for (ObjectPath container : containers(UploadNames.account(owner))) {
+    for (ObjectPath container : containers) {
       if (UploadNames.containerOfParts(container).isPresent()) {
         Response head = list(container, ListingPart.first(0));
         head.body().close();
         bytes += ContainerInfo.number(head.headers(), "X-Container-Bytes-Used");
+      }
+    }
+    return bytes;
+  }
+
+  private long ofUploads(List<ObjectPath> containers) throws InterruptedException {
+    long bytes = 0;
+    for (ObjectPath container : containers) {
+      Optional<ObjectPath> bucket = UploadNames.containerOfUploads(container);
+      if (bucket.isPresent()) {
+        bytes += new OpenPartsCount(this::list).of(bucket.get()).bytes();
       }
     }
     return bytes;

@@ -23,6 +23,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.protocol.Standing;
@@ -93,6 +94,23 @@ class VersionsIT {
       assertThat(answer.text()).contains("martlet finalize");
       assertThat(old.send("GET", "/a/c/o").status()).isEqualTo(404);
     }
+  }
+
+  /// A proxy of an older release copies all attributes, and tells no ledger.
+  @Test
+  void aManifestWithTheMarkOfAnotherNameIsRefused() throws Exception {
+    LedgerMark mark =
+        new LedgerMark("0".repeat(32), 0, ObjectPath.container(".uploads_a", "c~parts-0"));
+    String foreign =
+        mark.addedTo(new Headers(), ObjectPath.object("a", "c", "source"), 0)
+            .get(Attributes.UPLOAD_LEDGER);
+    Answer refused = put(1, "[]", Attributes.UPLOAD_LEDGER, foreign);
+    assertThat(refused.status()).isEqualTo(400);
+    assertThat(refused.text()).contains("upgrade the proxy");
+    String own =
+        mark.addedTo(new Headers(), ObjectPath.object("a", "c", "o"), 0)
+            .get(Attributes.UPLOAD_LEDGER);
+    assertThat(put(2, "[]", Attributes.UPLOAD_LEDGER, own).status()).isEqualTo(201);
   }
 
   @Test
@@ -508,7 +526,7 @@ class VersionsIT {
           .containsOnlyOnce(MergeResult.Outcome.MERGED)
           .contains(MergeResult.Outcome.TRY_LATER);
       assertThat(other.send("GET", "/a/c/o").text()).isEqualTo("one");
-      assertThat(ask(other, "POST", "format", new byte[0]).text()).contains("\"format\":3");
+      assertThat(ask(other, "POST", "format", new byte[0]).text()).contains("\"format\":4");
       assertThat(merge(other, frames)).containsOnly(MergeResult.Outcome.MERGED);
       Answer current = other.send("GET", "/a/c/o");
       assertThat(current.text()).isEqualTo("two");
@@ -527,7 +545,7 @@ class VersionsIT {
     try (ObjectNode other = new ObjectNode(Files.createDirectory(root.resolve("two")))) {
       assertThat(merge(other, ask(node, "POST", "fetch?policy=0", names).body()))
           .containsExactly(MergeResult.Outcome.MERGED);
-      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":3");
+      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":4");
     }
   }
 
