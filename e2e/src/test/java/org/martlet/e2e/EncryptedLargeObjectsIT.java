@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,7 +90,8 @@ class EncryptedLargeObjectsIT {
       config.append(ACCOUNT.formatted(account));
     }
     Files.writeString(data.resolve("etc/proxy-server.toml"), config);
-    cluster = LocalCluster.up(data);
+    // The part remover must not take what the tests expect the command to find.
+    cluster = LocalCluster.up(data, Map.of("MARTLET_CLUSTER__ERASURE__GRACE", "1 h"));
   }
 
   private Path keyFile(String account) {

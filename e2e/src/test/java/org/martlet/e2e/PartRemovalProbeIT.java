@@ -268,6 +268,7 @@ class PartRemovalProbeIT {
       JsonNode used =
           JsonMapper.shared().readTree(martlet("status", "--json").output()).at("/capacity/used");
       assertThat(used.path("waiting_parts_bytes").asDouble())
+          .as("%s", used)
           .isCloseTo(1.5 * count * LARGE, withinPercentage(10));
       assertThat(used.path("open_uploads_bytes").asDouble())
           .isCloseTo(1.5 * LARGE, withinPercentage(10));

@@ -93,8 +93,8 @@ public final class PartRemover extends DeviceService<PartNotes> {
         clock);
   }
 
-  /// The bytes of the parts that it is about to remove. Where it stands in for a first primary that
-  /// is late, that one may count them, too. Any thread.
+  /// The bytes of the parts that it is about to remove. Only the first primary counts them, so
+  /// the figures of all nodes can be added. Any thread.
   public long waiting() {
     return waiting;
   }
@@ -102,12 +102,14 @@ public final class PartRemover extends DeviceService<PartNotes> {
   /// The work for one note.
   private static final class Job {
     private final Note note;
+    private final boolean isFirst;
     private long due;
     private Verdict verdict = Verdict.NOTHING;
     private boolean isStuck;
     private boolean isDone;
 
-    Job(Note note, long due) {
+    Job(Note note, boolean isFirst, long due) {
+      this.isFirst = isFirst;
       this.note = note;
       this.due = due;
       this.isDone = note.mark().isEmpty();
@@ -136,7 +138,8 @@ public final class PartRemover extends DeviceService<PartNotes> {
       PartNotes.Page page = device.source().waiting(queue.position, PAGE);
       for (Note note : page.notes()) {
         if (!queue.jobs.containsKey(note.id())) {
-          queue.jobs.put(note.id(), new Job(note, after(turn(device, note))));
+          Duration turn = turn(device, note);
+          queue.jobs.put(note.id(), new Job(note, turn.isZero(), after(turn)));
         }
       }
       queue.position = page.isLast() && queue.hasSkipped ? 0 : page.last();
@@ -178,7 +181,9 @@ public final class PartRemover extends DeviceService<PartNotes> {
     queues.values().forEach(this::takeDone);
     progress().left(jobs().count());
     Map<Optional<LedgerMark>, Long> bytes = new HashMap<>();
-    jobs().forEach(job -> bytes.merge(job.note.mark(), job.verdict.bytes(), Math::max));
+    jobs()
+        .filter(job -> job.isFirst)
+        .forEach(job -> bytes.merge(job.note.mark(), job.verdict.bytes(), Math::max));
     waiting = bytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
