@@ -57,7 +57,7 @@ record UploadCompletion(
       try (UploadFanout pass = pass(upload)) {
         Optional<BackendAnswer> refusal = pass.open();
         if (refusal.isPresent()) {
-          return BackendAnswer.withoutBody(503, null);
+          return failure(refusal.get());
         }
         BackendAnswer answer =
             copy(upload, sources, pass) ? pass.finish(trailers) : pass.finishWithoutBody();
@@ -65,11 +65,16 @@ record UploadCompletion(
           return answer;
         }
         if (passes == PASSES || sources.isEmpty()) {
-          return BackendAnswer.withoutBody(503, null);
+          return failure(answer);
         }
         sources.addAll(pass.holders());
       }
     }
+  }
+
+  /// The body is stored somewhere, so no refusal but a lack of space is the client's to hear.
+  private static BackendAnswer failure(BackendAnswer ofPass) {
+    return BackendAnswer.withoutBody(ofPass.status() == 507 ? 507 : 503, null);
   }
 
   private UploadFanout pass(BackendRequest upload) {
