@@ -7,11 +7,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /// Finds the causes of failures, and describes them in words.
 public final class Failures {
+  private static final int MAX_CAUSES = 8;
+
   private Failures() {}
 
   /// The failure inside the exceptions in which futures wrap it, possibly several times.
@@ -32,7 +36,18 @@ public final class Failures {
         : reason(failure);
   }
 
-  /// The same without the file, for callers that have named it already.
+  /// The description, followed by those of its causes that add something, on one line.
+  public static String withCauses(Throwable failure) {
+    StringBuilder text = new StringBuilder();
+    Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .map(link -> inWords(cause(link)))
+        .filter(words -> text.indexOf(words) < 0)
+        .forEachOrdered(words -> text.append(text.isEmpty() ? "" : ": ").append(words));
+    return text.toString().replaceAll("\\p{Cntrl}", " ");
+  }
+
+  /// Like [#inWords] without the file, for callers that have named it already.
   public static String reason(Throwable failure) {
     if (failure instanceof FileSystemException fault) {
       return reason(fault);

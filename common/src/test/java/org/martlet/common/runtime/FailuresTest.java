@@ -16,6 +16,14 @@ class FailuresTest {
   private final IOException inner = new IOException("disk", new RuntimeException("deeper"));
 
   @Test
+  void causesFollowOnOneLineAndOnlyOnce() {
+    Throwable root = new IllegalStateException("UNAVAILABLE:\nno majority");
+    Throwable wrapped = new IllegalStateException("segment 2 cannot be read", root);
+    assertThat(Failures.withCauses(new IllegalStateException("segment 2 cannot be read", wrapped)))
+        .isEqualTo("segment 2 cannot be read: UNAVAILABLE: no majority");
+  }
+
+  @Test
   void whatFuturesWrapIsTakenOutHoweverOftenTheyDo() {
     assertThat(Failures.cause(new ExecutionException(new CompletionException(inner))))
         .isSameAs(inner);

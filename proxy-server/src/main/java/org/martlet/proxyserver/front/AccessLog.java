@@ -5,10 +5,11 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.martlet.common.http.Response;
 import org.martlet.common.runtime.LogFields;
+import org.martlet.proxyserver.front.LoggedBody.Outcome;
 
 /// Writes one line for each request once its answer is sent, in the form of Swift's proxy; an
-/// answer that was not sent completely has the status 499, or 503 if the server cut it off
-/// because it stops.
+/// answer that was not sent completely has the status 499 if the client left, 500 if its body could
+/// not be read, and 503 if the server cut it off because it stops.
 ///
 /// - Threads: a line may be written on an event loop; its consumer must not block for long.
 public final class AccessLog implements Filter {
@@ -42,24 +43,29 @@ public final class AccessLog implements Filter {
     Response response = next.handle(request);
     AccessLogLine line = new AccessLogLine(request, revealedTokenChars);
     if (response.body().length() == 0) {
-      lines.accept(line.ended(status(request, response, true), 0, clock.instant()));
+      lines.accept(line.ended(status(request, response, Outcome.WHOLE), 0, clock.instant()));
       return response;
     }
     LoggedBody body =
         new LoggedBody(
             response.body(),
-            (whole, sent) ->
-                lines.accept(line.ended(status(request, response, whole), sent, clock.instant())));
+            (outcome, sent) ->
+                lines.accept(
+                    line.ended(status(request, response, outcome), sent, clock.instant())));
     return new Response(response.status(), response.headers(), body);
   }
 
-  private static int status(RequestContext request, Response response, boolean whole) {
-    if (whole && response.status() < 400) {
+  private static int status(RequestContext request, Response response, Outcome outcome) {
+    if (outcome == Outcome.WHOLE && response.status() < 400) {
       return response.status();
     }
     if (request.wasCutOff()) {
       return 503;
     }
-    return whole ? response.status() : 499;
+    return switch (outcome) {
+      case WHOLE -> response.status();
+      case ABANDONED -> 499;
+      case BROKEN -> 500;
+    };
   }
 }

@@ -10,12 +10,19 @@ import org.martlet.common.http.Headers;
 
 /// Counts the bytes of a body while it is sent, and reports once how it ended.
 final class LoggedBody implements Body {
+  enum Outcome {
+    WHOLE,
+    /// The body was closed before its end, as when the client leaves.
+    ABANDONED,
+    /// The body could not be read to its end.
+    BROKEN
+  }
+
   /// Receives the end of a body.
   @FunctionalInterface
   interface End {
-    /// @param whole whether the body was sent completely
     /// @param sent the number of bytes sent
-    void ended(boolean whole, long sent);
+    void ended(Outcome outcome, long sent);
   }
 
   private final Body body;
@@ -40,17 +47,17 @@ final class LoggedBody implements Body {
 
   private void count(@Nullable Chunk chunk, @Nullable Throwable problem) {
     if (chunk == null) {
-      end(false);
+      end(Outcome.BROKEN);
     } else if (chunk.size() == 0) {
-      end(true);
+      end(Outcome.WHOLE);
     } else if (sent.addAndGet(chunk.size()) == length()) {
-      end(true);
+      end(Outcome.WHOLE);
     }
   }
 
-  private void end(boolean whole) {
+  private void end(Outcome outcome) {
     if (ended.compareAndSet(false, true)) {
-      end.ended(whole, sent.get());
+      end.ended(outcome, sent.get());
     }
   }
 
@@ -61,7 +68,8 @@ final class LoggedBody implements Body {
 
   @Override
   public void close() {
+    // First, because closing can fail a read that is under way.
+    end(Outcome.ABANDONED);
     body.close();
-    end(false);
   }
 }

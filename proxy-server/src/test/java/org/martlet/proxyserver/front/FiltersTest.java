@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
@@ -251,6 +252,31 @@ class FiltersTest {
     AccessLog filter = new AccessLog(() -> Requests.NOW, lines::add, 16);
     Response response = filter.handle(Requests.of("GET", "/v1/a"), OK);
     response.body().close();
+    response.body().close();
+    assertThat(lines).singleElement().asString().contains(" 499 ");
+  }
+
+  @Test
+  void anAnswerWhoseSourceFailsIs500() throws Exception {
+    List<LogFields> lines = new ArrayList<>();
+    Body failing = new FailingBody(HttpFault.Kind.CLOSED);
+    Response response =
+        new AccessLog(() -> Requests.NOW, lines::add, 16)
+            .handle(Requests.of("GET", "/v1/a"), r -> new Response(200, new Headers(), failing));
+    assertThat(response.body().next()).isCompletedExceptionally();
+    response.body().close();
+    assertThat(lines).singleElement().asString().contains(" 500 ");
+  }
+
+  @Test
+  void aSourceThatFailsBecauseTheClientLeftIs499() throws Exception {
+    List<LogFields> lines = new ArrayList<>();
+    CompletableFuture<Chunk> pulled = new CompletableFuture<>();
+    Body waiting = Bodies.pulling(9, () -> pulled, () -> pulled.cancel(false));
+    Response response =
+        new AccessLog(() -> Requests.NOW, lines::add, 16)
+            .handle(Requests.of("GET", "/v1/a"), r -> new Response(200, new Headers(), waiting));
+    assertThat(response.body().next()).isNotDone();
     response.body().close();
     assertThat(lines).singleElement().asString().contains(" 499 ");
   }

@@ -24,6 +24,7 @@ public final class LocalVisit implements ServerState.Guest {
   private final Request request;
   private final Runnable cut;
   private final RequestTrace trace;
+  private volatile boolean isBroken;
 
   LocalVisit(ServerState server, Request request, InetSocketAddress from, Runnable cut) {
     this.server = server;
@@ -75,6 +76,7 @@ public final class LocalVisit implements ServerState.Guest {
 
   /// Logs that the answer's body could not be read to its end.
   public void brokeOff(Throwable cause) {
+    isBroken = true;
     ServerExchange.logBrokenAnswer(request, new Headers(), cause);
   }
 
@@ -86,6 +88,8 @@ public final class LocalVisit implements ServerState.Guest {
   public void end(boolean whole, long received, long sent) {
     if (whole) {
       trace.finished(received, sent);
+    } else if (isBroken) {
+      trace.broken(false, received, sent);
     } else {
       trace.gone(received, sent);
     }

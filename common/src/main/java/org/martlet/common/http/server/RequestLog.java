@@ -19,7 +19,7 @@ public interface RequestLog {
   ///
   /// @param request its body is no longer available
   /// @param client null if the connection was closed before the address was known
-  /// @param status 499 if the client disconnected before the answer
+  /// @param status 499 if the client disconnected before the answer; 500 if the answer broke off
   /// @param whole whether the whole answer was sent, as far as the server knows
   /// @param received bytes of the request's body that were read
   /// @param sent bytes of the answer's body

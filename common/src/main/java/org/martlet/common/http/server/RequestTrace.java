@@ -12,6 +12,7 @@ import org.martlet.common.http.Request;
 /// - Threads: the connection's event loop, except for [#concerns], which comes before the answer.
 final class RequestTrace {
   private static final int CLIENT_GONE = 499;
+  private static final int BROKEN = 500;
   private static final int STOPPING = 503;
 
   private final ServerMeters meters;
@@ -50,11 +51,11 @@ final class RequestTrace {
     end(status, true, received, sent);
   }
 
-  /// The answer cannot be finished.
+  /// The answer cannot be finished. That is the server's failure, whatever its head has said.
   ///
-  /// @param instead the code of the answer that replaces it; 0 if it had begun
-  void broken(int instead, long received, long sent) {
-    end(instead == 0 ? status : instead, instead != 0, received, sent);
+  /// @param replaced whether it had not begun, so that the client gets an error in its place
+  void broken(boolean replaced, long received, long sent) {
+    end(BROKEN, replaced, received, sent);
   }
 
   /// The client disconnected.

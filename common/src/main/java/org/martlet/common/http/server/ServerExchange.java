@@ -25,6 +25,7 @@ import org.martlet.common.http.wire.HeadBuilder;
 import org.martlet.common.http.wire.IncomingBody;
 import org.martlet.common.http.wire.ReasonPhrase;
 import org.martlet.common.http.wire.RequestLine;
+import org.martlet.common.runtime.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +37,6 @@ import org.slf4j.LoggerFactory;
 final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWriter.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(ServerExchange.class);
 
-  /// The code if an answer could not begin.
-  private static final int BROKEN = 500;
   private static final Headers NO_FIELDS = new Headers();
 
   private final ServerConnection connection;
@@ -303,7 +302,7 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
     }
     boolean unbegun = broken != null && broken.isUnbegun() && !request.method().equals("HEAD");
     long sent = broken == null ? 0 : broken.sentBytes();
-    trace.broken(unbegun ? BROKEN : 0, decoder.received(), sent);
+    trace.broken(unbegun, decoder.received(), sent);
     connection.exchangeBroken(unbegun, minor == 0);
   }
 
@@ -318,7 +317,7 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
           request.method(),
           LoggedTarget.of(request.rawPath()),
           HandledAnswer.transaction(request, answer),
-          fault.getMessage());
+          Failures.withCauses(fault));
     } else {
       LOG.error(
           "the answer to {} {} broke off (txn: {})",

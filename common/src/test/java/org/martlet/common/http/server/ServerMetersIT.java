@@ -15,6 +15,7 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.EndlessBody;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.UrlForm;
@@ -205,6 +206,22 @@ class ServerMetersIT {
     assertThat(requests("GET", "object", "500")).isEqualTo(1);
     assertThat(count("cut")).isZero();
     assertThat(count("refused")).isZero();
+  }
+
+  @Test
+  void anAnswerWhoseBodyFailsHalfWayCountsAs500AndAsCut() throws Exception {
+    CompletableFuture<Chunk> pulled = new CompletableFuture<>();
+    handler =
+        request ->
+            answer(new Response(200, new Headers(), Bodies.pulling(9, () -> pulled, () -> {})));
+    try (RawClient raw = new RawClient(server.port())) {
+      raw.send("GET /v1/a/c/o HTTP/1.1\r\nHost: a\r\n\r\n");
+      raw.readBytes("HTTP/1.1 200".length());
+      pulled.completeExceptionally(new HttpFault(HttpFault.Kind.CLOSED, "a segment is gone"));
+      Loopback.await("the end", () -> count("cut") == 1);
+    }
+    assertThat(requests("GET", "object", "500")).isEqualTo(1);
+    assertThat(count("requests")).isEqualTo(1);
   }
 
   @Test
