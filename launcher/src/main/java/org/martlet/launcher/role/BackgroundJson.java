@@ -68,6 +68,8 @@ final class BackgroundJson {
     json.put("needed", status.scheme().data());
     json.put("total", status.scheme().fragments());
     json.put("bodies", bodies);
+    json.put("unreached", status.unreached());
+    json.put("filled", status.isFilled());
     json.put("done", status.done().lately());
     json.put("left", status.left());
     json.put("eta_seconds", seconds(status.eta()));

@@ -44,7 +44,8 @@ record ErasureReading(
     int total = (int) bodyRing.replicaCount();
     List<Facts> told =
         repairs.stream().filter(one -> one.number("policy") == policy.index()).toList();
-    List<Long> bodies = bodies(told, total);
+    List<Long> bodies =
+        bodies(told.stream().filter(one -> !isFalseAlarm(one, needed)).toList(), total);
     WorstLoss ofBodies = new WorstLoss(bodyRing, this::isOnline);
     IntStream.range(0, total)
         .filter(left -> bodies.get(left) > 0)
@@ -70,6 +71,14 @@ record ErasureReading(
             repair(told),
             failures,
             weaknesses(policy, bodyRing)));
+  }
+
+  /// Whether a device has counted bodies as unreadable while it missed devices that are online. It
+  /// is cut off, or was so during its last pass, and the others count the same bodies.
+  private boolean isFalseAlarm(Facts repair, int needed) {
+    return repair.texts("unreached").stream().anyMatch(online::contains)
+        && IntStream.range(0, needed)
+            .anyMatch(left -> repair.at("bodies").count(Integer.toString(left)) > 0);
   }
 
   private boolean isOnline(RingDevice device) {

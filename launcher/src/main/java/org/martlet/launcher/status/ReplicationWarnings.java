@@ -190,7 +190,7 @@ final class ReplicationWarnings {
 
   private void heldRecords() {
     Findings.grouped(
-            status.replication().stream().filter(pass -> pass.handoffsHeld() > 0),
+            passesInTouch().stream().filter(pass -> pass.handoffsHeld() > 0),
             ReplicationWarnings::disk)
         .forEach(
             (disk, passes) ->
@@ -207,7 +207,7 @@ final class ReplicationWarnings {
   /// Passes that fail on their own disk, unless that has a warning.
   private void localFaults() {
     Map<String, String> faults = new LinkedHashMap<>();
-    for (Pass pass : status.replication()) {
+    for (Pass pass : passesInTouch()) {
       pass.waiting().stream()
           .filter(reason -> reason.startsWith(LOCAL_FAULT))
           .forEach(reason -> faults.putIfAbsent(disk(pass), reason));
@@ -223,6 +223,11 @@ final class ReplicationWarnings {
                 "look at the device and at the server's log");
           }
         });
+  }
+
+  /// With a clock that is far ahead, a machine takes its disks and records for outdated.
+  private List<Pass> passesInTouch() {
+    return status.replication().stream().filter(pass -> !found.isCutOff(pass.node())).toList();
   }
 
   private static String disk(Pass pass) {

@@ -130,6 +130,25 @@ final class ErasureStatusTest {
   }
 
   @Test
+  void aPassThatMissedDisksWhichAreOnlineProvesNoLoss() {
+    Erasure erasure =
+        read(
+            "{'policy': 1, 'bodies': {'1': 70, '2': 9}, 'unreached': ['10.0.0.2:6200/d2']}",
+            "{'policy': 1, 'bodies': {'6': 90}, 'unreached': []}");
+    assertThat(erasure.bodies()).containsExactly(0L, 0L, 0L, 0L, 0L, 0L, 90L);
+    assertThat(erasure.text()).contains("all 6 are online");
+    assertThat(problems(erasure)).isEmpty();
+  }
+
+  @Test
+  void aPassThatMissedOnlyDisksWhichAreAwayIsBelieved() {
+    offline = Set.of("d2");
+    assertThat(
+            problems(read("{'policy': 1, 'bodies': {'3': 1}, 'unreached': ['10.0.0.2:6200/d2']}")))
+        .anyMatch(one -> one.startsWith("CRITICAL 1 body has too few fragments"));
+  }
+
+  @Test
   void ringsThatAreWeakerThanTheSchemeAreTold() {
     records.put(OTHER, CopiesOnlineTest.ring(new int[][] {{0, 1}, {2, 3}}, PAIRS));
     assertThat(problems(read()))

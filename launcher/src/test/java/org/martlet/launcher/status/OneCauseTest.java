@@ -306,6 +306,16 @@ class OneCauseTest {
   }
 
   @Test
+  void aClockThatIsSoFarAheadThatDisksSeemToHaveBeenAway() {
+    machine("m3", null, 40 * 86_400.0);
+    refusesSignature("m3");
+    othersMiss("m3");
+    List<String> waiting = List.of("this device: 409: run martlet rejoin-device");
+    passes.add(Samples.pass("m3:6200", "object", waiting, List.of(), List.of()));
+    theOne(Level.CRITICAL, "m3:6200", "its clock is 40");
+  }
+
+  @Test
   void theClockOfThisMachine() {
     HOSTS.forEach(host -> machine(host, null, 60.0));
     theOne(Level.WARNING, "this machine", "behind the other machines'");

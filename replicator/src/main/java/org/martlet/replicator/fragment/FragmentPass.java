@@ -20,6 +20,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.plan.Leaf;
+import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Progress;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
 import org.martlet.replicator.run.SpaceExchange;
@@ -92,8 +93,13 @@ final class FragmentPass {
     hasStrays = survey.hasStrays();
     site.tally()
         .surveyed(
-            survey.bodies(),
-            survey.lacking() + misplaced.stream().mapToLong(FragmentDigest::count).sum());
+            survey,
+            survey.primaries().stream()
+                .filter(primary -> !peers.wasReached(primary))
+                .map(PeerHealth::label)
+                .sorted()
+                .toList(),
+            misplaced.stream().mapToLong(FragmentDigest::count).sum());
     if (peers.isInRing()) {
       noteInTouch();
     }
@@ -104,6 +110,7 @@ final class FragmentPass {
     try {
       fill(survey.gaps(), new Turn(time));
       collected = !cut && !postponed;
+      site.tally().filled(collected && unmended.get() == 0);
     } finally {
       // A device that is too full for its own fragments must still get rid of others.
       giveAway(misplaced, new Turn(time));

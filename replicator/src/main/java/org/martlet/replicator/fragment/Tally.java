@@ -3,6 +3,7 @@ package org.martlet.replicator.fragment;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +17,8 @@ import org.martlet.replicator.run.Space;
 final class Tally {
   private final InstantSource clock;
   private SortedMap<Integer, Long> bodies = new TreeMap<>();
+  private List<String> unreached = List.of();
+  private boolean isFilled;
   private long copied;
   private long rebuilt;
   private long handedOver;
@@ -29,13 +32,23 @@ final class Tally {
   }
 
   /// A pass has counted the bodies, and the fragments to get or to hand over.
-  synchronized void surveyed(SortedMap<Integer, Long> counted, long backlog) {
+  ///
+  /// @param missed the primaries that it has not reached
+  synchronized void surveyed(Survey.Result survey, List<String> missed, long misplaced) {
+    long backlog = survey.lacking() + misplaced;
     if (left == 0 && backlog > 0) {
       done = 0;
       since = clock.instant();
     }
-    bodies = counted;
+    bodies = survey.bodies();
+    unreached = missed;
+    isFilled &= survey.lacking() == 0;
     left = backlog;
+  }
+
+  /// A pass has been through the device's gaps.
+  synchronized void filled(boolean all) {
+    isFilled = all;
   }
 
   /// One fragment of the backlog needs nothing more.
@@ -72,6 +85,8 @@ final class Tally {
         device,
         scheme,
         bodies,
+        unreached,
+        isFilled,
         new FragmentStatus.Done(copied, rebuilt, handedOver, done),
         left,
         eta);

@@ -2,6 +2,7 @@ package org.martlet.replicator.run;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,6 +13,9 @@ import org.martlet.common.erasure.Scheme;
 ///
 /// @param bodies how many bodies have so many fragments on devices that answer. The first primary
 ///     that answers counts a partition, so the sum over all devices has each body once
+/// @param unreached the primaries that this count has missed, as `address/device`
+/// @param isFilled whether a pass has got all fragments for the device that the others could give,
+///     and no survey has found a gap since
 /// @param left fragments that the device has yet to get or to hand over
 /// @param eta until none is left; empty without a basis for an estimate
 public record FragmentStatus(
@@ -19,11 +23,14 @@ public record FragmentStatus(
     String device,
     Scheme scheme,
     SortedMap<Integer, Long> bodies,
+    List<String> unreached,
+    boolean isFilled,
     Done done,
     long left,
     Optional<Duration> eta) {
   public FragmentStatus {
     bodies = Collections.unmodifiableSortedMap(new TreeMap<>(bodies));
+    unreached = List.copyOf(unreached);
   }
 
   /// Fragments since the device was opened.

@@ -293,6 +293,8 @@ class FragmentRepairTest {
       cluster.run(INTERVAL);
       assertThat(cluster.counted()).isEqualTo(Map.of(4 - down, 30L));
       assertThat(node(down).status().bodiesIn(state)).isEqualTo(30);
+      assertThat(node(down).status().unreached()).hasSize(down);
+      assertThat(node(down).status().isFilled()).isTrue();
       node(down).up = false;
     }
     assertThat(cluster.nodes).allMatch(node -> node.fragments.listed == 0 && node.marks > 0);
