@@ -5,6 +5,7 @@ import org.martlet.launcher.change.AdoptCommand;
 import org.martlet.launcher.change.ApplyCommand;
 import org.martlet.launcher.change.RemoveCommand;
 import org.martlet.launcher.change.ShowCommand;
+import org.martlet.launcher.health.MayStopCommand;
 import org.martlet.launcher.membership.InitCommand;
 import org.martlet.launcher.membership.InviteCommand;
 import org.martlet.launcher.membership.JoinCommand;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
       JoinCommand.class,
       ShowCommand.class,
       ApplyCommand.class,
+      MayStopCommand.class,
       RemoveCommand.class,
       AdoptCommand.class
     })

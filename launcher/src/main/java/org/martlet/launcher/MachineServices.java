@@ -3,6 +3,7 @@ package org.martlet.launcher;
 import java.util.List;
 import org.martlet.launcher.admission.Admission;
 import org.martlet.launcher.serve.MachineServer;
+import org.martlet.launcher.serve.MemberHealth;
 import org.martlet.launcher.serve.ProxyEntry;
 
 /// The server of a machine, with what other packages add to it.
@@ -10,6 +11,6 @@ final class MachineServices {
   private MachineServices() {}
 
   static MachineServer server() {
-    return new MachineServer(List.of(new Admission(), new ProxyEntry()));
+    return new MachineServer(List.of(new Admission(), new ProxyEntry(), new MemberHealth()));
   }
 }

@@ -34,6 +34,7 @@ public enum UrlForm {
     private boolean isPage(String target) {
       return target.equals("/healthcheck")
           || target.equals("/ready")
+          || target.startsWith("/ready?")
           || target.equals("/rings")
           || target.equals("/metrics");
     }

@@ -44,6 +44,8 @@ import org.martlet.launcher.cluster.LayoutFollowing;
 import org.martlet.launcher.cluster.LayoutPage;
 import org.martlet.launcher.cluster.RingMeters;
 import org.martlet.launcher.cluster.RingPage;
+import org.martlet.launcher.health.PeersPage;
+import org.martlet.launcher.health.Reach;
 import org.martlet.launcher.log.LogPage;
 import org.martlet.launcher.log.ProcessLog;
 import org.martlet.launcher.log.StorageAccessLog;
@@ -73,6 +75,8 @@ public final class SharedRuntime implements AutoCloseable {
   private final ReconContext.Instance instance;
   private final Readiness readiness = new Readiness();
   private final HealthPage health;
+  private final Reach reach;
+  private final PeersPage peers;
   private final LogPage log;
   private final ProcessAudit audit;
   private final AuditPage auditPage;
@@ -136,6 +140,9 @@ public final class SharedRuntime implements AutoCloseable {
             readiness,
             cluster.health().disablingFile(),
             Thread.ofPlatform().daemon().name("health")::start);
+    this.reach = Reach.of(cluster, client);
+    health.add("cluster", reach::whyIsolated);
+    this.peers = new PeersPage(cluster, reach, cluster.signature(clock), Ticker.systemTicker());
     this.log = new LogPage(log, instance.id(), cluster.signature(clock), cluster.signs());
   }
 
@@ -211,9 +218,20 @@ public final class SharedRuntime implements AutoCloseable {
     return readiness;
   }
 
+  /// Serves `/ready?member`, which asks for this beside all of `/ready?cluster`.
+  public void checkMember(HealthPage.Check member) {
+    health.add(
+        "member",
+        () ->
+            reach
+                .whyIsolated()
+                .thenCombine(
+                    member.whyNot(), (isolated, own) -> isolated.isEmpty() ? own : isolated));
+  }
+
   /// Returns a handler that answers the requests that every port knows, and passes on all others.
   HttpHandler front(HttpHandler behind) {
-    return health.before(log.before(auditPage.before(behind)));
+    return health.before(peers.before(log.before(auditPage.before(behind))));
   }
 
   /// Returns a handler that answers the requests of mounted pages, and passes on all others.

@@ -4,8 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -16,7 +18,8 @@ import org.martlet.common.http.wire.RequestLine;
 import org.martlet.common.runtime.Readiness;
 
 /// Answers `GET /ready`: 200 `ready`, or 503 with a line for each reason why the process should get
-/// no requests now. Needs no signature and no token.
+/// no requests now. Needs no signature and no token. A query can name a stricter check, such as
+/// `/ready?cluster`; one that this process does not know is ignored.
 ///
 /// `GET /healthcheck` shows that the process works. The handler behind this answers it, unless an
 /// operator has created a certain file: then the answer is 503 `DISABLED BY FILE`, as in Swift, and
@@ -35,11 +38,21 @@ public final class HealthPage {
   private final Executor executor;
   private final AtomicReference<CompletableFuture<Boolean>> look =
       new AtomicReference<>(CompletableFuture.completedFuture(false));
+  private final Map<String, Check> checks = new ConcurrentHashMap<>();
   private volatile boolean lastSeen;
+
+  /// A further condition for a process that is ready.
+  @FunctionalInterface
+  public interface Check {
+    /// The reasons why it is not met. Must not block.
+    CompletableFuture<List<String>> whyNot();
+  }
 
   /// Whether a request asks for the health of the process. Everybody gets an answer to this.
   static boolean isAsked(RequestLine line) {
-    return line.target().equals(READY) || line.target().equals(LIVE);
+    return line.target().equals(READY)
+        || line.target().startsWith(READY + "?")
+        || line.target().equals(LIVE);
   }
 
   /// @param disablingFile while it exists, both answers are 503
@@ -50,6 +63,11 @@ public final class HealthPage {
     this.executor = executor;
   }
 
+  /// Serves a check at `/ready?NAME`.
+  public void add(String name, Check check) {
+    checks.put(name, check);
+  }
+
   /// Returns a handler that answers requests for this page, and passes on all others.
   public HttpHandler before(HttpHandler behind) {
     return server -> {
@@ -57,7 +75,7 @@ public final class HealthPage {
       String path = request.rawPath();
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
       if (reads && path.equals(READY)) {
-        return disabled().thenApply(disabled -> ready(request, disabled));
+        return disabled().thenCompose(disabled -> ready(request, disabled));
       }
       if (reads && path.equals(LIVE) && disablingFile.isPresent()) {
         return disabled()
@@ -96,11 +114,18 @@ public final class HealthPage {
     return next;
   }
 
-  private Response ready(Request request, boolean disabled) {
-    List<String> reasons = readiness.whyNot();
+  private CompletableFuture<Response> ready(Request request, boolean disabled) {
     if (disabled) {
-      return answer(request, 503, DISABLED);
+      return CompletableFuture.completedFuture(answer(request, 503, DISABLED));
     }
+    List<String> reasons = readiness.whyNot();
+    Check check = checks.get(request.rawQuery());
+    return reasons.isEmpty() && check != null
+        ? check.whyNot().thenApply(further -> ready(request, further))
+        : CompletableFuture.completedFuture(ready(request, reasons));
+  }
+
+  private static Response ready(Request request, List<String> reasons) {
     return reasons.isEmpty()
         ? answer(request, 200, "ready\n")
         : answer(request, 503, String.join("\n", reasons) + "\n");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,20 @@ class HealthPageIT {
       assertThat(ask(loopback, "GET", "/healthcheck")).isEqualTo("200 behind /healthcheck");
       assertThat(ask(loopback, "PUT", "/ready")).isEqualTo("200 behind /ready");
       assertThat(ask(loopback, "GET", "/ready/x")).isEqualTo("200 behind /ready/x");
+    }
+  }
+
+  @Test
+  void aQueryNamesAFurtherCheckAndAnUnknownOneIsIgnored() throws Exception {
+    Readiness readiness = new Readiness();
+    HealthPage page = new HealthPage(readiness, Optional.empty(), Runnable::run);
+    page.add("cluster", () -> CompletableFuture.completedFuture(List.of("isolated")));
+    try (Loopback loopback = Loopback.serving(page.before(server -> new CompletableFuture<>()))) {
+      assertThat(ask(loopback, "GET", "/ready?cluster")).startsWith("503 starting");
+      readiness.started();
+      assertThat(ask(loopback, "GET", "/ready?cluster")).isEqualTo("503 isolated\n");
+      assertThat(ask(loopback, "GET", "/ready")).isEqualTo("200 ready\n");
+      assertThat(ask(loopback, "GET", "/ready?t=1")).isEqualTo("200 ready\n");
     }
   }
 
