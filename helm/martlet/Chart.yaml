@@ -5,5 +5,5 @@ type: application
 # packaging/release sets both.
 version: 0.0.0
 appVersion: latest
-# For the sleep before a pod stops.
+# The oldest release that the chart is checked against.
 kubeVersion: ">=1.30.0-0"

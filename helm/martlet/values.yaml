@@ -54,8 +54,10 @@ acceptPlain: true
 names: []
 clusterDomain: cluster.local
 
-# How long an upgrade waits after each pod: other pods must have learned its new address from DNS.
+# How long an upgrade waits after each pod that is ready. Kubernetes before 1.34 ignores it.
 minReadySeconds: 35
+# How long a pod that is deleted goes on serving while the others cannot do without it. Then it stops anyway.
+stopWaitSeconds: 86400
 # Variables for the servers, such as MARTLET_PROXY_SERVER__S3__DOMAINS, as in a container's "env".
 env: []
 # Lets the servers fetch the keys that sign the tokens of pods: see docs/run/openid-connect.md.

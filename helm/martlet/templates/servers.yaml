@@ -2,6 +2,7 @@
 {{- $domain := include "martlet.domain" . }}
 {{- $service := printf "%s.%s" $name .Release.Namespace }}
 {{- $disks := untilStep 1 (int (add1 .Values.disks.count)) 1 }}
+{{- $stopWait := include "martlet.stopWait" . }}
 # The pods' template does not depend on "replicas" or on what is declared: changing these restarts no pod.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -22,7 +23,7 @@ spec:
     spec:
       automountServiceAccountToken: {{ .Values.mountServiceAccountToken | default false }}
       {{- include "martlet.pod" . | nindent 6 }}
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ add $stopWait 120 }}
       {{- if .Values.onePodPerNode }}
       affinity:
         podAntiAffinity:
@@ -72,18 +73,41 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 900
+            terminationGracePeriodSeconds: 60
           # Not at the port whose connections clients can use up.
           livenessProbe:
             httpGet: {path: /healthcheck, port: 6200, scheme: HTTPS}
             timeoutSeconds: 10
             failureThreshold: 6
+            terminationGracePeriodSeconds: 60
+          # The disruption budget and rollouts go by it. Pods find each other before they are ready.
           readinessProbe:
-            httpGet: {path: /ready, port: metrics}
+            httpGet: {path: "/ready?member", port: metrics}
             periodSeconds: 5
             timeoutSeconds: 5
-          # The Service still sends clients for a moment.
+          # Kubernetes deletes a pod whatever state the others are in. It serves them until they can do without it.
           lifecycle:
-            preStop: {sleep: {seconds: 5}}
+            preStop:
+              exec:
+                command:
+                  - bash
+                  - -c
+                  - |
+                    # The Service still sends clients for a moment.
+                    sleep 5
+                    # Nobody needs a pod that does not listen, or whose name has gone with the release.
+                    is_needed() {
+                      for _ in 1 2 3; do
+                        timeout 10 bash -c ": </dev/tcp/$POD.{{ $domain }}/6200" 2>/dev/null && return
+                        sleep 2
+                      done
+                      return 1
+                    }
+                    while [ $SECONDS -lt {{ $stopWait }} ] && [ ! -e /tmp/stop-now ] && is_needed; do
+                      MARTLET_HEAP=128Mi martlet cluster may-stop --wait --reserve --timeout 20
+                      [ $? = 1 ] || break
+                      sleep 1
+                    done
           resources:
             requests: {memory: {{ .Values.memory }}, cpu: {{ quote .Values.cpu }}}
             limits: {memory: {{ .Values.memory }}}

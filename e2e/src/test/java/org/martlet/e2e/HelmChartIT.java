@@ -35,6 +35,22 @@ class HelmChartIT {
     assertThat(one).contains("{name: MARTLET_HEAP, value: 768Mi}");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "replicas=3, 86400",
+    "stopWaitSeconds=null, 86400",
+    "stopWaitSeconds=2000000, 2000000",
+    "stopWaitSeconds=0, 0"
+  })
+  void aPodAsksBeforeItStopsAlsoWithTheValuesOfAnOlderChart(String values, int seconds) {
+    assertThat(succeeds(helm("template", values, "-s", "templates/servers.yaml")))
+        .contains(
+            "martlet cluster may-stop --wait --reserve",
+            "$SECONDS -lt " + seconds + " ]",
+            "terminationGracePeriodSeconds: " + (seconds + 120),
+            "/ready?member");
+  }
+
   @Test
   void theJobReadsKeysFromTheirSecrets() {
     assertThat(succeeds(helm("template", "replicas=3," + DECLARED)))
