@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.object;
 
+import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -70,8 +71,9 @@ final class ClaimHandler {
       throw Answers.conflict(decided);
     }
     Guard asSeen = new Guard(Optional.empty(), Set.of(data));
-    // The deletion of a lockable version begins with a claim.
-    SpaceUse use = lockable.isPresent() && there.isPresent() ? SpaceUse.SERVICE : SpaceUse.METADATA;
+    // The deletion of a lockable version begins with a claim, as does that of parts.
+    boolean mayFree = lockable.isPresent() || LedgerMark.isLedger(call.path());
+    SpaceUse use = mayFree && there.isPresent() ? SpaceUse.SERVICE : SpaceUse.METADATA;
     return call.device()
         .store()
         .submit(new Mutation.Attended(promise(call, timestamp), asSeen, Optional.empty()), use)
