@@ -1,6 +1,5 @@
 package org.martlet.objectserver.server.object;
 
-import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +11,7 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Claim;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.state.ObjectClocks;

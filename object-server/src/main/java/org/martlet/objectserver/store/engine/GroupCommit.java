@@ -16,6 +16,7 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LeafRefinement;
@@ -333,7 +334,11 @@ final class GroupCommit {
       return;
     }
     if (endsWatched) {
-      put(key.with(Facet.REPLACED, data), by.path(), old.record().state(), BodyLocation.NONE);
+      put(
+          key.with(Facet.REPLACED, data),
+          by.path(),
+          noted(old.record().state()),
+          BodyLocation.NONE);
     }
     Optional<CodedBody> body = old.record().state().data().coded();
     if (body.isPresent() && !body.equals(by.state().data().coded())) {
@@ -344,6 +349,18 @@ final class GroupCommit {
           ObjectState.put(data, Etag.NONE, 0, named, "", HeaderMap.EMPTY),
           BodyLocation.IN_FRAGMENTS);
     }
+  }
+
+  /// The removal of parts needs only the mark. A deleted object's metadata must not outlive it.
+  private static ObjectState noted(ObjectState old) {
+    String mark = old.data().headers().get(Attributes.UPLOAD_LEDGER);
+    if (mark == null) {
+      return old;
+    }
+    HeaderMap kept =
+        HeaderMap.of(
+            Map.of(Attributes.UPLOAD_LEDGER, mark, Attributes.QUEUE_IF_REPLACED, LedgerMark.NOTE));
+    return ObjectState.put(old.data().timestamp(), Etag.NONE, 0, kept, "", HeaderMap.EMPTY);
   }
 
   /// Adds a note to the queue, unless it is there already.
