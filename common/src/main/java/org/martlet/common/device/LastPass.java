@@ -36,6 +36,16 @@ public final class LastPass {
     this.name = service + SUFFIX;
   }
 
+  /// Removes, durably, a service's notes that the device has had all that the others have.
+  public static void forgetWhole(Disk disk, Path root, String service) throws IOException {
+    for (String name : disk.list(root)) {
+      if (name.startsWith(service + "-") && name.endsWith(SUFFIX)) {
+        disk.delete(root.resolve(name));
+      }
+    }
+    disk.syncDirectory(root);
+  }
+
   /// The time of the last comparison; empty if there was none.
   ///
   /// @throws DeviceRefused if the content is not a valid time

@@ -23,7 +23,7 @@ final class Filling {
 
   private Filling() {}
 
-  /// Marks all kinds in the first batch of a database.
+  /// Marks all kinds in the first batch of a database, or of one that is outdated.
   static void begin(KeyValueBatch first) {
     for (ListingKind kind : ListingKind.values()) {
       first.put(ListingKeys.LISTINGS, ListingKeys.filling(kind), MARK);

@@ -171,6 +171,7 @@ public final class ListingStore implements AutoCloseable {
     try {
       checkFormat(store);
       ofKey = isOfKey(store, environment.digestKey());
+      new OutdatedMark(disk, device).moveInto(store);
       filling = Filling.read(store);
       lostFrom = UnsyncedRows.lostIn(store);
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.launcher.witness.Continuity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// - A device is opened when it appears. If it has failed, was refused or was closed on request, it
 ///   is not tried again until it has been away, or an operator asks for it.
+/// - A device that turns out to be outdated is closed, and opened again without its vote.
 /// - A device that another process has locked is opened when the lock is free.
 /// - Nothing is opened here while anything still works on the device that was here before.
 /// - Threads: one at a time; every method may block on the disk.
@@ -33,11 +35,13 @@ final class DeviceSlot {
   private final Path directory;
   private final Eyes eyes;
   private final DeviceHost host;
+  private final Continuity continuity;
 
   /// What the host was last told about.
   private Sight known = new Sight.Nothing();
 
   private boolean open;
+  private boolean reopening;
   private DeviceWork.@Nullable Begun work;
 
   /// The reason, until the device has let go of its disk.
@@ -46,11 +50,12 @@ final class DeviceSlot {
   /// The lock of another process that keeps the device closed.
   private @Nullable Path awaited;
 
-  DeviceSlot(String name, Path directory, Eyes eyes, DeviceHost host) {
+  DeviceSlot(String name, Path directory, Eyes eyes, DeviceHost host, Continuity continuity) {
     this.name = name;
     this.directory = directory;
     this.eyes = eyes;
     this.host = host;
+    this.continuity = continuity;
   }
 
   /// Follows what has happened to the device and to its directory.
@@ -58,12 +63,35 @@ final class DeviceSlot {
     if (open) {
       host.failure(name).or(this::whyGone).ifPresent(this::beginClosing);
     }
+    if (open) {
+      continuity.keep().ifPresent(this::beginClosing);
+      reopening = !open;
+    }
     if (!open && isReleased()) {
       // A disk that fails now and then must not look like one that was mounted again.
       look()
-          .filter(now -> !now.equals(known) || (awaited != null && eyes.isFree(awaited)))
+          .filter(now -> !now.equals(known) || isWorthAnotherTry())
           .filter(now -> !(now instanceof Sight.Unreadable && known instanceof Sight.Device))
           .ifPresent(this::take);
+    }
+  }
+
+  private boolean isWorthAnotherTry() {
+    return reopening
+        || continuity.deservesAnotherTry()
+        || (awaited != null && eyes.isFree(awaited));
+  }
+
+  /// Reads what the device remembers of the others; it need not be open.
+  void recall() {
+    if (look().orElse(null) instanceof Sight.Device device) {
+      continuity.recall(device.directory());
+    }
+  }
+
+  void stamp() {
+    if (open && host.failure(name).isEmpty() && look().filter(known::equals).isPresent()) {
+      continuity.stamp();
     }
   }
 
@@ -81,6 +109,8 @@ final class DeviceSlot {
   /// @return false if its disk hangs; closing goes on
   boolean close() {
     awaited = null;
+    reopening = false;
+    stamp();
     if (open) {
       beginClosing("it was closed by martlet disk; 'martlet disk add' opens it again");
     }
@@ -148,6 +178,7 @@ final class DeviceSlot {
 
   private void take(Sight now) {
     known = now;
+    reopening = false;
     awaited = null;
     switch (now) {
       case Sight.Device device -> tryToOpen(device.directory());
@@ -159,8 +190,10 @@ final class DeviceSlot {
 
   private void tryToOpen(Path found) {
     try {
+      continuity.admit(found);
       host.open(name, found);
       open = true;
+      continuity.stamp();
     } catch (DeviceLocked e) {
       awaited = e.lock();
       refuse(e.getMessage() + "; it is opened when that one lets go of it");

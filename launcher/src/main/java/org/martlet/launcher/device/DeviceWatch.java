@@ -14,12 +14,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.launcher.witness.Witnesses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ public final class DeviceWatch implements AutoCloseable {
   private final Disk disk;
   private final String cluster;
   private final DeviceHost host;
+  private final Witnesses witnesses;
   private final Map<String, Place> places = new ConcurrentHashMap<>();
   private final Set<String> taken = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService timer =
@@ -57,11 +60,13 @@ public final class DeviceWatch implements AutoCloseable {
   private volatile @Nullable DeviceWork background;
 
   /// @param cluster its id
-  public DeviceWatch(ServedDevices devices, Disk disk, String cluster, DeviceHost host) {
+  /// @param witnesses are started and closed with this
+  public DeviceWatch(ServedDevices devices, Disk disk, String cluster, DeviceHost host, Witnesses witnesses) {
     this.devices = devices;
     this.disk = disk;
     this.cluster = cluster;
     this.host = host;
+    this.witnesses = witnesses;
   }
 
   /// A view of the names of all devices, whether they are open or not.
@@ -72,8 +77,30 @@ public final class DeviceWatch implements AutoCloseable {
   /// Opens the devices that are there, all at once, and waits for that.
   public void openAll() {
     discover();
-    List<CompletableFuture<Outcome>> looks = places.keySet().stream().map(this::look).toList();
-    looks.forEach(CompletableFuture::join);
+    onAll(DeviceSlot::recall).join();
+    witnesses.exchange();
+    onAll(DeviceSlot::follow).join();
+    witnesses.start();
+  }
+
+  private CompletableFuture<Void> onAll(Consumer<DeviceSlot> step) {
+    Predicate<DeviceSlot> done =
+        slot -> {
+          step.accept(slot);
+          return true;
+        };
+    return CompletableFuture.allOf(
+        places.keySet().stream().map(name -> on(name, done)).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /// The second round stores on each disk what the first has stamped on the others.
+  private void stampForTheLastTime() {
+    for (int round = 0; round < 2; round++) {
+      onAll(DeviceSlot::stamp)
+          .completeOnTimeout(null, Witnesses.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
+    witnesses.exchange();
   }
 
   /// Starts the background work on the open devices, and follows all changes from now on. Call this
@@ -121,7 +148,7 @@ public final class DeviceWatch implements AutoCloseable {
   private Place place(String name) {
     return new Place(
         new DeviceSlot(
-            name, devices.root().resolve(name), new Lookout(devices, name, disk, cluster), host),
+            name, devices.root().resolve(name), new Lookout(devices, name, disk, cluster), host, witnesses.of(name, disk)),
         new ThreadPoolExecutor(
             1,
             1,
@@ -194,7 +221,12 @@ public final class DeviceWatch implements AutoCloseable {
   /// files that it uses.
   @Override
   public void close() {
+    boolean hasServed = background != null && !timer.isShutdown();
     timer.shutdown();
+    witnesses.close();
+    if (hasServed) {
+      stampForTheLastTime();
+    }
     places.values().forEach(place -> place.thread().shutdown());
     long until = System.nanoTime() + STOP.toNanos();
     try {

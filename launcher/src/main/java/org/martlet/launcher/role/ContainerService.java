@@ -29,6 +29,7 @@ import org.martlet.launcher.device.DeviceWatch;
 import org.martlet.launcher.recon.DiskUses;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.recon.ReconPage;
+import org.martlet.launcher.witness.Witnesses;
 
 /// Running container and account services: their devices, two handlers, two ports.
 final class ContainerService implements AutoCloseable {
@@ -80,7 +81,8 @@ final class ContainerService implements AutoCloseable {
         new LocalDevices(config.accounts().host(), config.accounts().port());
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
     ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere, logs);
-    DeviceWatch watch = new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server);
+    Witnesses witnesses = WitnessWiring.ofListings(cluster, runtime, containersHere);
+    DeviceWatch watch = new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses);
     DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
     HttpHandler ofContainers =
         new DevicePage(watch, cluster.signature(runtime.clock()))
@@ -96,7 +98,7 @@ final class ContainerService implements AutoCloseable {
               "container",
               config.containers(),
               tls,
-              ofContainerRing.before(background.before(ofContainers)),
+              ofContainerRing.before(witnesses.before(background.before(ofContainers))),
               runtime);
       HttpServer accounts =
           listen(

@@ -29,6 +29,7 @@ import org.martlet.launcher.device.DevicePage;
 import org.martlet.launcher.device.DeviceWatch;
 import org.martlet.launcher.recon.ReconContext;
 import org.martlet.launcher.recon.ReconPage;
+import org.martlet.launcher.witness.Witnesses;
 import org.martlet.objectserver.outbox.ContainerNode;
 import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.ObjectServer;
@@ -83,20 +84,20 @@ final class ObjectService implements AutoCloseable {
                 new SecureRandom(),
                 runtime.metrics().registry()),
             own);
+    Witnesses witnesses = WitnessWiring.ofObjects(cluster, runtime, here);
     DeviceWatch watch =
         new DeviceWatch(
             config.devices(),
             runtime.disk(),
             cluster.id(),
-            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)));
+            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)), witnesses);
     ReconPage recon =
         new ReconPage(
             context,
             "object",
             DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk()));
-    HttpHandler pages =
-        new DevicePage(watch, cluster.signature(runtime.clock()))
-            .before(recon.before(runtime.mounted(server)));
+    DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
+    HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(runtime.mounted(server)))));
     try {
       watch.openAll();
       HttpServer http =
@@ -108,7 +109,7 @@ final class ObjectService implements AutoCloseable {
                   runtime.metrics(),
                   runtime
                       .operators()
-                      .beforeService(runtime.front(addressee.before(background.before(pages))))),
+                      .beforeService(runtime.front(addressee.before(pages)))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());

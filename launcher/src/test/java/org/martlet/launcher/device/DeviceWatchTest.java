@@ -18,9 +18,10 @@ import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.launcher.witness.Continuity;
 
 /// When a running service opens and closes a device.
-class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes {
+class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   private static final Sight OLD = new Sight.Device(new UUID(0, 1), Path.of("/d1"));
   private static final Sight NEW = new Sight.Device(new UUID(0, 2), Path.of("/d1"));
   private static final Sight UNMOUNTED = new Sight.NoDevice("no disk");
@@ -33,7 +34,29 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes {
   private boolean workHangs;
   private boolean stale;
   private boolean locked;
-  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this);
+  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this, this);
+  private Optional<String> outdated = Optional.empty();
+
+  @Override
+  public void recall(Path directory) {}
+
+  @Override
+  public void admit(Path directory) {
+    outdated = Optional.empty();
+  }
+
+  @Override
+  public void stamp() {}
+
+  @Override
+  public Optional<String> keep() {
+    return outdated;
+  }
+
+  @Override
+  public boolean deservesAnotherTry() {
+    return false;
+  }
 
   @Override
   public Sight look() {
@@ -99,6 +122,15 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes {
     assertThat(seeing(OLD)).isEmpty();
     assertThat(seeing(new Sight.Nothing())).containsExactly("stop", "release", "forget");
     assertThat(slot.isTaken()).isFalse();
+  }
+
+  @Test
+  void aDeviceThatTurnsOutToBeOutdatedIsAdmittedAgain() {
+    seeing(OLD);
+    outdated = Optional.of("a later state is known");
+
+    assertThat(seeing(OLD)).containsExactly("stop", "release", "open", "work");
+    assertThat(seeing(OLD)).isEmpty();
   }
 
   @Test

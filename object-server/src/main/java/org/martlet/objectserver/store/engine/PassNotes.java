@@ -76,12 +76,7 @@ final class PassNotes {
   /// Data was lost: the device must find out again whether it has everything. Call this before
   /// [#load].
   void forgetCaughtUp() throws IOException {
-    for (String name : disk.list(root)) {
-      if (name.startsWith(service + "-") && name.endsWith(LastPass.SUFFIX)) {
-        disk.delete(root.resolve(name));
-      }
-    }
-    disk.syncDirectory(root);
+    LastPass.forgetWhole(disk, root, service);
   }
 
   private LastPass whole(int policy) {

@@ -1,0 +1,108 @@
+package org.martlet.e2e.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.SwiftClient;
+
+/// The cluster of the README, and a ledger of what it has acknowledged.
+final class ThreeMachines implements AutoCloseable {
+  final Host a;
+  final Host b;
+  final Host c;
+  final List<Host> all;
+  final Map<String, byte[]> ledger = new TreeMap<>();
+  private final Random random = new Random(1);
+
+  /// @param network the first three numbers of the addresses, which no other test has
+  ThreeMachines(Path root, String network) throws IOException {
+    a = new Host(root.resolve("a"), network + ".1");
+    b = new Host(root.resolve("b"), network + ".2");
+    c = new Host(root.resolve("c"), network + ".3");
+    all = List.of(a, b, c);
+  }
+
+  void init() {
+    a.begin("cluster init --serve --accept-plain" + a.options()).awaitReady();
+  }
+
+  /// Two machines join, and new buckets get 4+2.
+  void grow() throws IOException {
+    String join = a.invitation();
+    List.of(b, c).forEach(host -> host.begin(join + " --serve" + host.options()));
+    List.of(b, c).forEach(Host::awaitReady);
+    a.run("cluster apply --erasure 4+2 --default --yes");
+    a.client().createContainer("photos");
+    write(a, "coded", 2_000_000);
+    write(a, "small", 100);
+    awaitHealth(a);
+  }
+
+  void write(Host through, String name, int bytes) throws IOException {
+    write(through.client(), name, bytes);
+  }
+
+  void write(SwiftClient client, String name, int bytes) throws IOException {
+    byte[] body = new byte[bytes];
+    random.nextBytes(body);
+    assertThat(client.put("/photos/" + name, body).statusCode()).as(name).isEqualTo(201);
+    ledger.put(name, body);
+  }
+
+  void assertLedger(Host through) throws IOException {
+    SwiftClient client = through.client();
+    for (Map.Entry<String, byte[]> entry : ledger.entrySet()) {
+      HttpResponse<byte[]> response = client.get("/photos/" + entry.getKey());
+      assertThat(response.statusCode()).as(entry.getKey()).isEqualTo(200);
+      assertThat(response.body()).as(entry.getKey()).isEqualTo(entry.getValue());
+    }
+    assertThat(client.list("photos")).containsExactlyElementsOf(ledger.keySet());
+  }
+
+  void awaitHealth(Host through) {
+    String[] last = {""};
+    boolean healthy =
+        Waiting.until(
+            Duration.ofMinutes(3),
+            () -> {
+              Waiting.pause(Duration.ofSeconds(2));
+              MartletProcess.Finished status = through.attempt("status");
+              last[0] = status.output();
+              return status.exitCode() == 0 && !status.output().contains("no vote");
+            });
+    assertThat(healthy).as(last[0]).isTrue();
+  }
+
+  static Path copy(Path directory, String suffix) {
+    Path copy = Path.of(directory + "." + suffix);
+    assertThat(MartletProcess.run(List.of("cp", "-a", "" + directory, "" + copy), null).exitCode())
+        .isZero();
+    return copy;
+  }
+
+  /// @return where it is now
+  static Path takeAway(Path directory) throws IOException {
+    return Files.move(
+        directory, Files.createTempDirectory(directory.getParent(), "away").resolve("it"));
+  }
+
+  static void putBack(Path earlier, Path directory) throws IOException {
+    takeAway(directory);
+    Files.move(earlier, directory);
+  }
+
+  @Override
+  public void close() {
+    all.forEach(Host::close);
+  }
+}
