@@ -6,9 +6,12 @@ import org.martlet.launcher.change.ApplyCommand;
 import org.martlet.launcher.change.RemoveCommand;
 import org.martlet.launcher.change.ShowCommand;
 import org.martlet.launcher.health.MayStopCommand;
+import org.martlet.launcher.membership.BackupCommand;
 import org.martlet.launcher.membership.InitCommand;
 import org.martlet.launcher.membership.InviteCommand;
 import org.martlet.launcher.membership.JoinCommand;
+import org.martlet.launcher.membership.ReaddressCommand;
+import org.martlet.launcher.membership.RestoreCommand;
 import org.martlet.launcher.serve.MachineServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,12 +31,15 @@ import picocli.CommandLine.Spec;
       ApplyCommand.class,
       MayStopCommand.class,
       RemoveCommand.class,
+      ReaddressCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       AdoptCommand.class
     })
 final class ClusterCommands implements Runnable, Supplier<MachineServer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /// The server that `init` and `join` become with `--serve`.
+  /// The server that `init`, `join` and `restore` become with `--serve`.
   @Override
   public MachineServer get() {
     return MachineServices.server();

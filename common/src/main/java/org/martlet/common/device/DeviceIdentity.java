@@ -38,6 +38,9 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   /// The directory on a device that may hold the home of its machine, or a copy of that.
   public static final String HOME = "martlet-home";
 
+  /// The directory on a device with the record of its machine and its cluster.
+  public static final String RECORD = "martlet-record";
+
   /// The directory that `mkfs` makes for `fsck`. Only root can read it.
   public static final String LOST_AND_FOUND = "lost+found";
 
@@ -46,8 +49,8 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
   private static final int MAX_BYTES = 64 * 1024;
 
   /// The files that an empty directory may have: those from `mkfs`, those from an interrupted
-  /// [#create], and a home.
-  private static final Set<String> NOTHING = Set.of(LOST_AND_FOUND, NEW_FILE, HOME);
+  /// [#create], a home, and a record.
+  private static final Set<String> NOTHING = Set.of(LOST_AND_FOUND, NEW_FILE, HOME, RECORD);
 
   /// Reads the identity of a device; changes nothing.
   ///

@@ -47,8 +47,10 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
   }
 
   static String howToRejoin(Path root) {
-    return ("'martlet rejoin-device --discard-stale %s' moves its data aside and lets it begin empty,"
-            + " '--trust' takes its data as it is")
+    return ("if a clock is wrong, set it. If all machines were away together, 'martlet rejoin-device"
+            + " --trust %1$s' takes its data as it is. Only if the others have served meanwhile, and"
+            + " have all data: 'martlet rejoin-device --discard-stale %1$s' moves its data aside and"
+            + " lets it begin empty")
         .formatted(root);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
@@ -224,6 +225,12 @@ public final class Ring {
       }
     }
     return false;
+  }
+
+  /// The same placement, with devices that may be at other addresses.
+  public Ring with(UnaryOperator<RingDevice> change) {
+    return new Ring(
+        partPower, devices().stream().map(change).toList(), assignment, version, nextPartPower);
   }
 
   /// Whether both rings place every partition on the same devices. Addresses, weights and versions

@@ -64,7 +64,7 @@ class OldDiskIT {
       throws IOException {
     for (String name : cluster.ledger.keySet()) {
       HttpResponse<byte[]> response = client.get("/photos/" + name);
-      assertThat(response.statusCode()).as(name).isIn(200, 503);
+      assertThat(response.statusCode()).as(() -> name + "\n" + cluster.b.log()).isIn(200, 503);
       if (response.statusCode() == 200) {
         assertThat(response.body()).as(name).isEqualTo(cluster.ledger.get(name));
       }

@@ -22,13 +22,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What a machine of a cluster gives to a new one.
+/// What a machine of a cluster gives to a new one, and what a [Backup] has.
 ///
 /// - Shape: `docs/internals/protocol.md`, "Joining".
 ///
 /// @param cluster its id, which follows from the hash's prefix and suffix
 /// @param clusterFile the text of `cluster.toml`
-/// @param authorities the text of `ca.pem`
+/// @param authorities the text of `ca.pem`; empty in the backup of a machine that is in no cluster
 /// @param names for the machine's certificate
 /// @param acceptPlain whether clients may use plain HTTP
 /// @param layout the cluster's record, with the rings
@@ -53,8 +53,8 @@ public record Welcome(
     return new Welcome(
         home.machine().cluster(),
         new Secret(TextFile.read(home.clusterFile(), MAX_FILE_BYTES)),
-        TextFile.read(home.authority(), MAX_FILE_BYTES),
-        new Secret(Authority.of(home).keyPem()),
+        home.hasAuthority() ? TextFile.read(home.authority(), MAX_FILE_BYTES) : "",
+        new Secret(home.hasAuthority() ? Authority.of(home).keyPem() : ""),
         new MachineCertificate(home, InstantSource.system()).names(),
         home.machine().network().https() != Network.Https.REQUIRED,
         HomeEncryption.of(home),
@@ -72,8 +72,7 @@ public record Welcome(
               .formatted(home.clusterFile()));
     }
     encryption.storeIn(home);
-    Authority.save(home, authorities, authorityKey.reveal());
-    new MachineCertificate(home, InstantSource.system()).addNames(names);
+    storeAuthority(home);
     new LayoutFile(home.rings()).install(layout);
     home.write(home.clusterFile(), clusterFile.reveal());
     if (!ServerFiles.clusterId(home.clusterFile()).equals(cluster)) {
@@ -83,7 +82,37 @@ public record Welcome(
     }
   }
 
+  /// Gives a home of this cluster the secrets that it lacks, and replaces none.
+  public void complete(Home home) throws IOException {
+    if (!Files.exists(home.clusterFile())) {
+      home.makeDirectories();
+      home.write(home.clusterFile(), clusterFile.reveal());
+    }
+    encryption.complete(home);
+    if (!home.hasAuthority()) {
+      storeAuthority(home);
+    }
+  }
+
+  /// For the clients of a new machine.
+  public Network.Https https() {
+    if (authorities.isEmpty()) {
+      return Network.Https.OFF;
+    }
+    return acceptPlain ? Network.Https.OFFERED : Network.Https.REQUIRED;
+  }
+
+  private void storeAuthority(Home home) throws IOException {
+    if (!authorities.isEmpty()) {
+      Authority.save(home, authorities, authorityKey.reveal());
+      new MachineCertificate(home, InstantSource.system()).addNames(names);
+    }
+  }
+
   private boolean hasSameKey(Home home) throws IOException {
+    if (authorities.isEmpty()) {
+      return ServerFiles.clusterId(home.clusterFile()).equals(cluster);
+    }
     return home.hasAuthority() && Authority.of(home).keyPem().equals(authorityKey.reveal());
   }
 

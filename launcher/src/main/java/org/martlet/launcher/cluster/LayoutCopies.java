@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
@@ -62,6 +63,11 @@ public final class LayoutCopies {
     return put(LayoutPage.SETTLED, layout, servers(layout));
   }
 
+  /// Gives a record to some servers, as far as they answer.
+  void give(Layout layout, List<Endpoint> servers) {
+    put(LayoutPage.COPY, layout, servers);
+  }
+
   /// Gives a record to the servers of a machine that it no longer names, as far as they answer.
   public void dismiss(Layout before, Member gone, Layout layout) {
     put(LayoutPage.COPY, layout, before.serversOf(gone).toList());
@@ -87,10 +93,39 @@ public final class LayoutCopies {
 
   /// The newest copy that these servers have, if its revision is above a known one.
   public Optional<Layout> newest(Collection<Endpoint> servers, long after) {
+    return newest(ask(servers, after));
+  }
+
+  /// The same for a known record, which those get that have an older one: they may not know this
+  /// machine, or its address.
+  Optional<Layout> compare(Collection<Endpoint> servers, Layout known) {
+    Map<Endpoint, NodeClient.Reply> replies = ask(servers, known.revision());
+    List<Endpoint> behind =
+        servers.stream().filter(one -> isBehind(replies.get(one), known.revision())).toList();
+    if (!behind.isEmpty()) {
+      give(known, behind);
+    }
+    return newest(replies);
+  }
+
+  private static boolean isBehind(NodeClient.@Nullable Reply reply, long revision) {
+    String theirs = reply == null ? "" : reply.headers().getOr(LayoutPage.REVISION, "");
+    return theirs.matches("[0-9]{1,18}") && Long.parseLong(theirs) < revision;
+  }
+
+  private Map<Endpoint, NodeClient.Reply> ask(Collection<Endpoint> servers, long after) {
     String target = LayoutPage.COPY + "?" + LayoutPage.AFTER + after;
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    return servers.stream().map(server -> client.send(server, "GET", target)).toList().stream()
-        .map(call -> NodeClient.reply(call, deadline, LayoutFormat.MAX_BYTES))
+    Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
+    servers.forEach(one -> calls.computeIfAbsent(one, to -> client.send(to, "GET", target)));
+    Map<Endpoint, NodeClient.Reply> replies = new LinkedHashMap<>();
+    calls.forEach(
+        (one, call) -> replies.put(one, NodeClient.reply(call, deadline, LayoutFormat.MAX_BYTES)));
+    return replies;
+  }
+
+  private Optional<Layout> newest(Map<Endpoint, NodeClient.Reply> replies) {
+    return replies.values().stream()
         .filter(reply -> reply.status() == 200)
         .flatMap(this::opened)
         .max(Comparator.comparingLong(Layout::revision));

@@ -57,7 +57,7 @@ public final class LayoutFollowing implements AutoCloseable {
       Optional<Layout> here = cluster.layoutCopy().reload();
       if (here.isPresent()) {
         Layout known = here.get();
-        cluster.layoutCopy().take(copies.newest(some(known), known.revision()).orElse(known));
+        cluster.layoutCopy().take(copies.compare(some(known), known).orElse(known));
       }
       complaint = "";
     } catch (IOException e) {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
@@ -48,6 +49,9 @@ public final class LayoutPage implements AutoCloseable {
 
   /// In the query for a copy: it is only wanted if its revision is above this.
   static final String AFTER = "after=";
+
+  /// In the response if the copy is not newer: its revision.
+  static final String REVISION = "X-Backend-Layout-Revision";
 
   /// The status of a process that cannot reach the stored record, since it has no proxy.
   static final int NO_PROXY = 501;
@@ -173,7 +177,10 @@ public final class LayoutPage implements AutoCloseable {
       return Response.text(400, "The query is not " + AFTER + "REVISION");
     }
     long after = Long.parseLong(query.substring(AFTER.length()));
-    return give(cluster.layout().filter(copy -> copy.revision() > after));
+    Optional<Layout> copy = cluster.layout();
+    return copy.isPresent() && copy.get().revision() <= after
+        ? Response.empty(204, Headers.of(REVISION, Long.toString(copy.get().revision())))
+        : give(copy);
   }
 
   private Response give(Optional<Layout> layout) {

@@ -203,7 +203,8 @@ public final class LayoutStore {
           throw new UserMistake(
               "the cluster's record is out of reach: "
                   + e.getMessage()
-                  + "\nStart the machines that are down. If most are gone for good: martlet cluster"
+                  + "\nStart the machines that are down; martlet cluster restore brings one back from"
+                  + " its disks. If most are gone for good, with their disks: martlet cluster"
                   + " remove --dead --force MACHINE..., then martlet cluster apply --force",
               e);
         }

@@ -3,7 +3,6 @@ package org.martlet.launcher.device;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -61,7 +60,8 @@ public final class DeviceWatch implements AutoCloseable {
 
   /// @param cluster its id
   /// @param witnesses are started and closed with this
-  public DeviceWatch(ServedDevices devices, Disk disk, String cluster, DeviceHost host, Witnesses witnesses) {
+  public DeviceWatch(
+      ServedDevices devices, Disk disk, String cluster, DeviceHost host, Witnesses witnesses) {
     this.devices = devices;
     this.disk = disk;
     this.cluster = cluster;
@@ -148,7 +148,11 @@ public final class DeviceWatch implements AutoCloseable {
   private Place place(String name) {
     return new Place(
         new DeviceSlot(
-            name, devices.root().resolve(name), new Lookout(devices, name, disk, cluster), host, witnesses.of(name, disk)),
+            name,
+            devices.root().resolve(name),
+            new Lookout(devices, name, disk, cluster),
+            host,
+            witnesses.of(name, disk)),
         new ThreadPoolExecutor(
             1,
             1,

@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
       "Let devices take part again that were away for longer than the reclaim age. Their servers"
           + " must be stopped.",
       "The other devices may have forgotten deletions that this one missed: it would bring the"
-          + " deleted objects back. When in doubt, use --discard-stale: the others then send the"
-          + " device everything that it should have."
+          + " deleted objects back. If the others have served meanwhile, use --discard-stale: they"
+          + " then send the device everything that it should have. If all were away together, use"
+          + " --trust: nobody else has the data."
     },
     footer = {
       "",

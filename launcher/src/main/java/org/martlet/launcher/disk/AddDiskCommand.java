@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
       "Put mounted disks into service.",
       "A new disk gets data with martlet cluster apply. An empty one in the place of a known disk"
           + " is filled by the other replicas. A known disk that was closed is opened again."
+          + " One from another machine of the cluster keeps its data."
     })
 final class AddDiskCommand extends DiskCommand {
   @Parameters(paramLabel = "DIR", arity = "1..*", description = "Where the disk is mounted.")

@@ -103,8 +103,9 @@ record HomeBays(Home home) implements Bays {
       if (!isInItsPlace && DeviceIdentity.isUsed(new RealDisk(), path)) {
         throw new UserMistake(
             path
-                + " holds data of a disk that this machine does not have, or has no more. Nothing"
-                + " was changed. To use it as a new disk, format it first");
+                + " holds data of a disk that the cluster does not have, or has no more. Nothing"
+                + " was changed. Keep it until martlet status is healthy without it. To use it as a"
+                + " new disk after that, format it first");
       }
       return wanted;
     }

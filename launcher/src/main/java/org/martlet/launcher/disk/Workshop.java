@@ -59,6 +59,9 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
           "no disk is mounted on %s. Mount it; or add --no-mount-check, to keep the data on the disk that has this directory"
               .formatted(directory));
     }
+    if (bays instanceof HomeBays own && !empty && instead.isEmpty()) {
+      new DiskArrival(own.home(), cluster, client, out).takeIfMoved(directory);
+    }
     Bay bay = bays.take(directory, instead);
     boolean inRings = !ringsOf(bay).all().isEmpty();
     String what = bay.name() + " (" + bay.directory() + ")";

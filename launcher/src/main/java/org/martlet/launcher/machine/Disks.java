@@ -103,8 +103,8 @@ public final class Disks {
       Optional<UUID> device = deviceIn(path, machine);
       Optional<MachineDisk> known = device.flatMap(id -> withId(machine, id));
       if (known.isPresent()) {
-        now = now.with(new MachineDisk(known.get().name(), path, device.get()));
-      } else {
+        now = now.moving(new MachineDisk(known.get().name(), path, device.get()));
+      } else if (stranger(machine, path).isEmpty()) {
         device.ifPresent(id -> unknown.add(new MachineDisk("new", path, id)));
       }
     }
@@ -119,7 +119,7 @@ public final class Disks {
 
   /// The machine whose disks may have changed places with each other.
   ///
-  /// @throws UserMistake if one is still in the place of another, under whose name it would serve
+  /// @throws UserMistake if two directories hold the same disk
   public static Machine sortOut(Machine machine) {
     Machine now = recognize(machine, machine.paths());
     for (MachineDisk disk : now.disks()) {
@@ -127,11 +127,28 @@ public final class Disks {
           deviceIn(disk.path(), now).flatMap(id -> instead(now, disk, id));
       if (other.isPresent()) {
         throw new UserMistake(
-            "%s holds the disk %s, not %s: mount each disk where it was"
-                .formatted(disk.path(), other.get().name(), disk.name()));
+            "%s and %s both hold the disk %s, and one of them is a copy: unmount that"
+                .formatted(disk.path(), other.get().path(), other.get().name()));
       }
     }
     return now;
+  }
+
+  /// The record on a disk that has last served another machine.
+  public static Optional<DiskRecord> stranger(Machine machine, Path directory) {
+    return deviceIn(directory, machine)
+        .filter(id -> withId(machine, id).isEmpty())
+        .flatMap(id -> DiskRecord.read(directory, machine.cluster()))
+        .filter(record -> !record.machine().id().equals(machine.id()))
+        .filter(record -> !record.server().equals(machine.network().storage(RingKind.OBJECT)));
+  }
+
+  /// What to do about a disk that cannot be used.
+  ///
+  /// @param why from [#whyMissing]
+  public static String missing(MachineDisk disk, String why) {
+    return "disk %s is missing: %s %s. Mount it; if it is lost, mount a new one there and run: martlet disk replace %s"
+        .formatted(disk.name(), disk.path(), why, disk.path());
   }
 
   /// The disk of a machine in a directory.
@@ -147,7 +164,9 @@ public final class Disks {
         return Optional.of(Files.exists(disk.path()) ? "is empty" : "does not exist");
       }
       UUID device = DeviceIdentity.read(FILES, disk.path(), machine.cluster()).device();
-      return instead(machine, disk, device).map(other -> "holds the disk " + other.name());
+      return instead(machine, disk, device)
+          .map(other -> "holds the disk " + other.name())
+          .or(() -> stranger(machine, disk.path()).map(record -> "holds " + record.inWords()));
     } catch (IOException e) {
       return Optional.of("cannot be used: " + Failures.inWords(e));
     }

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -241,7 +242,7 @@ public final class Home {
   public synchronized void save(Machine machine) throws IOException {
     if (!Files.exists(clusterFile())) {
       throw new UserMistake(
-          "%s is missing: restore it from a backup, from another machine, or from %s/etc on a disk"
+          "%s is missing: restore it with martlet cluster restore, from another machine, or from %s/etc on a disk"
               .formatted(clusterFile(), DeviceIdentity.HOME));
     }
     makeDirectories();
@@ -323,6 +324,28 @@ public final class Home {
       view.setOwner(home.owner());
       view.setGroup(home.group());
     }
+  }
+
+  /// Gives a disk to the owner of the home, who may have had another number on the system before.
+  /// Its identity comes last, so this can be repeated.
+  public void ownDisk(Path disk) throws IOException {
+    Path top = disk.toRealPath();
+    Path identity = top.resolve(DeviceIdentity.FILE);
+    if (!isRoot()
+        || Files.getOwner(root).getName().equals("root")
+        || Files.getOwner(root).equals(Files.getOwner(identity))) {
+      return;
+    }
+    try (Stream<Path> all = Files.walk(top)) {
+      for (Iterator<Path> paths = all.iterator(); paths.hasNext(); ) {
+        Path path = paths.next();
+        if (!path.equals(identity)
+            && !path.startsWith(top.resolve(DeviceIdentity.LOST_AND_FOUND))) {
+          own(path);
+        }
+      }
+    }
+    own(identity);
   }
 
   /// Whether this process is root's.

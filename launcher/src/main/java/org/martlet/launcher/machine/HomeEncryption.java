@@ -61,9 +61,22 @@ public record HomeEncryption(Secret settings, Secret keys) {
             "%s differs from the cluster's key file: move it to a safe place, and repeat this command"
                 .formatted(home.keyFile()));
       }
-      home.write(home.keyFile(), keys.reveal());
+      storeKeys(home);
     }
     addSettings(home, settings.reveal());
+  }
+
+  /// Gives a home that exists the key file, if it has lost its own.
+  public void complete(Home home) throws IOException {
+    if (!keys.reveal().isEmpty() && keysIn(home).filter(own -> !own.isBlank()).isEmpty()) {
+      storeKeys(home);
+    }
+    addSettings(home, settings.reveal());
+  }
+
+  private void storeKeys(Home home) throws IOException {
+    home.makeDirectories();
+    home.write(home.keyFile(), keys.reveal());
   }
 
   private static Optional<String> keysIn(Home home) throws IOException {

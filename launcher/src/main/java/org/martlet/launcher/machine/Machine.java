@@ -52,6 +52,19 @@ public record Machine(
     return new Machine(id, cluster, network, zone, all);
   }
 
+  /// The same for a disk that may be in the directory of another one. That gets the directory which
+  /// this one has left, or is forgotten if there is none.
+  public Machine moving(MachineDisk disk) {
+    Optional<MachineDisk> other = diskAt(disk.path()).filter(d -> !d.name().equals(disk.name()));
+    if (other.isEmpty()) {
+      return with(disk);
+    }
+    return disk(disk.name())
+        .map(left -> with(new MachineDisk(other.get().name(), left.path(), other.get().device())))
+        .orElseGet(() -> withoutDisk(other.get().name()))
+        .with(disk);
+  }
+
   public Machine withoutDisk(String name) {
     return new Machine(
         id, cluster, network, zone, disks.stream().filter(d -> !d.name().equals(name)).toList());

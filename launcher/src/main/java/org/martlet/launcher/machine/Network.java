@@ -76,6 +76,11 @@ public record Network(String address, String listen, Ports ports, Https https) {
     return new Network(other, listen, ports, https);
   }
 
+  /// At another address, at which it also listens if it has listened at only the old one.
+  public Network movedTo(String other) {
+    return new Network(other, listen.equals(address) ? other : listen, ports, https);
+  }
+
   public Network with(Https other) {
     return new Network(address, listen, ports, other);
   }

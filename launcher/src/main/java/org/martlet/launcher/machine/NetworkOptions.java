@@ -48,7 +48,15 @@ public final class NetworkOptions {
   ///
   /// @throws UserMistake if a value is wrong
   public Network applyTo(Network known) {
-    String usual = address().filter(Network::isLoopback).orElse(known.listen());
+    return applyTo(known, address().filter(Network::isLoopback).orElse(known.listen()));
+  }
+
+  /// The same for a machine that comes back: it listens where it did.
+  public Network applyToKnown(Network known) {
+    return applyTo(known, known.listen());
+  }
+
+  private Network applyTo(Network known, String usual) {
     try {
       return new Network(
           requireNonNullElse(address, known.address()),

@@ -115,6 +115,11 @@ final class Addresses {
     }
   }
 
+  /// Whether an address, or that of a name, is one of this machine's.
+  static boolean isOwn(String host) {
+    return canListen(host, 0);
+  }
+
   /// The machine's server must not run.
   ///
   /// @throws UserMistake if a port is taken, or the machine's name is that of another server

@@ -61,6 +61,7 @@ final class Founding {
   }
 
   private void takeOver() throws IOException {
+    member.catchUp();
     Network known = home.machine().network();
     Https present = known.https() == Https.OFF ? forPresentClients() : known.https();
     member.follow(reachable(known).with(https.orElse(present)));
@@ -113,6 +114,7 @@ final class Founding {
       member.say(
           "The key file is " + KeyFileAdvice.about(home.keyFile(), home.machine().paths()) + ".\n");
     }
+    member.say("Save the cluster's secrets and keys: martlet cluster backup FILE\n");
     if (!runs) {
       member.say("Start this machine's server: " + member.serveCommand() + "\n");
     }

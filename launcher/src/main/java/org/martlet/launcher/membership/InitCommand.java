@@ -59,6 +59,9 @@ public final class InitCommand extends MemberCommand {
           secret.orElseThrow(() -> new UserMistake("--or-join needs " + JoinSecret.VARIABLE));
       Joining joining = new Joining(member);
       boolean isNew = !member.home().exists();
+      if (!isNew) {
+        member.catchUp();
+      }
       if (isNew ? joining.enter(members, given).isEmpty() : member.hasCompany()) {
         if (!isNew) {
           joining.resume(Optional.empty());

@@ -1,9 +1,11 @@
 package org.martlet.launcher.membership;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.admission.Authority;
@@ -19,9 +21,11 @@ import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFile;
 import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Readdressing;
+import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.Network.Https;
 import org.martlet.launcher.machine.RingKind;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.launcher.terminal.UserMistake;
@@ -70,11 +74,47 @@ final class Joining {
   }
 
   private void settle(Welcome welcome, Endpoint through) throws IOException {
+    Homecoming homecoming = new Homecoming(member, welcome, new Readdressing(Map.of()));
+    Optional<Machine> former = homecoming.recordedMachine();
+    if (former.isPresent()) {
+      comeBack(homecoming, former.get());
+    } else {
+      settleAnew(welcome, through, homecoming.unrecordedDirectories());
+    }
+    homecoming.advise();
+  }
+
+  private void comeBack(Homecoming homecoming, Machine former) throws IOException {
+    homecoming.restore(former);
+    member.certify();
+    Endpoint own = former.network().storage(RingKind.OBJECT);
+    String address = member.options().network().address().orElse(own.host());
+    if (!address.equals(own.host())) {
+      new Relocation(home, new Readdressing(Map.of(own.toString(), address)), false).run();
+    }
+    Machine machine = home.machine();
+    for (Path disk : homecoming.unrecordedDirectories()) {
+      if (!KeptDisks.holdsData(disk)) {
+        machine = Disks.add(home, machine, disk, ServerFiles.deviceFormat(home.clusterFile()));
+      }
+    }
+    home.save(
+        machine
+            .with(member.options().network().applyToKnown(machine.network()))
+            .inZone(member.options().zone().or(former::zone)));
+  }
+
+  /// @param disks empty ones, or those of an earlier release
+  private void settleAnew(Welcome welcome, Endpoint through, List<Path> disks) throws IOException {
+    if (disks.isEmpty()) {
+      throw new UserMistake(
+          "these disks hold data of other machines. Join with an empty disk beside them, and then move each with martlet disk add. To put this machine in the place of one of those, see martlet cluster restore. Nothing was changed");
+    }
     boolean given = member.options().network().address().isPresent();
     Network network =
         member
             .network(given ? Network.ALONE : Network.ALONE.at(Addresses.ownTowards(through)))
-            .with(welcome.acceptPlain() ? Https.OFFERED : Https.REQUIRED);
+            .with(welcome.https());
     if (Network.isLoopback(network.address())
         && welcome.layout().members().stream().noneMatch(m -> Network.isLoopback(m.address()))) {
       throw new UserMistake(
@@ -83,23 +123,24 @@ final class Joining {
     }
     member.check(network);
     Optional<Member> known = welcome.layout().member(network.storage(RingKind.OBJECT));
-    KeptDisks.check(member.disks(), known);
+    KeptDisks.check(disks, known);
     Optional<String> formerZone =
         known.map(one -> one.zone().name()).filter(name -> !name.isEmpty());
     welcome.storeIn(home);
-    Setup.join(home, network, member.options().zone().or(() -> formerZone), member.disks());
+    Setup.join(home, network, member.options().zone().or(() -> formerZone), disks);
   }
 
   /// For a machine that has a home: checks that it is in the wanted cluster.
   void resume(Optional<JoinToken> token) throws IOException {
+    member.catchUp();
     if (!home.hasAuthority()) {
       throw new UserMistake(
-          "this machine has a store of its own in %s, and two stores cannot be merged. To grow this one: martlet cluster init. To join, use empty disks and an empty home"
+          "this machine has a store of its own in %s, and two stores cannot be merged. To grow this one: martlet cluster init. To join, keep these disks as they are, and name other disks and another home"
               .formatted(home.root()));
     }
     if (token.isPresent() && !token.get().isOf(Authority.of(home).certificate())) {
       throw new UserMistake(
-          "this machine belongs to another cluster than the token: see %s. To join, use empty disks and an empty home"
+          "this machine belongs to another cluster than the token: see %s. To join, keep these disks as they are, and name other disks and another home"
               .formatted(home.root()));
     }
     member.follow(member.network(home.machine().network()));

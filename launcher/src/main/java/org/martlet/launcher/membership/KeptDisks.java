@@ -12,14 +12,14 @@ import org.martlet.launcher.layout.Presence;
 import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.terminal.UserMistake;
 
-/// The disks of a machine that has lost its home, and joins again. They may keep their data only in
-/// the places that they have in the rings: elsewhere, they would bring deleted objects back.
+/// Disks with data, but without a record that says which they are. They may serve only in the
+/// places that their names have in the rings: elsewhere, they would bring deleted objects back.
 final class KeptDisks {
   private KeptDisks() {}
 
   /// @param known the machine at this address, by the cluster's record
   /// @throws UserMistake if a directory holds data, and is not a disk of that machine
-  static void check(List<Path> directories, Optional<Member> known) throws IOException {
+  static void check(List<Path> directories, Optional<Member> known) {
     List<String> names = directories.stream().map(KeptDisks::name).toList();
     for (Path directory : directories) {
       String name = name(directory);
@@ -29,15 +29,22 @@ final class KeptDisks {
                   .flatMap(member -> member.disk(name).map(member::presenceOf))
                   .filter(presence -> presence != Presence.LOST)
                   .isPresent();
-      if (!hasPlace
-          && Disks.isDevice(directory)
-          && DeviceIdentity.isUsed(new RealDisk(), directory)) {
+      if (!hasPlace && holdsData(directory)) {
         throw new UserMistake(
             directory
-                + " holds data: a new machine joins with empty disks. One that has lost its home"
-                + " needs its old address, and a directory with the name of each disk, as martlet"
-                + " cluster show lists them");
+                + " holds data, so keep it as it is. A machine that has lost its home needs its old"
+                + " address, and a directory with the name of each disk, as martlet cluster show"
+                + " lists them. For a new machine, leave this disk out with --disk");
       }
+    }
+  }
+
+  /// A disk that cannot be read may.
+  static boolean holdsData(Path directory) {
+    try {
+      return Disks.isDevice(directory) && DeviceIdentity.isUsed(new RealDisk(), directory);
+    } catch (IOException e) {
+      return true;
     }
   }
 

@@ -8,7 +8,7 @@ import org.martlet.launcher.machine.NetworkOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options of both `init` and `join`.
+/// The options of `init`, `join` and `restore`.
 final class MemberOptions {
   @Option(
       names = "--zone",

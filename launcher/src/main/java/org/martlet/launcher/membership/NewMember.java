@@ -16,6 +16,7 @@ import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeOption;
 import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.OldHome;
 import org.martlet.launcher.machine.RingKind;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.launcher.terminal.UserMistake;
@@ -54,6 +55,13 @@ record NewMember(
   void check(Network network) {
     Addresses.checkOwn(network, options.serve());
     Addresses.checkFree(network);
+  }
+
+  /// For a home that exists, and may be older than its disks. A running server has done this.
+  void catchUp() throws IOException {
+    if (!home.isServed()) {
+      OldHome.catchUp(home, disks);
+    }
   }
 
   /// This machine's copy of the cluster's record.
@@ -102,7 +110,7 @@ record NewMember(
   }
 
   /// @return whether it ran
-  private boolean stopServer() throws IOException {
+  boolean stopServer() throws IOException {
     boolean ran = home.isServed();
     if (ran && unit.isPresent()) {
       say("Stopping " + ServiceUnit.NAME + " for a moment.");

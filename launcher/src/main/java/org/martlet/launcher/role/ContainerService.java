@@ -82,7 +82,8 @@ final class ContainerService implements AutoCloseable {
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
     ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere, logs);
     Witnesses witnesses = WitnessWiring.ofListings(cluster, runtime, containersHere);
-    DeviceWatch watch = new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses);
+    DeviceWatch watch =
+        new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses);
     DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
     HttpHandler ofContainers =
         new DevicePage(watch, cluster.signature(runtime.clock()))

@@ -90,14 +90,16 @@ final class ObjectService implements AutoCloseable {
             config.devices(),
             runtime.disk(),
             cluster.id(),
-            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)), witnesses);
+            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)),
+            witnesses);
     ReconPage recon =
         new ReconPage(
             context,
             "object",
             DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk()));
     DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
-    HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(runtime.mounted(server)))));
+    HttpHandler pages =
+        witnesses.before(background.before(devices.before(recon.before(runtime.mounted(server)))));
     try {
       watch.openAll();
       HttpServer http =
@@ -107,9 +109,7 @@ final class ObjectService implements AutoCloseable {
               runtime.loops(),
               new MetricsPage(
                   runtime.metrics(),
-                  runtime
-                      .operators()
-                      .beforeService(runtime.front(addressee.before(pages)))),
+                  runtime.operators().beforeService(runtime.front(addressee.before(pages)))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());

@@ -2,6 +2,9 @@ package org.martlet.launcher.serve;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,6 @@ import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeCopies;
 import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.MachineDisk;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.role.ConsoleService;
 import org.martlet.launcher.role.ProxyService;
@@ -83,6 +85,7 @@ public final class MachineServer {
   private void prepare(Home home) throws IOException {
     home.serve();
     checkDisks(home.change(Disks::sortOut));
+    checkAddress(home.machine().network());
     if (Home.isRoot() && !Files.getOwner(home.root()).getName().equals("root")) {
       LOG.warn(
           "this server runs as root, but its home belongs to {}, who cannot use what root writes to"
@@ -111,7 +114,8 @@ public final class MachineServer {
     List<String> missing =
         machine.disks().stream()
             .flatMap(
-                disk -> Disks.whyMissing(machine, disk).map(why -> missing(disk, why)).stream())
+                disk ->
+                    Disks.whyMissing(machine, disk).map(why -> Disks.missing(disk, why)).stream())
             .toList();
     if (!missing.isEmpty() && missing.size() == machine.disks().size()) {
       throw new UserMistake("this machine has no disk left:\n" + String.join("\n", missing));
@@ -119,15 +123,22 @@ public final class MachineServer {
     missing.forEach(line -> LOG.error("{}", line));
   }
 
-  private static String missing(MachineDisk disk, String why) {
-    return "disk %s is missing: %s %s. Mount it; if it is lost, mount a new one there and run: martlet disk replace %s"
-        .formatted(disk.name(), disk.path(), why, disk.path());
+  private static void checkAddress(Network network) throws IOException {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(network.storageHost(), 0));
+    } catch (BindException e) {
+      throw new UserMistake(
+          "cannot listen on %s, which is no address of this machine now. If the network is not up yet, start again later. If the address has changed: martlet cluster readdress --address NEW"
+              .formatted(network.address()),
+          e);
+    }
   }
 
   /// @return what to do when the servers are ready
   private Runnable start(Context context, FirstUser user, PrintWriter out) throws IOException {
     Home home = context.home();
     context.running().add("copies of the home", HomeKeeper.start(home));
+    context.running().add("records on the disks", RecordKeeper.start(home));
     for (MachineService service : services) {
       context.runtime().mount(behind -> service.before(behind, context));
     }

@@ -16,6 +16,7 @@ import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.HomeOption;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.machine.NetworkOptions;
+import org.martlet.launcher.machine.OldHome;
 import org.martlet.launcher.terminal.SchemeOption;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
@@ -94,6 +95,7 @@ public final class ServeCommand implements Callable<Integer> {
       }
       home.serve();
       if (home.exists()) {
+        OldHome.catchUp(home, disks);
         Setup.follow(home, disks, network.applyTo(home.machine().network()));
       } else {
         home.write(home.firstKeyDue(), "");

@@ -60,7 +60,7 @@ public final class Setup {
     refuseUsed(home, disks);
     if (home.hasAuthority()) {
       throw new UserMistake(
-          "this machine has begun to join a cluster: repeat martlet cluster join, or remove "
+          "this machine has begun to join a cluster: repeat martlet cluster join or restore, or name another home with --home than "
               + home.root());
     }
     Machine machine = machine(home, network, zone, disks);
@@ -135,7 +135,7 @@ public final class Setup {
   /// The mistake of moving a machine that has company.
   public static UserMistake cannotMove(Network known) {
     return new UserMistake(
-        "the other machines know this one as %s, with %s for clients, and that cannot change: leave out the options for addresses and ports"
+        "the other machines know this one as %s, with %s for clients. Leave out the options for addresses and ports; to change its address: martlet cluster readdress --address NEW"
             .formatted(known.storage(RingKind.OBJECT), known.url()));
   }
 
@@ -167,7 +167,7 @@ public final class Setup {
     for (Path disk : disks) {
       if (Disks.isDevice(disk) && !Files.exists(home.clusterFile())) {
         throw new UserMistake(
-            "%s holds data of a cluster, but %s does not have its secrets: name all disks of the machine, or its home with --home. For a cluster that was made by hand, see martlet cluster adopt. Nothing was changed"
+            "%s holds data of a cluster, but %s does not have its secrets: name all disks of the machine, or its home with --home. If the home is lost: martlet cluster restore BACKUP, or martlet cluster join while another machine runs. For a cluster that was made by hand, see martlet cluster adopt. Nothing was changed"
                 .formatted(disk, home.root()));
       }
     }
@@ -178,7 +178,7 @@ public final class Setup {
     for (Path disk : disks) {
       if (DeviceIdentity.isUsed(new RealDisk(), disk)) {
         throw new UserMistake(
-            "%s holds data, but %s has no machine.json: restore that file from a backup. Nothing was changed"
+            "%s holds data, but %s has no machine.json: run martlet cluster restore with a backup. Nothing was changed"
                 .formatted(disk, home.root()));
       }
     }

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.martlet.common.disk.Disk;
@@ -58,7 +57,8 @@ final class StampFiles {
       return Optional.empty();
     }
     try {
-      byte[] json = Arrays.copyOfRange(bytes.array(), HEADER, HEADER + length);
+      byte[] json = new byte[length];
+      bytes.get(HEADER, json);
       return Optional.of(new Copy(bytes.getLong(8), Testimony.parse(json)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
@@ -95,7 +95,7 @@ final class StampFiles {
 
   private static int crc(ByteBuffer bytes, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), CRC, HEADER - CRC + length);
+    crc.update(bytes.slice(CRC, HEADER - CRC + length));
     return (int) crc.getValue();
   }
 }

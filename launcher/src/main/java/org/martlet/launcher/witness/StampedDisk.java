@@ -102,12 +102,14 @@ final class StampedDisk implements Continuity {
     return slots.here().stream().filter(one -> one.device().device().equals(name)).toList();
   }
 
-  /// The slot in which the disk last served, if the rings still have that, and it is another one.
+  /// The slot in which the disk last served, if that is another one, and the rings still have it
+  /// where it was, or under another name of this server.
   private Optional<Slot> properSlot() {
     List<Slot> here = candidates();
     return stored.own().keySet().stream()
         .flatMap(key -> slots.withKey(key).stream())
-        .filter(last -> last.place().equals(stored.place()) && !here.contains(last))
+        .filter(last -> !here.contains(last))
+        .filter(last -> last.place().equals(stored.place()) || slots.isHere().test(last.server()))
         .filter(last -> !here.isEmpty() || !last.device().device().equals(name))
         .findFirst();
   }

@@ -158,7 +158,13 @@ class HomesIT {
     Machine machine = found().machine();
     Path away = Files.move(first, system.resolve("away"));
     Files.move(second, first);
-    assertThatThrownBy(() -> Disks.sortOut(machine)).hasMessageContaining("data2, not data1");
+    Machine alone = Disks.sortOut(machine);
+    assertThat(alone.paths()).containsExactly(second, first);
+    assertThat(Disks.whyMissing(alone, alone.disk("data1").orElseThrow())).isPresent();
+
+    Files.copy(first.resolve("device.json"), Files.createDirectory(second).resolve("device.json"));
+    assertThatThrownBy(() -> Disks.sortOut(machine)).hasMessageContaining("both hold the disk");
+    Files.move(second, system.resolve("copy"));
 
     Files.move(away, second);
     assertThat(Disks.sortOut(machine).paths()).containsExactly(second, first);

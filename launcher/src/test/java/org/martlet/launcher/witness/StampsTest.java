@@ -182,6 +182,8 @@ class StampsTest {
     assertThatThrownBy(() -> moved.admit(ROOT)).hasMessageContaining("holds the disk b:6200/d1");
     assertThat(moved.deservesAnotherTry()).isFalse();
 
+    ring = ring("a/d1", "a/d2", "a/d3");
+    assertThat(moved.deservesAnotherTry()).isFalse();
     ring = ring("a/d1", "b/d1", "a/d2");
     assertThat(moved.deservesAnotherTry()).isTrue();
     moved.admit(ROOT);

@@ -1,0 +1,105 @@
+package org.martlet.e2e.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Homes are lost, addresses change, and disks change their places. The backup is always from the
+/// time when the cluster had one machine.
+@Tag("operations")
+class RestoreIT {
+  @TempDir Path root;
+
+  @Test
+  void theDisksAndAnOldBackupOrHomeBringTheClusterBack() throws IOException {
+    try (ThreeMachines cluster = new ThreeMachines(root, "127.0.62")) {
+      Host a = cluster.a;
+      Path backup = root.resolve("backup");
+      cluster.init();
+      a.run("cluster backup " + backup);
+      Path oldHome = ThreeMachines.copy(a.home(), "old");
+      cluster.grow();
+
+      loseHomes(cluster);
+      swap(cluster.b.disk("d1"), cluster.b.disk("d2"));
+      cluster.all.forEach(host -> host.begin("cluster restore --serve " + backup + host.disks()));
+      cluster.all.forEach(Host::awaitReady);
+      cluster.assertLedger(cluster.c);
+      cluster.write(cluster.b, "after-restore", 700_000);
+
+      loseHomes(cluster);
+      Files.move(oldHome, a.home());
+      Host.start(List.of(a));
+      assertThat(a.log()).contains("is older than its disks");
+      String join = a.invitation();
+      List.of(cluster.b, cluster.c).forEach(host -> host.begin(join + " --serve" + host.options()));
+      cluster.all.forEach(Host::awaitReady);
+      cluster.assertLedger(a);
+      cluster.awaitHealth(a);
+      cluster.all.forEach(host -> assertThat(host.log()).doesNotContain("old image"));
+    }
+  }
+
+  @Test
+  void oneMachineAndThenAllGetNewAddressesAndTwoExchangeADisk() throws IOException {
+    try (ThreeMachines cluster = new ThreeMachines(root, "127.0.63")) {
+      Host a = cluster.a;
+      Host b = cluster.b;
+      Host c = cluster.c;
+      cluster.init();
+      cluster.grow();
+
+      c.stop();
+      c.address = "127.0.63.13";
+      c.run("cluster readdress --address " + c.address);
+      Host.start(List.of(c));
+      a.stop();
+      cluster.assertLedger(c);
+
+      b.stop();
+      c.stop();
+      String pairs =
+          cluster.all.stream()
+              .map(host -> host.address + "=" + host.address.replace(".63.", ".64."))
+              .collect(Collectors.joining(" "));
+      for (Host host : cluster.all) {
+        host.address = host.address.replace(".63.", ".64.");
+        host.run("cluster readdress " + pairs);
+        host.begin("serve");
+      }
+      cluster.all.forEach(Host::awaitReady);
+      cluster.assertLedger(a);
+      cluster.write(b, "after-the-move", 700_000);
+
+      b.run("disk close d2 --force");
+      c.run("disk close d2 --force");
+      swap(b.disk("d2"), c.disk("d2"));
+      assertThat(b.run("disk add " + b.disk("d2"))).contains("keeps its data");
+      assertThat(c.run("disk add " + c.disk("d2"))).contains("keeps its data");
+      cluster.assertLedger(a);
+      a.run("cluster apply --yes");
+      cluster.awaitHealth(a);
+      cluster.assertLedger(b);
+    }
+  }
+
+  private static void loseHomes(ThreeMachines cluster) throws IOException {
+    cluster.close();
+    for (Host host : cluster.all) {
+      ThreeMachines.takeAway(host.home());
+    }
+  }
+
+  private static void swap(Path one, Path other) throws IOException {
+    Path away = ThreeMachines.takeAway(one);
+    Files.move(other, one);
+    Files.move(away, other);
+  }
+}

@@ -1,0 +1,60 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.admission.Backup;
+import org.martlet.launcher.admission.Welcome;
+import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.HomeOption;
+import org.martlet.launcher.terminal.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `martlet cluster backup`.
+@Command(
+    name = "backup",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Save the cluster's secrets and master keys in a file.",
+      "With the data disks, it is all that martlet cluster restore needs. It has no objects."
+    })
+public final class BackupCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "FILE", description = "Only its owner can read it. It is not encrypted.")
+  private Path file = Path.of("");
+
+  @Mixin private HomeOption homes = new HomeOption();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public Integer call() {
+    Logging.quiet();
+    Home home = homes.existing();
+    PrintWriter out = spec.commandLine().getOut();
+    try {
+      Welcome saved = Backup.write(home, file);
+      out.println(
+          """
+          %s has the secrets of this cluster. Whoever has it can read and change all data: encrypt
+          it, and keep it away from the cluster. It stays good when machines, disks or addresses change.
+          Make a new one after martlet cluster init, and when a secret or a master key changes."""
+              .formatted(file));
+      if (saved.encryption().keys().reveal().isEmpty()
+          && !saved.encryption().settings().reveal().isEmpty()) {
+        out.println(
+            "It has NO master key, since there is no %s: save your key file or key manager, too."
+                .formatted(home.keyFile()));
+      }
+      out.flush();
+      return 0;
+    } catch (IOException e) {
+      throw new UserMistake("there is no backup: " + Failures.inWords(e), e);
+    }
+  }
+}

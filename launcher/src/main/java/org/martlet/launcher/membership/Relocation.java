@@ -1,0 +1,166 @@
+package org.martlet.launcher.membership;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingFile;
+import org.martlet.launcher.admission.MachineCertificate;
+import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.cluster.LayoutRescue;
+import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.launcher.layout.Layout;
+import org.martlet.launcher.layout.Member;
+import org.martlet.launcher.layout.Readdressing;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.RingKind;
+import org.martlet.launcher.terminal.UserMistake;
+
+/// Gives machines new addresses: in the record, and in this machine's home. Its server must not run
+/// if it is one of them. It can be repeated.
+///
+/// @param force whether machines that keep their addresses may be silent
+record Relocation(Home home, Readdressing moves, boolean force) {
+  private static final Duration ANSWER = Duration.ofSeconds(15);
+
+  /// @param pairs each `OLD=NEW`
+  /// @throws UserMistake if one is not
+  static Readdressing parse(List<String> pairs) {
+    Map<String, String> moves = new HashMap<>();
+    for (String pair : pairs) {
+      String[] parts = pair.split("=", -1);
+      if (parts.length != 2 || parts[0].isEmpty()) {
+        throw new UserMistake("\"%s\" is not OLD=NEW, such as 10.0.0.11=10.0.1.11".formatted(pair));
+      }
+      try {
+        Network.ALONE.at(parts[1]);
+      } catch (IllegalArgumentException e) {
+        throw new UserMistake(String.valueOf(e.getMessage()), e);
+      }
+      if (moves.put(parts[0], parts[1]) != null) {
+        throw new UserMistake(parts[0] + " is named twice");
+      }
+    }
+    return new Readdressing(moves);
+  }
+
+  /// The same moves, and that of a machine to an address.
+  static Readdressing including(Readdressing moves, Endpoint machine, String address) {
+    if (moves.after(machine).host().equals(address)) {
+      return moves;
+    }
+    if (moves.of(machine).isPresent()) {
+      throw new UserMistake("--address and OLD=NEW give %s different addresses".formatted(machine));
+    }
+    Map<String, String> more = new HashMap<>(moves.moves());
+    more.put(machine.toString(), address);
+    return new Readdressing(more);
+  }
+
+  private Endpoint own() {
+    return home.machine().network().storage(RingKind.OBJECT);
+  }
+
+  /// Whether this machine's address changes.
+  boolean isOwn() {
+    return !moves.after(own()).equals(own());
+  }
+
+  /// This machine's addresses afterwards.
+  Network network() {
+    return home.machine().network().movedTo(moves.after(own()).host());
+  }
+
+  /// @return the record afterwards
+  Layout run() throws IOException {
+    Cluster cluster = ServerFiles.cluster(home.clusterFile());
+    Layout known =
+        cluster.layout().orElseThrow(() -> new UserMistake(home.rings() + " has no record"));
+    Layout after;
+    try (NodeClient client = new NodeClient(cluster, ANSWER)) {
+      List<Endpoint> servers =
+          known.members().stream()
+              .map(Member::endpoint)
+              .flatMap(one -> Stream.of(moves.after(one), one))
+              .toList();
+      after = change(known, new LayoutRescue(cluster, client, servers));
+    }
+    if (after.member(moves.after(own())).isEmpty()) {
+      throw new UserMistake(
+          "the cluster's record has no machine at %s: see martlet cluster show on another machine"
+              .formatted(moves.after(own())));
+    }
+    if (isOwn()) {
+      movePreviousRings();
+      Network network = network();
+      home.change(machine -> machine.with(network));
+      if (home.hasAuthority()) {
+        new MachineCertificate(home, InstantSource.system()).renew();
+      }
+    }
+    home.ownAll();
+    return after;
+  }
+
+  private Layout change(Layout known, LayoutRescue rescue) throws IOException {
+    Layout newest = rescue.newest();
+    if (moves.overlaps(newest) && isTaken(known, newest)) {
+      return newest;
+    }
+    return rescue.change(
+        layout -> moves.overlaps(layout) && isTaken(known, layout) ? layout : moves.applyTo(layout),
+        member ->
+            force
+                || member.endpoint().equals(own())
+                || moves.moves().containsValue(member.address())
+                || moves.of(member.endpoint()).isPresent(),
+        "If more addresses change, name all machines as OLD=NEW, with the same command on each."
+            + " Otherwise start the machines that are down; if you cannot, add --force");
+  }
+
+  /// Whether a record has a swap already: this machine's devices show it.
+  private boolean isTaken(Layout known, Layout layout) {
+    Optional<Member> before = known.member(own());
+    Optional<Member> there = layout.member(moves.after(own()));
+    if (there.isPresent() && isOwn() && !there.equals(layout.member(own()))) {
+      return before.isPresent()
+          && devices(known, before.get()).equals(devices(layout, there.get()));
+    }
+    return false;
+  }
+
+  private static List<Integer> devices(Layout layout, Member member) {
+    return layout.objects().devicesOf(member).stream().map(one -> one.id().value()).toList();
+  }
+
+  /// Majorities by the previous rings are needed as long as data moves.
+  private void movePreviousRings() throws IOException {
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(home.rings(), "[a-z]*.ring.gz.previous*")) {
+      for (Path file : files) {
+        Ring current =
+            RingFile.read(Path.of(file.toString().replaceFirst("\\.previous[-0-9]*$", "")));
+        RingFile.write(file, RingFile.read(file).with(device -> asIn(current, device)));
+      }
+    }
+  }
+
+  private static RingDevice asIn(Ring ring, RingDevice device) {
+    RingDevice now = ring.device(device.id());
+    return now == null || !now.device().equals(device.device())
+        ? device
+        : device.at(now.ip(), now.port());
+  }
+}

@@ -1,0 +1,123 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.martlet.common.runtime.Failures;
+import org.martlet.launcher.machine.DiskRecord;
+import org.martlet.launcher.machine.Disks;
+import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.machine.Machine;
+import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.launcher.terminal.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a [DiskRecord] on every disk of the machine.
+///
+/// - Threads: one that looks at the home, and at most one for each disk, which may hang.
+final class RecordKeeper implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RecordKeeper.class);
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /// Without a change: for disks that were away, and changes within the grain of file times.
+  private static final int LOOKS_PER_ROUND = 240;
+
+  private static final int LOOKS_PER_RETRY = 8;
+
+  private final Home home;
+  private final Map<String, CompletableFuture<?>> writing = new ConcurrentHashMap<>();
+  private final Map<MachineDisk, List<FileTime>> written = new ConcurrentHashMap<>();
+  private final Map<String, String> complaints = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("disk-records").factory());
+  private List<FileTime> seen = List.of();
+  private long looks;
+
+  private RecordKeeper(Home home) {
+    this.home = home;
+  }
+
+  /// The first records are durable on return, except on disks that hang or fail.
+  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
+  static RecordKeeper start(Home home) {
+    RecordKeeper keeper = new RecordKeeper(home);
+    keeper.look();
+    keeper.awaitWrites();
+    long pause = INTERVAL.toMillis();
+    keeper.thread.scheduleWithFixedDelay(keeper::look, pause, pause, TimeUnit.MILLISECONDS);
+    return keeper;
+  }
+
+  /// Files are replaced by renaming, which changes the time of their directory.
+  private synchronized void look() {
+    if (++looks % LOOKS_PER_ROUND == 0) {
+      written.clear();
+    }
+    try {
+      List<FileTime> now =
+          List.of(Files.getLastModifiedTime(home.root()), Files.getLastModifiedTime(home.rings()));
+      if (!now.equals(seen) || looks % LOOKS_PER_RETRY == 0) {
+        seen = now;
+        Machine machine = home.machine();
+        machine.disks().forEach(disk -> begin(machine, disk, now));
+      }
+    } catch (IOException | UserMistake e) {
+      LOG.debug("the home cannot be read now", e);
+    }
+  }
+
+  private void begin(Machine machine, MachineDisk disk, List<FileTime> times) {
+    writing.values().removeIf(CompletableFuture::isDone);
+    if (!times.equals(written.get(disk)) && !writing.containsKey(disk.name())) {
+      writing.put(
+          disk.name(),
+          CompletableFuture.runAsync(
+              () -> write(machine, disk, times),
+              Thread.ofPlatform().daemon().name("record-" + disk.name())::start));
+    }
+  }
+
+  private void write(Machine machine, MachineDisk disk, List<FileTime> times) {
+    try {
+      if (Disks.whyMissing(machine, disk).isEmpty()) {
+        DiskRecord.update(home, disk.path());
+        written.put(disk, times);
+        complaints.remove(disk.name());
+      }
+    } catch (IOException | RuntimeException e) {
+      // The first failure may be that of a file which was removed meanwhile.
+      String why = Failures.inWords(e);
+      if ("".equals(complaints.putIfAbsent(disk.name(), ""))) {
+        complaints.put(disk.name(), why);
+        LOG.warn("the cluster's record on {} is not up to date: {}", disk.path(), why);
+      }
+    }
+  }
+
+  private void awaitWrites() {
+    CompletableFuture.allOf(writing.values().toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  /// A last round copies what has changed since the one before.
+  @Override
+  public synchronized void close() {
+    thread.shutdown();
+    awaitWrites();
+    seen = List.of();
+    look();
+    awaitWrites();
+  }
+}
