@@ -24,6 +24,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Standing;
 
@@ -107,7 +108,7 @@ public final class PartHolds {
         placement,
         FragmentRequests::isHeld,
         (node, heard) -> {
-          switch (heard.getOr(FragmentRequests.HELD, "")) {
+          switch (heard.getOr(BackendHeaders.HELD, "")) {
             case "true" -> state.complete(State.HELD);
             case "false" -> free.put(node.key(), Standing.VOTER);
             default -> {}

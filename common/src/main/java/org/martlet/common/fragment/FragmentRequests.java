@@ -24,9 +24,6 @@ public record FragmentRequests(String device, int policy) {
   /// Follows the device's name in every path.
   public static final String PREFIX = "/fragments/";
 
-  /// A header of a response: `true` or `false`.
-  public static final String HELD = "X-Backend-Held";
-
   /// Stores a fragment whose description is known. 201: it is durable, perhaps since an earlier
   /// request; 422: its length or CRC is not that of the description; 507: the device is full.
   public Request put(ObjectPath owner, CodedBody body, int index, Body bytes) {
@@ -77,7 +74,7 @@ public record FragmentRequests(String device, int policy) {
     return ask("POST", "hold", "&name=" + body);
   }
 
-  /// 204 with [#HELD]: whether a hold keeps the body. An older release answers 400.
+  /// 204 with [BackendHeaders#HELD]: whether a hold keeps the body. An older release answers 400.
   public Request isHeld(BodyName body) {
     return ask("GET", "hold", "&name=" + body);
   }

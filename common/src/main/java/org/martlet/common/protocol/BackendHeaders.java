@@ -286,6 +286,8 @@ public final class BackendHeaders {
   public static final String PROMISED = "X-Backend-Promised";
 
   /// `true` in the 409 to a plain change: the device has had this change from a replica.
+  ///
+  /// On the response to `GET hold` of fragments: whether a hold keeps the body.
   public static final String HELD = "X-Backend-Held";
 
   /// Instead of [#HELD]: it has not had the change for at least this many milliseconds.

@@ -8,7 +8,6 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
-import org.martlet.common.fragment.FragmentRequests;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
@@ -115,7 +114,7 @@ public final class FragmentHandler {
   private static CompletableFuture<Response> isHeld(FragmentCall call) {
     boolean isHeld = call.holds().isHeld(call.query().parsed("name", BodyName::parse));
     return CompletableFuture.completedFuture(
-        Response.empty(204, Headers.of(FragmentRequests.HELD, Boolean.toString(isHeld))));
+        Response.empty(204, Headers.of(BackendHeaders.HELD, Boolean.toString(isHeld))));
   }
 
   private static CompletableFuture<Response> missed(FragmentCall call, List<FragmentName> names) {
