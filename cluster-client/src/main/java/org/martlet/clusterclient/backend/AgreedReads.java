@@ -65,6 +65,16 @@ public final class AgreedReads {
     }
   }
 
+  /// A state that a majority has, so that no later read returns an older one. Beside full devices,
+  /// [#read] can return a write that has failed, and nothing may be removed for that.
+  ///
+  /// @return empty if there is none, whatever the policy's consistency
+  public Optional<BackendAnswer> settled(ObjectQuery query) throws InterruptedException {
+    Optional<Agreed> agreed = agreed(query);
+    agreed.filter(one -> !one.isSettled()).ifPresent(one -> one.answer().discard());
+    return agreed.filter(Agreed::isSettled).map(Agreed::answer);
+  }
+
   /// Gives the primaries that answer what any of them has, even if a majority agrees without it.
   /// Only a read afterwards tells whether that has worked.
   ///

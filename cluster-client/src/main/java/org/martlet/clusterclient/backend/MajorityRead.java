@@ -46,7 +46,9 @@ final class MajorityRead {
   /// The response with the state of a majority.
   ///
   /// @param shown what each device that was heard has shown in the last look
-  record Agreed(BackendAnswer answer, ShownState state, Map<String, ShownState> shown) {
+  /// @param isSettled false if full devices have kept the state from a majority
+  record Agreed(
+      BackendAnswer answer, ShownState state, Map<String, ShownState> shown, boolean isSettled) {
     /// The devices that have shown this state last.
     Set<String> supporters() {
       return Maps.filterValues(shown, state::isSame).keySet();
@@ -126,7 +128,7 @@ final class MajorityRead {
       while (goesOn) {
         switch (agreement.next()) {
           case Agreement.Use use -> {
-            return Optional.of(agreed(inquiry.take(use.request())));
+            return Optional.of(agreed(inquiry.take(use.request()), true));
           }
           case Agreement.Ask ask -> ask(inquiry, ask);
           case Agreement.Await await -> await(inquiry, await.responses());
@@ -134,7 +136,7 @@ final class MajorityRead {
           case Agreement.Differ differ -> {
             OptionalInt complete = besideFullDevices();
             if (complete.isPresent()) {
-              return Optional.of(agreed(inquiry.take(complete.getAsInt())));
+              return Optional.of(agreed(inquiry.take(complete.getAsInt()), false));
             }
             goesOn = lookAgain(inquiry, differ.isLasting());
           }
@@ -158,8 +160,9 @@ final class MajorityRead {
         : OptionalInt.empty();
   }
 
-  private Agreed agreed(BackendAnswer answer) {
-    return new Agreed(answer, ShownState.of(answer.status(), answer.headers()), agreement.shown());
+  private Agreed agreed(BackendAnswer answer, boolean isSettled) {
+    ShownState state = ShownState.of(answer.status(), answer.headers());
+    return new Agreed(answer, state, agreement.shown(), isSettled);
   }
 
   private BackendNode member(String device) {

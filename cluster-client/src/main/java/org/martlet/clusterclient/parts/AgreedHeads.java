@@ -41,7 +41,7 @@ public final class AgreedHeads {
         BackendRequest.read(false, selection, name.path(), name.policy(), "txledger-look");
     Placement placement = cluster.place(name.path(), name.policy());
     Optional<BackendAnswer> agreed =
-        cluster.agreedReads().read(new ObjectQuery(placement, name.policy(), head, hedging), false);
+        cluster.agreedReads().settled(new ObjectQuery(placement, name.policy(), head, hedging));
     agreed.ifPresent(BackendAnswer::discard);
     return agreed
         .filter(answer -> answer.isSuccess() || answer.status() == 404)

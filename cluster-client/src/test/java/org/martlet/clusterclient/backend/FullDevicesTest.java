@@ -18,6 +18,8 @@ import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.object.Target;
+import org.martlet.clusterclient.parts.AgreedHeads;
+import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -32,6 +34,7 @@ import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.ring.RingHolder;
@@ -132,6 +135,25 @@ class FullDevicesTest {
     full.addAll(devices.keySet());
 
     assertThat(read()).isEqualTo("newest");
+  }
+
+  /// Parts are removed for what it shows, and the other two devices still have the old record.
+  @Test
+  void aWriteThatOnlyOneDeviceHasIsNoProofBesideAFullOne() throws Exception {
+    keep(0, 1, "old");
+    keep(1, 2, "failed");
+    keep(2, 1, "old");
+    full.add(0);
+    away.add(2);
+    AgreedHeads heads = new AgreedHeads(cluster);
+    Ledger.Name name = new Ledger.Name(PATH, 0);
+
+    assertThatThrownBy(() -> heads.read(name, VersionId.NULL, timestamps.next()))
+        .isInstanceOf(Refusal.class);
+
+    full.clear();
+    assertThat(heads.read(name, VersionId.NULL, timestamps.next()).data())
+        .isEqualTo(Timestamp.ofTicks(2));
   }
 
   @Test
