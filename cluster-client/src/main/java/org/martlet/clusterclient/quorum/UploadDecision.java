@@ -213,8 +213,13 @@ public final class UploadDecision {
   private boolean mayBeCompleted() {
     return isCompletable
         && ballot.promise().isEmpty()
-        && ballot.votes().stream().noneMatch(vote -> vote.status() == 412)
+        && ballot.votes().stream().noneMatch(this::deniesCondition)
         && failure().status() == 503;
+  }
+
+  /// For a claimed change, 409 says so.
+  private boolean deniesCondition(Vote vote) {
+    return vote.status() == 412 || (vote.status() == 409 && rules.conflicts() == Conflicts.ANSWER);
   }
 
   /// No other devices would take the body: see [UploadEffect.Doubt].

@@ -83,6 +83,25 @@ class UploadDecisionTest {
         .containsExactly(new Effect.Finish(new Effect.Outcome(503, null, true), true));
   }
 
+  /// A further pass has no condition, and would overrule the device that has seen the object
+  // change.
+  @ParameterizedTest
+  @CsvSource({"500, true", "409, false"})
+  void aClaimedUploadIsNotCompletedAfterARefusal(int status, boolean isCompleted) {
+    UploadDecision claimed =
+        UploadDecision.completable(WriteRules.plain(THREE, majority(3, Consistency.STRONG)));
+    for (int slot = 0; slot < 3; slot++) {
+      assertThat(claimed.consented(1, slot, Vote.consent(voter(slot), Standing.VOTER)))
+          .doesNotHaveAnyElementsOfTypes(Effect.Finish.class);
+    }
+    assertThat(claimed.failed(1, 2)).isEmpty();
+    assertThat(claimed.bodyEnded()).isEmpty();
+    assertThat(claimed.answered(1, 0, vote(0, 201))).isEmpty();
+
+    assertThat(outcome(claimed.answered(1, 1, vote(1, status))).status()).isEqualTo(503);
+    assertThat(claimed.isIncomplete()).isEqualTo(isCompleted);
+  }
+
   @Test
   void dropsASlowDeviceOnlyWhileAQuorumIsLeft() {
     beginAll();
