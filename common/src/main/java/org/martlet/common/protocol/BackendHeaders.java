@@ -16,6 +16,9 @@ public final class BackendHeaders {
   /// The seal of the ring file in the body, see [org.martlet.common.ring.RingSeal].
   public static final String RING_SEAL = "X-Backend-Ring-Seal";
 
+  /// On the 204 of a machine whose copy of the cluster's record is not newer: its revision.
+  public static final String LAYOUT_REVISION = "X-Backend-Layout-Revision";
+
   /// The id of the client's request that caused this one, for the logs of all servers. If several
   /// requests caused it, this has some of their ids, see [BackgroundIds].
   public static final String TRANSACTION = "X-Trans-Id";

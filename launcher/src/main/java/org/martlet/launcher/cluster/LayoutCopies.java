@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.layout.Member;
@@ -109,7 +110,7 @@ public final class LayoutCopies {
   }
 
   private static boolean isBehind(NodeClient.@Nullable Reply reply, long revision) {
-    String theirs = reply == null ? "" : reply.headers().getOr(LayoutPage.REVISION, "");
+    String theirs = reply == null ? "" : reply.headers().getOr(BackendHeaders.LAYOUT_REVISION, "");
     return theirs.matches("[0-9]{1,18}") && Long.parseLong(theirs) < revision;
   }
 

@@ -50,9 +50,6 @@ public final class LayoutPage implements AutoCloseable {
   /// In the query for a copy: it is only wanted if its revision is above this.
   static final String AFTER = "after=";
 
-  /// In the response if the copy is not newer: its revision.
-  static final String REVISION = "X-Backend-Layout-Revision";
-
   /// The status of a process that cannot reach the stored record, since it has no proxy.
   static final int NO_PROXY = 501;
 
@@ -179,7 +176,8 @@ public final class LayoutPage implements AutoCloseable {
     long after = Long.parseLong(query.substring(AFTER.length()));
     Optional<Layout> copy = cluster.layout();
     return copy.isPresent() && copy.get().revision() <= after
-        ? Response.empty(204, Headers.of(REVISION, Long.toString(copy.get().revision())))
+        ? Response.empty(
+            204, Headers.of(BackendHeaders.LAYOUT_REVISION, Long.toString(copy.get().revision())))
         : give(copy);
   }
 
