@@ -33,6 +33,17 @@ public final class FreePorts {
     return List.copyOf(ports);
   }
 
+  /// The first of so many such ports in a row.
+  public static int findRow(int count) throws IOException {
+    int first = find(1).getFirst();
+    for (int port = first + 1; port < first + count; port++) {
+      if (port >= END || !GIVEN.add(port) || !isFree(port)) {
+        return findRow(count);
+      }
+    }
+    return first;
+  }
+
   private static boolean isFree(int port) throws IOException {
     try (ServerSocket probe = new ServerSocket(port)) {
       return probe.isBound();

@@ -20,8 +20,11 @@ final class Caller {
 
   private final Recording recording;
   private final Random random;
+  private final boolean stubborn;
 
-  Caller(Recording recording, Random random) {
+  /// @param stubborn whether it also uses the proxies that the [Balancer] avoids
+  Caller(Recording recording, Random random, boolean stubborn) {
+    this.stubborn = stubborn;
     this.recording = recording;
     this.random = random;
   }
@@ -40,11 +43,13 @@ final class Caller {
   }
 
   List<Gateway> gateways() {
-    return recording.gateways();
+    return stubborn ? recording.gateways() : recording.balancer().healthy();
   }
 
+  /// The same one only if no other is healthy.
   Gateway otherThan(Gateway gateway) {
-    return gateways().get(gateway.number() % gateways().size());
+    List<Gateway> others = gateways().stream().filter(other -> other != gateway).toList();
+    return others.isEmpty() ? gateway : oneOf(others);
   }
 
   /// From 0 to one less than the sides.

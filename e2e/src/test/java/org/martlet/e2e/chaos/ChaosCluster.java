@@ -8,9 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.Ext4Image;
 
-/// Proxies and storage nodes, each a process of its own, and what keeps them apart.
+/// The cluster of the probes, made by hand: proxies and storage nodes, each a process of its own.
 ///
 /// Threads: one at a time.
 final class ChaosCluster implements AutoCloseable {
@@ -18,13 +17,14 @@ final class ChaosCluster implements AutoCloseable {
 
   private final Network network;
   private final ClusterFiles files;
-  private final Backend backend = new Backend();
+  private final Backend backend;
   private final List<ChaosNode> nodes = new ArrayList<>();
   private final List<ChaosProxy> proxies = new ArrayList<>();
 
   private ChaosCluster(Network network, ClusterFiles files) {
     this.network = network;
     this.files = files;
+    this.backend = new Backend(files.member(0).resolve("cluster.toml"), files.rings());
   }
 
   /// Writes all files, makes the devices, and starts every process.
@@ -37,13 +37,13 @@ final class ChaosCluster implements AutoCloseable {
       Path root, Network network, ClusterShape shape, Map<String, String> variables)
       throws IOException {
     ClusterFiles files = new ClusterFiles(root, network, shape, variables);
+    files.writeConfig();
+    files.makeRings(shape.seed());
     ChaosCluster cluster = new ChaosCluster(network, files);
     try {
-      files.writeConfig();
-      files.makeRings(shape.seed());
       List<Path> devices = new ArrayList<>();
       for (int n = 1; n <= shape.nodes(); n++) {
-        Medium medium = cluster.medium(n, shape.images());
+        Medium medium = Medium.directory(files.device(n, "d1"));
         cluster.nodes.add(new ChaosNode(n, files, medium, shape.separate()));
         devices.add(files.device(n, "d1"));
         devices.add(Files.createDirectories(files.device(n, "d2")));
@@ -60,24 +60,8 @@ final class ChaosCluster implements AutoCloseable {
     }
   }
 
-  private Medium medium(int n, boolean images) throws IOException {
-    Path device = files.device(n, "d1");
-    return images && Ext4Image.missing().isEmpty()
-        ? Medium.image(files.member(n).resolve("d1.img"), device)
-        : Medium.directory(device);
-  }
-
   ClusterFiles files() {
     return files;
-  }
-
-  Network network() {
-    return network;
-  }
-
-  /// How many nodes and proxies there are.
-  int members() {
-    return nodes.size() + proxies.size();
   }
 
   /// How many nodes there are.

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.e2e.ClassOrder;
+import org.martlet.e2e.Ext4Image;
 
 /// One round of what `e2e/chaos` does for hours. `mvn verify -Pchaos` for a long one,
 /// `-Dchaos.seed=` for another.
@@ -27,12 +28,20 @@ class ChaosIT {
   private static final int SECONDS = Integer.getInteger("chaos.seconds", 0);
   private static final long SEED = Long.getLong("chaos.seed", 20270525L);
 
+  /// A fault of each family, and one that takes the majority away.
+  private static final String GATE = "RING,ISOLATE,POWER+FREEZE,FULL,WIPE";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path work;
 
   @Test
   void acknowledgedWritesAreKeptAndNothingElseIsServedWhateverBreaks() throws IOException {
     boolean namespaces = NamespaceNetwork.missing().isEmpty();
+    boolean isGate =
+        SECONDS == 0
+            && System.getProperty("chaos.seed") == null
+            && namespaces
+            && Ext4Image.missing().isEmpty();
     ChaosOptions options =
         new ChaosOptions(
             SEED,
@@ -40,8 +49,11 @@ class ChaosIT {
             Consistency.STRONG,
             1,
             namespaces,
-            Optional.of(new Scheme(3, 2)),
-            OptionalInt.of(5),
+            3,
+            Optional.of(new Scheme(4, 2)),
+            true,
+            OptionalInt.of(3),
+            isGate ? Events.parse(GATE) : Events.BY_LOT,
             work);
     assertThat(new ChaosRun(options, System.out).run())
         .as("seed %d; replay: %s", SEED, options.replay())

@@ -3,28 +3,27 @@ package org.martlet.e2e.chaos;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.chaos.FaultKind.Need;
 
 /// Rounds of faults under load; after each everything is mended, replicas must become equal, and
-/// the checker compares all that is there with all that was acknowledged.
+/// the checker compares all that is there with all that was acknowledged. Under faults that the
+/// cluster tolerates, every request must have been served.
 ///
 /// The controller's side: it knows what is broken and nothing of what was written.
 final class ChaosRun {
   private static final int CONVERGENCE_MILLIS = 120_000;
-  private static final int PASS_MILLIS = 3_000;
   private static final int CALM_MILLIS = 1_500;
   private static final int ROUND_MILLIS = 25_000;
-  private static final int STRIDE_WHILE_STARTING = 4;
-  private static final int ANOMALIES_SHOWN = 10;
+  private static final int SHOWN = 10;
 
   /// Between two comparisons of all devices, which take thirty requests.
   private static final int COMPARING_MILLIS = 500;
@@ -34,6 +33,9 @@ final class ChaosRun {
   private final Map<FaultKind, Integer> done = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
   private final List<String> anomalies = new ArrayList<>();
+  private final List<String> unserved = new ArrayList<>();
+  private final Map<Timeline.Excuse, Integer> excuses = new TreeMap<>();
+  private final Timeline timeline = new Timeline(InstantSource.system());
   private final long began = System.nanoTime();
   private int rounds;
   private long slowestConvergence;
@@ -50,32 +52,36 @@ final class ChaosRun {
   /// What was found; empty if every promise held.
   List<String> run() throws IOException {
     say("seed %d, replay: %s, files: %s", options.seed(), options.replay(), options.work());
-    Map<String, String> passes =
-        Map.of(
-            "MARTLET_REPLICATOR__REPLICATION__INTERVAL",
-            options.stretched(PASS_MILLIS).toMillis() + " ms");
-    try (ChaosCluster cluster =
-        ChaosCluster.start(options.work(), network(), options.shape(), passes)) {
-      say("%d nodes and two proxies are up", cluster.size());
+    try (MachineCluster cluster = new MachineCluster(network(), options)) {
       // Whoever ends this process early must not find servers, mounts and namespaces left behind.
       Thread mender = new Thread(cluster::close, "mender");
       Runtime.getRuntime().addShutdownHook(mender);
-      try (CheckerProcess checker = CheckerProcess.start(cluster, options)) {
-        // Else the first fault may leave no majority, and nothing to check.
-        ProbeCluster.around(cluster, options.shape().policies().size()).awaitVotes();
-        rounds(cluster, checker, new Convergence(cluster));
-        checker.tell("figures");
-        checker.reports().forEach(report -> say("%s", report));
+      try {
+        cluster.found();
+        say("%d machines are a cluster", cluster.size());
+        try (CheckerProcess checker = CheckerProcess.start(cluster, options)) {
+          rounds(cluster, checker);
+          checker.tell("figures");
+          checker.reports().forEach(report -> say("%s", report));
+        }
       } finally {
         Runtime.getRuntime().removeShutdownHook(mender);
       }
     }
     say(
-        "%d rounds, faults %s, slowest convergence %d ms, %d findings, %d anomalies",
-        rounds, done, slowestConvergence, problems.size(), anomalies.size());
+        "%d rounds, faults %s, slowest convergence %d ms, %d findings, %d anomalies, %d unserved"
+            + " requests; others failed with an excuse: %s",
+        rounds,
+        done,
+        slowestConvergence,
+        problems.size(),
+        anomalies.size(),
+        unserved.size(),
+        excuses);
     if (options.consistency() == Consistency.STRONG) {
       problems.addAll(anomalies);
     }
+    problems.addAll(unserved);
     if (!problems.isEmpty()) {
       problems.forEach(problem -> say("FOUND %s", problem));
       say("replay: %s; logs and history: %s", options.replay(), options.work());
@@ -85,88 +91,73 @@ final class ChaosRun {
 
   private Network network() throws IOException {
     return options.namespaces()
-        ? NamespaceNetwork.create(options.shape().members())
+        ? NamespaceNetwork.create(options.machines())
         : new LoopbackNetwork();
   }
 
-  private void rounds(ChaosCluster cluster, CheckerProcess checker, Convergence convergence)
-      throws IOException {
-    Set<Need> present = EnumSet.noneOf(Need.class);
-    present.addAll(Faults.present(cluster.network()));
-    if (convergence.isComplete()) {
-      present.add(Need.REPAIR);
-    }
-    Schedule schedule = new Schedule(options.seed(), cluster.size(), options.mostAway(), present);
+  private void rounds(MachineCluster cluster, CheckerProcess checker) throws IOException {
+    Schedule schedule =
+        new Schedule(
+            options.seed(),
+            cluster.size(),
+            options.mostAway(),
+            Faults.present(options.namespaces()));
     say(
-        "faults: %s; not possible here: %s",
-        schedule.kinds(),
-        EnumSet.complementOf(
-            schedule.kinds().isEmpty()
-                ? EnumSet.noneOf(FaultKind.class)
-                : EnumSet.copyOf(schedule.kinds())));
-    Faults faults = new Faults(cluster);
+        "faults: %s; not possible here, or only by name: %s",
+        schedule.kinds(), EnumSet.complementOf(EnumSet.copyOf(schedule.kinds())));
+    Stage stage = new Stage(cluster, checker, timeline);
+    Faults faults = new Faults(cluster, stage, options);
     Evidence evidence = new Evidence(options.work());
     long end = System.nanoTime() + options.length().toNanos();
     do {
       evidence.rotate();
-      checker.tell("resume " + rounds);
-      Waiting.pause(options.stretched(CALM_MILLIS));
-      breakThings(cluster, checker, faults, schedule.round(rounds, ROUND_MILLIS));
-      checker.tell("pause");
-      check(checker, convergence);
-      if (options.erasure().isPresent()) {
-        checkFragments(cluster);
+      timeline.clear();
+      stage.ringsChanged();
+      try {
+        checker.tell("resume " + rounds);
+        Waiting.pause(options.stretched(CALM_MILLIS));
+        breakThings(faults, schedule);
+        checker.tell("pause");
+        check(cluster.backend(), checker, stage);
+      } catch (AssertionError e) {
+        problems.add("round " + rounds + ": " + e.getMessage());
       }
-      report(checker, evidence);
+      report(checker, unserved(cluster, checker.failures()), evidence);
       rounds++;
     } while (problems.isEmpty() && System.nanoTime() < end);
   }
 
-  private void breakThings(
-      ChaosCluster cluster, CheckerProcess checker, Faults faults, List<Step> steps)
-      throws IOException {
-    Grade resting = Grade.CALM;
+  private void breakThings(Faults faults, Schedule schedule) throws IOException {
+    List<Step> steps =
+        options.events().equals(Events.BY_LOT)
+            ? schedule.round(rounds, ROUND_MILLIS)
+            : schedule.round(rounds, options.events());
     for (Step step : steps) {
       say("round %d: %s", rounds, step);
-      if (step.faults().stream().anyMatch(fault -> fault.kind().isLossy())) {
-        resting = Grade.LOSS;
-      }
-      checker.grade(step.grade().worse(resting));
-      checker.tell("beat");
-      for (Fault fault : step.faults()) {
-        faults.begin(fault);
-        done.merge(fault.kind(), 1, Integer::sum);
-      }
-      Waiting.pause(options.stretched(step.length()));
-      for (Fault fault : step.faults()) {
-        faults.end(fault);
-      }
-      // Clients must not starve the processes that start, nor do more work on a slower machine.
-      checker.tell("stride " + STRIDE_WHILE_STARTING);
-      cluster.awaitWell();
-      checker.tell("stride 1");
-      checker.grade(resting);
-      Waiting.pause(options.stretched(step.rest()));
+      faults.play(step);
+      step.faults().forEach(fault -> done.merge(fault.kind(), 1, Integer::sum));
     }
+    faults.settle();
   }
 
-  private void check(CheckerProcess checker, Convergence convergence) throws IOException {
+  private void check(Backend backend, CheckerProcess checker, Stage stage) {
     checker.tell("verify-newest");
-    if (convergence.isComplete()) {
-      for (int reading = 0; reading < 2; reading++) {
-        checker.tell("read-copies");
-        Waiting.pause(Duration.ofMillis(CALM_MILLIS));
-        converge("replicas are equal", convergence::differences);
-      }
-      checker.tell("verify-copies");
-      checker.tell("verify-listings");
+    for (int reading = 0; reading < 2; reading++) {
+      checker.tell("read-copies");
+      Waiting.pause(Duration.ofMillis(CALM_MILLIS));
+      converge("replicas are equal", new Convergence(backend)::differences);
     }
-    checker.grade(Grade.CALM);
+    checker.tell("verify-copies");
+    checker.tell("verify-listings");
+    if (options.erasure().isPresent()) {
+      checkFragments(backend);
+    }
+    stage.end(damage -> true);
     checker.tell("verify-history");
   }
 
-  private void checkFragments(ChaosCluster cluster) {
-    try (FragmentCensus census = new FragmentCensus(cluster)) {
+  private void checkFragments(Backend backend) {
+    try (FragmentCensus census = new FragmentCensus(backend)) {
       converge("all named fragments, and no others, are in place", census::differences);
       say("round %d: %s", rounds, census.figures());
       if (census.bodies() == 0) {
@@ -175,23 +166,52 @@ final class ChaosRun {
     }
   }
 
-  /// A finding ends the run, since the next round would build on it. An anomaly does not.
-  private void report(CheckerProcess checker, Evidence evidence) throws IOException {
+  /// Of each request that had to be served: what it was, under which faults, and its log lines.
+  private List<String> unserved(MachineCluster cluster, List<Failure> failures) throws IOException {
+    LogLines logs =
+        new LogLines(
+            cluster.machines().stream().collect(Collectors.toMap(Machine::number, Machine::log)));
+    List<String> found = new ArrayList<>();
+    for (Failure failure : failures) {
+      timeline
+          .excuse(failure)
+          .ifPresentOrElse(
+              excuse -> excuses.merge(excuse, 1, Integer::sum),
+              () ->
+                  found.add(
+                      "UNSERVED %s; faults: %s\n  %s"
+                          .formatted(
+                              failure,
+                              timeline.faultsOf(failure),
+                              String.join("\n  ", logs.about(failure)))));
+    }
+    return found;
+  }
+
+  /// A finding ends the run, since the next round would build on it. An anomaly does not, nor does
+  /// a request that was not served.
+  private void report(CheckerProcess checker, List<String> failed, Evidence evidence)
+      throws IOException {
     problems.addAll(checker.findings().stream().map(f -> "round " + rounds + ": " + f).toList());
-    List<String> found = checker.anomalies();
-    found.stream()
-        .limit(ANOMALIES_SHOWN)
-        .forEach(each -> say("round %d: ANOMALY %s", rounds, each));
-    found.forEach(
-        each -> anomalies.add("round " + rounds + ": " + each.lines().findFirst().orElse("")));
+    List<String> strange = checker.anomalies().stream().map(each -> "ANOMALY " + each).toList();
+    show(strange, anomalies);
+    show(failed, unserved);
     say(
-        "round %d: checked, %d anomalies; %s",
-        rounds, found.size(), String.join("; ", checker.reports()));
-    if (!found.isEmpty() || !problems.isEmpty()) {
+        "round %d: checked, %d anomalies, %d unserved requests; %s",
+        rounds, strange.size(), failed.size(), String.join("; ", checker.reports()));
+    List<String> all = Stream.of(problems, strange, failed).flatMap(List::stream).toList();
+    if (!all.isEmpty()) {
       evidence
-          .keep(rounds, Stream.concat(problems.stream(), found.stream()).toList())
+          .keep(rounds, all)
           .ifPresent(directory -> say("round %d: logs and history are in %s", rounds, directory));
     }
+  }
+
+  /// @param summary gets the first line of each
+  private void show(List<String> found, List<String> summary) {
+    found.stream().limit(SHOWN).forEach(each -> say("round %d: %s", rounds, each));
+    found.forEach(
+        each -> summary.add("round " + rounds + ": " + each.lines().findFirst().orElse("")));
   }
 
   private void converge(String goal, Comparison comparison) {

@@ -6,22 +6,27 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.Waiting;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The process that writes, reads and judges: it has the history and breaks nothing.
 ///
-/// Commands come on standard input, one a line: `grade NAME`, `pause`, `resume ROUND`, `beat`,
-/// `stride BEATS`, `verify-newest`, `read-copies`, `verify-copies`, `verify-listings`,
-/// `verify-history`, `figures`, `quit`. Each is answered with a line that begins with `done`. In
-/// between come lines that begin with `finding`, `anomaly` or `report`.
+/// Commands come on standard input, one a line: `grade NAME`, `avoid MACHINE...`, `moved MACHINE
+/// URL`, `pause`, `resume ROUND`, `beat`, `stride BEATS`, `verify-newest`, `read-copies`,
+/// `verify-copies`, `verify-listings`, `verify-history`, `figures`, `quit`. Each is answered with a
+/// line that begins with `done`. In between come lines that begin with `finding`, `anomaly`,
+/// `failure` or `report`.
 final class Checker {
   private static final int OWNERS = 8;
   private static final int NAMES_OF_EACH = 16;
@@ -39,43 +44,67 @@ final class Checker {
   private final Verification verification;
   private final Rewrites rewrites;
   private final PolicyChanges policyChanges;
-  private final int policies;
+  private final Multiparts multiparts;
+  private final List<String> policies;
   private final ReentrantReadWriteLock running = new ReentrantReadWriteLock(true);
   private volatile @Nullable Contest contest;
   private volatile boolean ended;
 
-  private Checker(Environment shared, Path rings, long seed, Pace pace, int policies) {
-    Gateway first = shared.gateways().getFirst();
+  /// Its only argument, as JSON.
+  ///
+  /// @param urls of the proxies, by the order of their machines
+  record Orders(
+      List<String> urls,
+      Credentials credentials,
+      String clusterFile,
+      String rings,
+      String journal,
+      long seed,
+      long beatMillis,
+      boolean encrypts) {}
+
+  private Checker(Environment shared, Orders orders) {
+    Gateway first = shared.proxies().first();
+    Backend backend = new Backend(Path.of(orders.clusterFile()), Path.of(orders.rings()));
     this.shared = shared;
-    this.pace = pace;
-    this.seed = seed;
+    this.pace = new Pace(Duration.ofMillis(orders.beatMillis()));
+    this.seed = orders.seed();
     this.random = new Random(seed);
+    this.policies = backend.cluster().policies().all().stream().map(StoragePolicy::name).toList();
     this.registers = new Registers(first.s3(), shared.findings());
     this.rewrites = new Rewrites(shared);
-    this.policyChanges = new PolicyChanges(shared, seed);
-    this.policies = policies;
-    this.verification = new Verification(first.swift(), world, shared.findings(), rings);
+    this.policyChanges = new PolicyChanges(shared, policies, seed);
+    this.multiparts = new Multiparts(shared, seed);
+    this.verification = new Verification(first.swift(), world, shared.findings(), backend);
   }
 
-  /// Arguments: URLs of two proxies, directory of the rings, file for the journal, seed, beat,
-  /// number of policies.
+  private static Balancer proxies(Orders orders, Findings findings) {
+    Failures failures = new Failures(failure -> findings.say("failure " + failure.json()));
+    List<Gateway> all = new ArrayList<>();
+    for (String url : orders.urls()) {
+      int number = all.size() + 1;
+      Wire wire = new Wire(url, failures.at(number));
+      all.add(
+          all.isEmpty()
+              ? Gateway.at(number, wire, orders.credentials())
+              : all.getFirst().at(number, wire));
+    }
+    return new Balancer(all);
+  }
+
   public static void main(String[] arguments) throws IOException {
-    try (Journal journal = new Journal(Path.of(arguments[3]))) {
+    Orders orders = JsonMapper.shared().readValue(arguments[0], Orders.class);
+    Findings findings = new Findings(System.out);
+    try (Journal journal = new Journal(Path.of(orders.journal()))) {
       Environment shared =
           new Environment(
-              List.of(Gateway.at(1, arguments[0]), Gateway.at(2, arguments[1])),
-              new Findings(System.out),
+              proxies(orders, findings),
+              findings,
               journal,
               new GradeBook(Grade.CALM),
-              new Tally());
-      Pace pace = new Pace(Duration.parse(arguments[5]));
-      Checker checker =
-          new Checker(
-              shared,
-              Path.of(arguments[2]),
-              Long.parseLong(arguments[4]),
-              pace,
-              Integer.parseInt(arguments[6]));
+              new Tally(),
+              orders.encrypts());
+      Checker checker = new Checker(shared, orders);
       checker.begin();
       checker.obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
@@ -86,9 +115,11 @@ final class Checker {
       create(World.shared(i));
     }
     create(Registers.BUCKET);
-    for (String bucket : List.of(World.shared(0), World.shared(1))) {
-      Encrypting.byDefault(shared.gateways().getFirst(), bucket);
+    if (shared.encrypts()) {
+      Encrypting.byDefault(shared.proxies().first(), World.shared(0));
+      Encrypting.byDefault(shared.proxies().first(), World.shared(1));
     }
+    multiparts.prepare();
     running.writeLock().lock();
     for (int number = 0; number < OWNERS; number++) {
       Client client = new Client(number, shared, world, registers, seed);
@@ -96,13 +127,15 @@ final class Checker {
     }
     for (int number = 0; number < RIVALS; number++) {
       Random own = new Random(random.nextLong());
-      start("rival-" + number, beat -> contest().act(own, beat));
+      boolean stubborn = number == 0;
+      start("rival-" + number, beat -> contest().act(own, stubborn, beat));
     }
+    start("multiparts", beat -> multiparts.act());
     shared.findings().say("done begin");
   }
 
   private void create(String container) {
-    ProxyClient proxy = shared.gateways().getFirst().swift();
+    ProxyClient proxy = shared.proxies().first().swift();
     Waiting.await(
         container, () -> proxy.send("PUT", "/" + container, Call.NOTHING).statusCode() / 100 == 2);
   }
@@ -139,15 +172,20 @@ final class Checker {
     if (contest != null) {
       contest().clear();
     }
-    contest = new Contest(shared, round, seed, ClusterFiles.policyName(round % policies));
+    contest = new Contest(shared, round, seed, policies.get((round + 1) % policies.size()));
     // By now there is something to encrypt. One shared container stays as it is.
-    if (round == 1) {
+    if (round == 1 && shared.encrypts()) {
       start("operator", beat -> rewrites.act(rivalsAnd(World.shared(2), Registers.BUCKET)));
     }
-    if (round == 1 && policies > 1) {
+    if (round == 1 && policies.size() > 1) {
       start("policies", beat -> policyChanges.act(rivalsAnd(World.shared(1), World.shared(2))));
     }
     running.writeLock().unlock();
+  }
+
+  private void move(String[] machineAndUrl) {
+    int machine = Integer.parseInt(machineAndUrl[0]);
+    shared.proxies().all().get(machine - 1).wire().moveTo(machineAndUrl[1]);
   }
 
   /// This thread alone locks and unlocks against the clients.
@@ -156,6 +194,15 @@ final class Checker {
       String[] words = line.split(" ", 2);
       switch (words[0]) {
         case "grade" -> shared.grades().set(Grade.valueOf(words[1]));
+        case "avoid" ->
+            shared
+                .proxies()
+                .avoid(
+                    Stream.of(line.split(" "))
+                        .skip(1)
+                        .map(Integer::valueOf)
+                        .collect(Collectors.toSet()));
+        case "moved" -> move(words[1].split(" "));
         case "pause" -> running.writeLock().lock();
         case "resume" -> resume(Integer.parseInt(words[1]));
         case "stride" -> pace.stride(Integer.parseInt(words[1]));
@@ -175,11 +222,13 @@ final class Checker {
         }
         case "verify-listings" -> verification.listingsAreTrue();
         case "verify-history" -> {
+          multiparts.verify();
           contest().judge();
           shared.findings().say("report " + shared.tally().sums());
         }
         case "figures" -> {
           shared.findings().say("report " + rewrites.figures());
+          shared.findings().say("report " + multiparts.figures());
           shared.findings().say("report operations of owners: " + shared.findings().figures());
           shared.findings().say("report requests of rivals:\n" + shared.tally().table());
         }

@@ -7,9 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The [Checker] in a JVM of its own, as the controller talks to it.
 ///
@@ -22,6 +25,7 @@ final class CheckerProcess implements AutoCloseable {
   private final BlockingQueue<String> done = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> findings = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> anomalies = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> failures = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();
 
   private CheckerProcess(Process process) {
@@ -29,8 +33,18 @@ final class CheckerProcess implements AutoCloseable {
     Thread.ofPlatform().daemon().name("output-of-checker").start(this::read);
   }
 
-  static CheckerProcess start(ChaosCluster cluster, ChaosOptions options) throws IOException {
-    Path root = cluster.files().root();
+  static CheckerProcess start(MachineCluster cluster, ChaosOptions options) throws IOException {
+    Path root = options.work();
+    Checker.Orders orders =
+        new Checker.Orders(
+            cluster.machines().stream().map(Machine::url).toList(),
+            cluster.credentials(),
+            cluster.machine(1).clusterFile().toString(),
+            cluster.machine(1).rings().toString(),
+            root.resolve("history.log").toString(),
+            options.seed(),
+            options.beat().toMillis(),
+            options.encrypts());
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -40,13 +54,7 @@ final class CheckerProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Checker.class.getName(),
-                cluster.proxy(1).url(),
-                cluster.proxy(2).url(),
-                cluster.files().rings().toString(),
-                root.resolve("history.log").toString(),
-                Long.toString(options.seed()),
-                options.beat().toString(),
-                Integer.toString(options.shape().policies().size()))
+                JsonMapper.shared().writeValueAsString(orders))
             .redirectError(ProcessBuilder.Redirect.appendTo(root.resolve("checker.log").toFile()))
             .start();
     CheckerProcess checker = new CheckerProcess(process);
@@ -68,8 +76,10 @@ final class CheckerProcess implements AutoCloseable {
         switch (line.split(" ", 2)[0]) {
           case "finding" -> findings.add(text);
           case "anomaly" -> anomalies.add(text);
+          case "failure" -> failures.add(text);
           case "report" -> reports.add(text);
-          default -> done.add(line);
+          case "done" -> done.add(line);
+          default -> reports.add(line);
         }
       }
     } catch (IOException e) {
@@ -104,13 +114,22 @@ final class CheckerProcess implements AutoCloseable {
     tell("grade " + grade);
   }
 
-  /// Those since the last call, as with the next two.
+  /// Most clients keep away from the proxies of these machines.
+  void avoid(Set<Integer> machines) {
+    tell("avoid" + machines.stream().map(machine -> " " + machine).collect(Collectors.joining()));
+  }
+
+  /// Those since the last call, as with the next three.
   List<String> findings() {
     return drain(findings);
   }
 
   List<String> anomalies() {
     return drain(anomalies);
+  }
+
+  List<Failure> failures() {
+    return drain(failures).stream().map(Failure::parse).toList();
   }
 
   List<String> reports() {

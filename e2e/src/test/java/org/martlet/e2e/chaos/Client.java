@@ -34,11 +34,13 @@ final class Client {
   }
 
   private ProxyClient writer() {
-    return to.gateways().getFirst().swift();
+    return to.proxies().first().swift();
   }
 
   private ProxyClient reader() {
-    return to.gateways().get(random.nextInt(to.gateways().size())).swift();
+    // Two of them go on reading through a proxy that is cut off.
+    List<Gateway> choice = number < 2 ? to.proxies().all() : to.proxies().healthy();
+    return choice.get(random.nextInt(choice.size())).swift();
   }
 
   /// One operation, drawn by lot.

@@ -14,7 +14,6 @@ import org.martlet.common.protocol.Consistency;
 /// @param policies storage policies, of which the first is the default
 /// @param separate whether objects and listings are processes of their own, so that one can be
 ///     down without the other
-/// @param images whether the first device of each node is a file system of its own, where possible
 /// @param seed of the first assignment of the rings
 /// @param patience seconds that servers wait for each other's answers: few where some are frozen or
 ///     cut off, [#PATIENT] where they are only killed, which is noticed at once
@@ -23,7 +22,6 @@ record ClusterShape(
     int proxies,
     List<Consistency> policies,
     boolean separate,
-    boolean images,
     long seed,
     int patience,
     Optional<Erasure> erasure) {
@@ -39,15 +37,13 @@ record ClusterShape(
       int proxies,
       List<Consistency> policies,
       boolean separate,
-      boolean images,
       long seed,
       int patience) {
-    this(nodes, proxies, policies, separate, images, seed, patience, Optional.empty());
+    this(nodes, proxies, policies, separate, seed, patience, Optional.empty());
   }
 
   ClusterShape with(Erasure coded) {
-    return new ClusterShape(
-        nodes, proxies, policies, separate, images, seed, patience, Optional.of(coded));
+    return new ClusterShape(nodes, proxies, policies, separate, seed, patience, Optional.of(coded));
   }
 
   int members() {

@@ -56,7 +56,7 @@ class ConsistencyProbeIT {
     GatedNetwork network = new GatedNetwork(ProbeCluster.NODES);
     List<Consistency> policies = List.of(Consistency.STRONG, Consistency.AVAILABLE);
     ClusterShape shape =
-        new ClusterShape(ProbeCluster.NODES, 2, policies, false, false, 7, ClusterShape.PATIENT);
+        new ClusterShape(ProbeCluster.NODES, 2, policies, false, 7, ClusterShape.PATIENT);
     Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
     variables.put("MARTLET_OBJECT_SERVER__OUTBOX__INTERVAL", "1 h");
     variables.put("MARTLET_OBJECT_SERVER__OUTBOX__RETRY_MAX", "1 h");

@@ -23,7 +23,7 @@ final class Contest {
   Contest(Environment to, int round, long seed, String policy) {
     this.recording = new Recording(to);
     this.prefix = "round" + round + "-";
-    this.referee = new Caller(recording, new Random(seed + round));
+    this.referee = new Caller(recording, new Random(seed + round), true);
     String plain = prefix + "plain";
     String versioned = prefix + "versioned";
     this.buckets = List.of(plain, versioned);
@@ -47,10 +47,10 @@ final class Contest {
   }
 
   /// One client's turn.
-  void act(Random random, int beat) {
+  void act(Random random, boolean stubborn, int beat) {
     workloads
         .get(beat % workloads.size())
-        .act(new Caller(recording, random), beat / workloads.size());
+        .act(new Caller(recording, random, stubborn), beat / workloads.size());
   }
 
   /// Reads everything once more, and checks the history. Nothing may be broken, and nobody acts.

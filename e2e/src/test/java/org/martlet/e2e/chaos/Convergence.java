@@ -17,37 +17,23 @@ import org.martlet.common.ring.RingDevice;
 final class Convergence {
   private static final int NAMED = 8;
 
-  private final ChaosCluster cluster;
-  private final List<String> services = new ArrayList<>();
+  private final Backend backend;
 
-  /// Asks the first node which services compare replicas at all.
-  Convergence(ChaosCluster cluster) throws IOException {
-    this.cluster = cluster;
-    for (String service : cluster.files().replicatedRings()) {
-      Ring ring = cluster.files().ring(service);
-      RingDevice any = ring.devices().getFirst();
-      if (ask(service, any, ring.partPower()).statusCode() == 200) {
-        services.add(service);
-      }
-    }
-  }
-
-  /// Whether every service compares and repairs its replicas; else nothing can be lost and found.
-  boolean isComplete() {
-    return services.containsAll(ClusterFiles.SERVICES);
+  Convergence(Backend backend) {
+    this.backend = backend;
   }
 
   /// What is not in its place, in words; empty if nothing is.
   List<String> differences() throws IOException {
     List<String> found = new ArrayList<>();
-    for (String service : services) {
+    for (String service : backend.replicatedRings()) {
       compare(service, found);
     }
     return found;
   }
 
   private void compare(String service, List<String> found) throws IOException {
-    Ring ring = cluster.files().ring(service);
+    Ring ring = backend.ring(service);
     SortedMap<Integer, SortedMap<Integer, Digest>> devices = new TreeMap<>();
     for (RingDevice device : ring.devices()) {
       devices.put(device.id().value(), roots(service, device, ring.partPower()));
@@ -88,6 +74,6 @@ final class Convergence {
         service.startsWith("object") ? "policy=" + ClusterFiles.policyOf(service) + "&" : "";
     String target =
         "/" + device.device() + "/replication/roots?" + policy + "part_power=" + partPower;
-    return cluster.backend().get(device.address(), target);
+    return backend.get(device.address(), target);
   }
 }

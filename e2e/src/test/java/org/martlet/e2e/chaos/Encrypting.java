@@ -23,7 +23,7 @@ final class Encrypting {
   /// The headers of a write. Two of three writes of the S3 API ask for encryption.
   static String[] often(Call call, String... headers) {
     String[] asking = {"x-amz-server-side-encryption", "AES256"};
-    return call.isS3() && call.number() % 3 != 0
+    return call.recording().encrypts() && call.isS3() && call.number() % 3 != 0
         ? ObjectArrays.concat(headers, asking, String.class)
         : headers;
   }

@@ -1,9 +1,12 @@
 package org.martlet.e2e.chaos;
 
-import java.util.List;
-
 /// What all clients share.
 ///
-/// @param gateways the proxies, of which the first has the right time
+/// @param encrypts whether they ask for encryption at all
 record Environment(
-    List<Gateway> gateways, Findings findings, Journal journal, GradeBook grades, Tally tally) {}
+    Balancer proxies,
+    Findings findings,
+    Journal journal,
+    GradeBook grades,
+    Tally tally,
+    boolean encrypts) {}

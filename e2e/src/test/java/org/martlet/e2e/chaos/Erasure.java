@@ -17,11 +17,6 @@ record Erasure(int policy, Scheme scheme, int windowSeconds, int graceSeconds) {
     return policy == 0 ? "fragments" : "fragments-" + policy;
   }
 
-  /// The ring that has the bodies of a policy.
-  String bodyRingName(int index) {
-    return index == policy ? ringName() : ClusterFiles.ringName(index);
-  }
-
   int replicas(String ring) {
     return ring.equals(ringName()) ? scheme.fragments() : Math.max(3, scheme.parity() + 1);
   }

@@ -2,19 +2,20 @@ package org.martlet.e2e.chaos;
 
 /// One fault of a schedule.
 ///
-/// @param node from 1; of meaning only for a fault of a node
+/// @param machine from 1; without meaning for a fault of the whole cluster
 /// @param seed for what else the fault has to choose
-record Fault(FaultKind kind, int node, long seed) {
-  /// Which proxy it concerns, if any. The clock of the first one is always right: [ObjectTruth]
-  /// relies on that.
-  int proxy() {
-    return kind == FaultKind.PROXY_SKEW ? 2 : 1 + Math.floorMod(seed, 2);
+record Fault(FaultKind kind, int machine, long seed) {
+  /// The disk that it concerns, if any.
+  Slot slot() {
+    return new Slot(machine, Machine.DISKS.get(Math.floorMod(seed, Machine.DISKS.size())));
   }
 
   @Override
   public String toString() {
-    return kind
-        + (kind.isOfNode() ? " node" + node : "")
-        + (kind.isOfProxy() || kind == FaultKind.HIDE ? " proxy" + proxy() : "");
+    return switch (kind.scope()) {
+      case DISK -> kind + " " + slot();
+      case MACHINE -> kind + " machine" + machine;
+      case CLUSTER -> kind.toString();
+    };
   }
 }

@@ -3,183 +3,333 @@ package org.martlet.e2e.chaos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.FakeClock;
+import org.martlet.e2e.chaos.FaultKind.Need;
 
-/// Breaks a cluster and mends it again.
+/// Breaks a cluster and mends it again, by the steps of the manual.
 ///
 /// Threads: one at a time.
 final class Faults {
   private static final int SKEW_SECONDS = 120;
 
-  private final ChaosCluster cluster;
-  private final RingChanges rings;
-  private final Map<Fault, Process> injecting = new HashMap<>();
+  /// Of a disk, in percent: less than `reserve_percent`, and more than `reserve_hard_percent`.
+  private static final double FREE_WHEN_FULL = 0.8;
 
-  Faults(ChaosCluster cluster) {
+  private final MachineCluster cluster;
+  private final Stage stage;
+  private final ChaosOptions options;
+  private final RingChanges rings;
+
+  Faults(MachineCluster cluster, Stage stage, ChaosOptions options) {
     this.cluster = cluster;
-    this.rings = new RingChanges(cluster);
+    this.stage = stage;
+    this.options = options;
+    this.rings = new RingChanges(cluster, options.work());
   }
 
-  /// What this machine has; what the cluster has is for the caller to add.
-  static Set<FaultKind.Need> present(Network network) {
-    Set<FaultKind.Need> present = EnumSet.noneOf(FaultKind.Need.class);
-    if (network.canCut()) {
-      present.add(FaultKind.Need.NAMESPACES);
+  /// What this host has.
+  static Set<Need> present(boolean namespaces) {
+    Set<Need> present = EnumSet.noneOf(Need.class);
+    if (namespaces) {
+      present.add(Need.NAMESPACES);
     }
     if (Ext4Image.missing().isEmpty()) {
-      present.add(FaultKind.Need.IMAGE);
+      present.add(Need.IMAGE);
     }
     if (Ext4Image.isInstalled("strace")) {
-      present.add(FaultKind.Need.STRACE);
+      present.add(Need.STRACE);
     }
     if (FakeClock.isPossible()) {
-      present.add(FaultKind.Need.FAKETIME);
+      present.add(Need.FAKETIME);
     }
     return present;
   }
 
-  void begin(Fault fault) throws IOException {
-    switch (fault.kind()) {
-      case KILL, WIPE, POWER -> process(fault).kill();
-      case RESTART -> process(fault).stop();
-      case FREEZE -> process(fault).freeze();
-      case ISOLATE, DEAF, MUTE, ESTRANGE, HIDE -> cut(fault);
-      case FULL -> node(fault).medium().fill();
-      case READ_ONLY -> node(fault).medium().breakFileSystem();
-      case EIO -> injecting.put(fault, failSyncs(fault));
-      case SKEW -> skew(fault);
+  /// Returns when the cluster is well again.
+  void play(Step step) throws IOException {
+    Duration length = options.stretched(step.length());
+    List<Stage.Action> mends = new ArrayList<>();
+    stage.awaitRequests();
+    for (Fault fault : step.faults()) {
+      mends.add(begin(fault, length));
+    }
+    Waiting.pause(length);
+    for (Stage.Action mend : mends) {
+      stage.quietly(mend);
+    }
+    stage.recover();
+    Waiting.pause(options.stretched(step.rest()));
+  }
+
+  /// Also after the last step of a round: waits for the data that new rings move.
+  void settle() throws IOException {
+    if (rings.isMoving()) {
+      stage.quietly(rings::settle);
+      stage.ringsChanged();
+    }
+  }
+
+  /// @return what undoes it; that waits for no server that it starts
+  private Stage.Action begin(Fault fault, Duration length) throws IOException {
+    Machine machine = cluster.machine(fault.machine());
+    return switch (fault.kind()) {
+      case KILL -> down(fault, machine.process()::kill, machine::serve);
+      case RESTART -> down(fault, machine.process()::stop, machine::serve);
+      case FREEZE -> down(fault, machine.process()::freeze, machine.process()::thaw);
+      case ISOLATE -> down(fault, () -> isolate(machine), cluster.network()::heal);
+      case DEAF -> down(fault, () -> cutAll(machine, false), cluster.network()::heal);
+      case MUTE -> down(fault, () -> cutAll(machine, true), cluster.network()::heal);
+      case ESTRANGE, HIDE -> estrange(fault);
+      case POWER -> down(fault, () -> cutPower(machine), machine::serve);
+      case SKEW -> down(fault, () -> skew(fault, 30, SKEW_SECONDS), () -> restart(machine));
+      case LASTING_SKEW ->
+          down(fault, machine.process()::kill, () -> skew(fault, 1, lastingSkew()));
+      case FULL -> fill(fault);
+      case READ_ONLY -> breakFileSystem(fault);
+      case EIO -> failSyncs(fault);
       case ROT -> rot(fault);
-      case PROXY, PROXY_SKEW -> proxy(fault).process().kill();
-      case PROXY_FREEZE -> proxy(fault).process().freeze();
-      case RING -> rings.change(fault.seed());
+      case WIPE -> wipe(fault);
+      case OLD_DISK -> bringBack(fault, replaced(fault), length);
+      case OLD_IMAGE -> bringBack(fault, copied(fault), length);
+      case HOME_LOST -> down(fault, machine::loseHome, () -> joinAgain(machine));
+      case ADDRESS -> move(fault, List.of(machine));
+      case ALL_ADDRESSES -> move(fault, cluster.machines());
+      case ALL_HOMES_LOST -> loseAllHomes(fault);
+      case ALL_FULL -> fillAll(fault);
+      case RING -> changeRings(fault);
+    };
+  }
+
+  private Stage.Action down(Fault fault, Stage.Action harm, Stage.Action mend) throws IOException {
+    stage.strike(fault, Damage.machine(fault.machine()), harm);
+    return mend;
+  }
+
+  private static void restart(Machine machine) {
+    machine.process().kill();
+    machine.serve();
+  }
+
+  private void isolate(Machine machine) {
+    cutAll(machine, true);
+    cutAll(machine, false);
+  }
+
+  private void cutAll(Machine machine, boolean outwards) {
+    for (int places = 1; places < cluster.size(); places++) {
+      int other = cluster.after(machine.number(), places).number();
+      cluster
+          .network()
+          .cut(outwards ? machine.number() : other, outwards ? other : machine.number());
     }
   }
 
-  /// Undoes it; processes that were started are not waited for.
-  void end(Fault fault) throws IOException {
-    switch (fault.kind()) {
-      case KILL, RESTART, ROT -> launch(fault);
-      case FREEZE -> process(fault).thaw();
-      case ISOLATE, DEAF, MUTE, ESTRANGE, HIDE -> cluster.network().heal();
-      case FULL -> node(fault).medium().release();
-      case READ_ONLY -> {
-        process(fault).kill();
-        node(fault).medium().remount();
-        launch(fault);
-      }
-      case POWER -> {
-        node(fault).medium().cutPower();
-        launch(fault);
-      }
-      case EIO -> {
-        injecting.remove(fault).destroy();
-        process(fault).kill();
-        launch(fault);
-      }
-      case SKEW -> {
-        process(fault).kill();
-        launch(fault);
-      }
-      case WIPE -> {
-        node(fault).wipe();
-        launch(fault);
-      }
-      case PROXY -> proxy(fault).launch(Map.of());
-      case PROXY_FREEZE -> proxy(fault).process().thaw();
-      case PROXY_SKEW -> proxy(fault).launch(wrongClock(fault, 1, proxySkewSeconds()));
-      case RING -> {
-        // The rings stay as they are now.
-      }
-    }
+  private Stage.Action estrange(Fault fault) throws IOException {
+    int places = 1 + Math.floorMod(fault.seed(), cluster.size() - 1);
+    int peer = cluster.after(fault.machine(), places).number();
+    stage.strike(
+        fault,
+        Damage.link(fault.machine(), peer),
+        () -> {
+          cluster.network().cut(fault.machine(), peer);
+          if (fault.kind() == FaultKind.HIDE) {
+            cluster.network().cut(peer, fault.machine());
+          }
+        });
+    return cluster.network()::heal;
   }
 
-  private ChaosNode node(Fault fault) {
-    return cluster.node(fault.node());
+  private static void cutPower(Machine machine) {
+    machine.process().kill();
+    machine.disks().forEach(Medium::fail);
+    machine.disks().forEach(Medium::remount);
   }
 
-  private ChaosProxy proxy(Fault fault) {
-    return cluster.proxy(fault.proxy());
-  }
-
-  private ServerProcess process(Fault fault) {
-    return node(fault).process();
-  }
-
-  private void launch(Fault fault) {
-    if (!node(fault).isAlive()) {
-      node(fault).launch(Map.of());
-    }
-  }
-
-  private void cut(Fault fault) {
-    int victim = fault.node();
-    if (fault.kind() == FaultKind.ESTRANGE) {
-      cluster.network().cut(victim, victim % cluster.size() + 1);
-      return;
-    }
-    if (fault.kind() == FaultKind.HIDE) {
-      cluster.network().cut(victim, proxy(fault).member());
-      cluster.network().cut(proxy(fault).member(), victim);
-      return;
-    }
-    for (int other = 0; other < cluster.members(); other++) {
-      if (other != victim && fault.kind() != FaultKind.DEAF) {
-        cluster.network().cut(victim, other);
-      }
-      if (other != victim && fault.kind() != FaultKind.MUTE) {
-        cluster.network().cut(other, victim);
-      }
-    }
-  }
-
-  private void skew(Fault fault) {
-    process(fault).kill();
-    node(fault).launch(wrongClock(fault, 30, SKEW_SECONDS));
-  }
-
-  /// This error lasts, and a proxy that lags by the commit window can store no coded body.
-  private int proxySkewSeconds() {
-    return cluster.files().shape().erasure().map(e -> e.windowSeconds() / 2).orElse(SKEW_SECONDS);
+  /// A proxy that lags by the commit window can store no coded body.
+  private int lastingSkew() {
+    long window = options.stretched(MachineSettings.WINDOW_MILLIS).toSeconds();
+    return options.erasure().isPresent() ? (int) window / 4 : SKEW_SECONDS;
   }
 
   /// Two servers may be five minutes apart, so each may be two away from the right time.
-  private static Map<String, String> wrongClock(Fault fault, int leastSeconds, int mostSeconds) {
+  private void skew(Fault fault, int leastSeconds, int mostSeconds) {
     Random random = new Random(fault.seed());
     // Small errors are as likely as large ones.
     double spread = Math.pow((double) mostSeconds / leastSeconds, random.nextDouble());
     String sign = fault.seed() % 2 == 0 ? "+" : "-";
-    return FakeClock.environment(sign + (int) (leastSeconds * spread) + "s");
+    Machine machine = cluster.machine(fault.machine());
+    machine.process().kill();
+    machine.launch(FakeClock.environment(sign + (int) (leastSeconds * spread) + "s"), "serve");
   }
 
-  private Process failSyncs(Fault fault) throws IOException {
-    Path volumes = node(fault).medium().path().resolve("volumes");
+  private Stage.Action fill(Fault fault) throws IOException {
+    Medium disk = cluster.disk(fault.slot());
+    stage.strike(fault, Damage.disk(fault.slot()), disk::fill);
+    return disk::release;
+  }
+
+  private Stage.Action fillAll(Fault fault) throws IOException {
+    List<Medium> disks = cluster.machines().stream().flatMap(m -> m.disks().stream()).toList();
+    stage.strike(fault, Damage.SPACE, () -> disks.forEach(disk -> disk.fillUpTo(FREE_WHEN_FULL)));
+    return () -> disks.forEach(Medium::release);
+  }
+
+  private Stage.Action breakFileSystem(Fault fault) throws IOException {
+    Machine machine = cluster.machine(fault.machine());
+    Medium disk = cluster.disk(fault.slot());
+    stage.strike(fault, Damage.disk(fault.slot()), disk::breakFileSystem);
+    return () -> {
+      stage.strike(fault, Damage.machine(fault.machine()), machine.process()::kill);
+      disk.remount();
+      machine.serve();
+    };
+  }
+
+  /// The whole machine counts as away: `strace` stops it at every system call.
+  private Stage.Action failSyncs(Fault fault) throws IOException {
+    Machine machine = cluster.machine(fault.machine());
     List<String> command = new ArrayList<>(List.of("strace", "-f", "-q", "-o", "/dev/null"));
-    command.addAll(List.of("-p", Long.toString(process(fault).pid())));
-    try (Stream<Path> all = Files.list(volumes)) {
+    command.addAll(List.of("-p", Long.toString(machine.process().pid())));
+    try (Stream<Path> all = Files.list(cluster.disk(fault.slot()).path().resolve("volumes"))) {
       all.sorted().toList().forEach(file -> command.addAll(List.of("-P", file.toString())));
     }
     command.addAll(List.of("-e", "trace=fdatasync", "-e", "inject=fdatasync:error=EIO"));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .start();
+    ProcessBuilder strace =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    List<Process> started = new ArrayList<>();
+    return down(
+        fault,
+        () -> started.add(strace.start()),
+        () -> {
+          started.forEach(Process::destroy);
+          restart(machine);
+        });
   }
 
   /// Half of the time the device is not open meanwhile.
-  private void rot(Fault fault) throws IOException {
+  private Stage.Action rot(Fault fault) throws IOException {
+    Machine machine = cluster.machine(fault.machine());
     Random random = new Random(fault.seed());
     if (random.nextBoolean()) {
-      process(fault).kill();
+      stage.strike(fault, Damage.machine(fault.machine()), machine.process()::kill);
     }
-    Rot.turnOver(node(fault).medium().path(), random);
+    Path disk = cluster.disk(fault.slot()).path();
+    stage.strike(fault, Damage.copies(fault.slot()), () -> Rot.turnOver(disk, random));
+    return machine::serve;
+  }
+
+  private Stage.Action wipe(Fault fault) throws IOException {
+    Medium disk = cluster.disk(fault.slot());
+    stage.strike(fault, Damage.copies(fault.slot()), disk::fail);
+    return () -> replace(fault.slot());
+  }
+
+  private void replace(Slot slot) throws IOException {
+    Machine machine = cluster.machine(slot.machine());
+    machine.run("disk", "close", "--force", slot.disk());
+    cluster.disk(slot).replace();
+    machine.run("disk", "replace", slot.disk());
+  }
+
+  /// Replaces a disk that works.
+  ///
+  /// @return the image of the old one
+  private Path replaced(Fault fault) throws IOException {
+    Slot slot = fault.slot();
+    Machine machine = cluster.machine(slot.machine());
+    Path old = options.work().resolve("old.img");
+    stage.strike(
+        fault, Damage.copies(slot), () -> machine.run("disk", "close", "--force", slot.disk()));
+    cluster.disk(slot).takeOut(old);
+    machine.run("disk", "replace", slot.disk());
+    stage.recover();
+    return old;
+  }
+
+  /// Takes a snapshot of a disk that is in use.
+  private Path copied(Fault fault) throws IOException {
+    Path old = options.work().resolve("old.img");
+    stage.strike(fault, Damage.disk(fault.slot()), () -> cluster.disk(fault.slot()).snapshot(old));
+    stage.recover();
+    return old;
+  }
+
+  /// Lets one machine miss writes, which then only the victim's disk and a third machine have. The
+  /// victim starts with an image that lacks them, while that third one is cut off. If the image had
+  /// a vote, reads would be stale.
+  private Stage.Action bringBack(Fault fault, Path image, Duration length) throws IOException {
+    Machine victim = cluster.machine(fault.machine());
+    Machine behind = cluster.after(fault.machine(), 1);
+    Machine witness = cluster.after(fault.machine(), 2);
+    stage.strike(fault, Damage.machine(behind.number()), () -> isolate(behind));
+    Waiting.pause(length);
+    stage.strike(fault, Damage.machine(victim.number()), victim.process()::kill);
+    stage.strike(fault, Damage.copies(fault.slot()), () -> cluster.disk(fault.slot()).putIn(image));
+    stage.strike(
+        fault,
+        Damage.machine(witness.number()),
+        () -> {
+          isolate(witness);
+          cluster.network().healAllBut(witness.number());
+        });
+    victim.serve();
+    stage.expect(victim, behind);
+    return cluster.network()::heal;
+  }
+
+  private void joinAgain(Machine machine) throws IOException {
+    List<String> join = MachineCluster.invitation(cluster.after(machine.number(), 1));
+    machine.run(machine.settingUp(join.toArray(String[]::new)));
+    machine.serve();
+  }
+
+  private Stage.Action loseAllHomes(Fault fault) throws IOException {
+    for (Machine machine : cluster.machines()) {
+      stage.strike(fault, Damage.machine(machine.number()), machine::loseHome);
+    }
+    return () -> {
+      for (Machine machine : cluster.machines()) {
+        machine.run(machine.settingUp("cluster", "restore", cluster.backup().toString()));
+        machine.serve();
+      }
+    };
+  }
+
+  /// The data of new rings must be in its place before addresses change.
+  private Stage.Action move(Fault fault, List<Machine> machines) throws IOException {
+    settle();
+    for (Machine machine : machines) {
+      stage.strike(fault, Damage.machine(machine.number()), machine.process()::stop);
+    }
+    return () -> {
+      List<String> command = new ArrayList<>(List.of("cluster", "readdress"));
+      for (Machine machine : machines) {
+        String old = machine.address();
+        cluster.network().move(machine.number());
+        stage.moved(machine);
+        command.add(old + "=" + machine.address());
+      }
+      for (Machine machine : machines) {
+        machine.run(command.toArray(String[]::new));
+        machine.serve();
+      }
+    };
+  }
+
+  private Stage.Action changeRings(Fault fault) throws IOException {
+    stage.strike(fault, Damage.NONE, () -> stage.quietly(() -> rings.change(fault.seed())));
+    stage.ringsChanged();
+    return () -> {};
   }
 }

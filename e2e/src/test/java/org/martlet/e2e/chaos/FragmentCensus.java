@@ -3,6 +3,7 @@ package org.martlet.e2e.chaos;
 import static org.martlet.common.protocol.Attributes.CODED;
 
 import com.google.common.collect.Sets;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,15 +28,12 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Timeouts;
-import org.martlet.common.http.client.HttpClientConfig;
-import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordList;
@@ -56,22 +54,20 @@ final class FragmentCensus implements AutoCloseable {
     }
   }
 
-  private final ChaosCluster cluster;
-  private final Erasure erasure;
+  private final Backend backend;
   private final EventLoops loops = EventLoops.start();
   private final CallEnvironment wire;
   private final Map<RecordEntry, Optional<CodedBody>> read = new HashMap<>();
   private final Set<Placed> verified = new HashSet<>();
   private Map<Placed, CodedBody> wanted = Map.of();
 
-  FragmentCensus(ChaosCluster cluster) {
-    this.cluster = cluster;
-    this.erasure = cluster.files().shape().erasure().orElseThrow();
+  FragmentCensus(Backend backend) {
+    this.backend = backend;
     InstantSource clock = InstantSource.system();
     this.wire =
         new CallEnvironment(
-            new NettyHttpClient(loops, HttpClientConfig.DEFAULT),
-            BackendSignature.with(Content.bytes(ClusterFiles.SECRET), clock),
+            backend.cluster().client(loops, new SimpleMeterRegistry()),
+            backend.cluster().signature(clock),
             new Timeouts(PATIENCE, PATIENCE, PATIENCE),
             new Budget(0, 0, () -> 1, clock, Thread::sleep));
   }
@@ -113,15 +109,19 @@ final class FragmentCensus implements AutoCloseable {
   }
 
   private int policies() {
-    return cluster.files().shape().policies().size();
+    return backend.cluster().policies().all().size();
+  }
+
+  private Ring bodyRing(int policy) throws IOException {
+    return backend.ring(backend.cluster().policies().find(policy).orElseThrow().bodyRingName());
   }
 
   private Map<Placed, CodedBody> wanted() throws IOException, ReplicaFault {
     List<Ring> bodyRings = new ArrayList<>();
     Map<CodedBody, ObjectHash> named = new HashMap<>();
     for (int policy = 0; policy < policies(); policy++) {
-      bodyRings.add(cluster.files().ring(erasure.bodyRingName(policy)));
-      for (RingDevice device : cluster.files().ring(ClusterFiles.ringName(policy)).devices()) {
+      bodyRings.add(bodyRing(policy));
+      for (RingDevice device : backend.ring(ClusterFiles.ringName(policy)).devices()) {
         addNamed(calls(device), policy, named);
       }
     }
@@ -185,7 +185,7 @@ final class FragmentCensus implements AutoCloseable {
   Set<Placed> stored(Predicate<RingDevice> which) throws IOException, ReplicaFault {
     Set<Placed> all = new HashSet<>();
     for (int policy = 0; policy < policies(); policy++) {
-      for (RingDevice device : cluster.files().ring(erasure.bodyRingName(policy)).devices()) {
+      for (RingDevice device : bodyRing(policy).devices()) {
         if (which.test(device)) {
           addStored(device, policy, all);
         }

@@ -1,16 +1,20 @@
 package org.martlet.e2e.chaos;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.martlet.e2e.FreePorts;
 
 /// Every member has an address of its own on the loopback interface. Nothing can be cut.
 sealed class LoopbackNetwork implements Network permits GatedNetwork {
   private final Ports ports;
+  private final Set<Integer> moved = new HashSet<>();
 
   LoopbackNetwork() throws IOException {
-    List<Integer> free = FreePorts.find(4);
-    this.ports = new Ports(free.get(0), free.get(1), free.get(2), free.get(3));
+    // A machine needs four in a row for its storage, and one after the proxy's for its console.
+    int first = FreePorts.findRow(6);
+    this.ports = new Ports(first, first + 1, first + 2, first + 4);
   }
 
   @Override
@@ -20,7 +24,7 @@ sealed class LoopbackNetwork implements Network permits GatedNetwork {
 
   @Override
   public String address(int member) {
-    return "127.0.0." + (member + 1);
+    return (moved.contains(member) ? "127.0.2." : "127.0.0.") + (member + 1);
   }
 
   @Override
@@ -29,8 +33,10 @@ sealed class LoopbackNetwork implements Network permits GatedNetwork {
   }
 
   @Override
-  public boolean canCut() {
-    return false;
+  public void move(int member) {
+    if (!moved.remove(member)) {
+      moved.add(member);
+    }
   }
 
   @Override
@@ -39,7 +45,7 @@ sealed class LoopbackNetwork implements Network permits GatedNetwork {
   }
 
   @Override
-  public void heal() {
+  public void healAllBut(int member) {
     // There never is a cut.
   }
 

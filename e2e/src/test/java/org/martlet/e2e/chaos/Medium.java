@@ -2,10 +2,12 @@ package org.martlet.e2e.chaos;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ import org.martlet.e2e.MartletProcess;
 
 /// What a device is on: an ext4 in a file, where those can be mounted, else a plain directory.
 final class Medium implements AutoCloseable {
-  private static final long BYTES = 768L << 20;
+  private static final long BYTES = 1536L << 20;
   private static final String OPTIONS = "errors=remount-ro";
 
   private final Path file;
@@ -44,8 +46,15 @@ final class Medium implements AutoCloseable {
 
   /// Leaves not one free block.
   void fill() {
-    command(
-        "sh", "-c", "cat /dev/zero > '" + filler() + "' 2>/dev/null; test -s '" + filler() + "'");
+    fillUpTo(1);
+    command("sh", "-c", "cat /dev/zero >> '" + filler() + "' 2>/dev/null; true");
+  }
+
+  /// Leaves so many percent free.
+  void fillUpTo(double percent) {
+    File disk = mountPoint.toFile();
+    long bytes = disk.getUsableSpace() - (long) (disk.getTotalSpace() * percent / 100);
+    command("fallocate", "--length", Long.toString(bytes), filler().toString());
   }
 
   private Path filler() {
@@ -73,15 +82,20 @@ final class Medium implements AutoCloseable {
     }
   }
 
-  /// Loses what was not synced. Nothing may have a file open afterwards.
-  void cutPower() {
-    mounted().cutPower();
-    remount();
+  /// Loses what was not synced, and answers EIO from now on. A plain directory goes on working.
+  void fail() {
+    if (image != null) {
+      image.cutPower();
+    }
   }
 
   /// As after the disk was looked at: checked and mounted again.
   void remount() {
     mounted().unmount();
+    checkAndMount();
+  }
+
+  private void checkAndMount() {
     MartletProcess.Finished checked =
         MartletProcess.run(List.of("e2fsck", "-p", file.toString()), null);
     if (checked.exitCode() > 1) {
@@ -99,6 +113,31 @@ final class Medium implements AutoCloseable {
     image.unmount();
     Files.delete(file);
     image = Ext4Image.create(file, mountPoint, BYTES, OPTIONS);
+  }
+
+  /// The same, but the old disk is kept as a file.
+  void takeOut(Path old) throws IOException {
+    mounted().unmount();
+    Files.move(file, old);
+    image = Ext4Image.create(file, mountPoint, BYTES, OPTIONS);
+  }
+
+  /// Copies the disk as it is at one moment. Writes wait meanwhile.
+  void snapshot(Path copy) {
+    command("fstrim", mountPoint.toString());
+    command("fsfreeze", "--freeze", mountPoint.toString());
+    try {
+      command("cp", "--sparse=always", file.toString(), copy.toString());
+    } finally {
+      command("fsfreeze", "--unfreeze", mountPoint.toString());
+    }
+  }
+
+  /// Mounts the disk of that file instead of this one, which is lost.
+  void putIn(Path other) throws IOException {
+    mounted().unmount();
+    Files.move(other, file, StandardCopyOption.REPLACE_EXISTING);
+    checkAndMount();
   }
 
   private void empty() throws IOException {

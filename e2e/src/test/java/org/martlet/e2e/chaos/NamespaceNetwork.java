@@ -23,6 +23,7 @@ final class NamespaceNetwork implements Network {
   private final int subnet;
   private final int members;
   private final Set<Cut> cuts = new HashSet<>();
+  private final Set<Integer> moved = new HashSet<>();
 
   private NamespaceNetwork(String name, int subnet, int members) {
     this.name = name;
@@ -59,7 +60,7 @@ final class NamespaceNetwork implements Network {
     }
   }
 
-  /// @param members with the proxies
+  /// @param members their numbers begin with 1
   static NamespaceNetwork create(int members) {
     long pid = ProcessHandle.current().pid();
     NamespaceNetwork network = new NamespaceNetwork("mt" + pid, 1 + (int) (pid % 250), members);
@@ -76,7 +77,7 @@ final class NamespaceNetwork implements Network {
     must("ip", "link", "add", name, "type", "bridge");
     must("ip", "addr", "add", "10.177." + subnet + ".1/24", "dev", name);
     must("ip", "link", "set", name, "up");
-    for (int member = 0; member < members; member++) {
+    for (int member = 1; member <= members; member++) {
       String space = space(member);
       must("ip", "netns", "add", space);
       String outside = name + "v" + member;
@@ -94,7 +95,7 @@ final class NamespaceNetwork implements Network {
 
   @Override
   public String address(int member) {
-    return "10.177." + subnet + "." + (10 + member);
+    return "10.177." + subnet + "." + ((moved.contains(member) ? 110 : 10) + member);
   }
 
   @Override
@@ -109,8 +110,12 @@ final class NamespaceNetwork implements Network {
   }
 
   @Override
-  public boolean canCut() {
-    return true;
+  public void move(int member) {
+    ip(member, List.of("addr", "del", address(member) + "/24", "dev", "eth0"));
+    if (!moved.remove(member)) {
+      moved.add(member);
+    }
+    ip(member, List.of("addr", "add", address(member) + "/24", "dev", "eth0"));
   }
 
   @Override
@@ -134,16 +139,18 @@ final class NamespaceNetwork implements Network {
   }
 
   @Override
-  public void heal() {
-    for (Cut cut : cuts) {
-      neighbour(cut.from(), "del", cut.to(), List.of());
+  public void healAllBut(int member) {
+    for (Cut cut : List.copyOf(cuts)) {
+      if (cut.from() != member && cut.to() != member) {
+        neighbour(cut.from(), "del", cut.to(), List.of());
+        cuts.remove(cut);
+      }
     }
-    cuts.clear();
   }
 
   @Override
   public void close() {
-    for (int member = 0; member < members; member++) {
+    for (int member = 1; member <= members; member++) {
       run("ip", "netns", "del", space(member));
       run("ip", "link", "del", name + "v" + member);
     }

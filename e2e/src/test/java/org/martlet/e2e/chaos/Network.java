@@ -2,7 +2,7 @@ package org.martlet.e2e.chaos;
 
 import java.util.List;
 
-/// Where the members of a cluster live: [ClusterShape] says which is which.
+/// Where the members of a cluster live: machines from 1, or as [ClusterShape] counts.
 interface Network extends AutoCloseable {
   /// The member's address.
   String address(int member);
@@ -18,14 +18,19 @@ interface Network extends AutoCloseable {
   /// What a command of that member begins with.
   List<String> prefix(int member);
 
-  /// Whether members can be cut off from each other.
-  boolean canCut();
-
   /// From now on nothing that one sends reaches the other; nobody is told.
   void cut(int from, int to);
 
+  /// Undoes every cut that does not concern this member.
+  void healAllBut(int member);
+
   /// Undoes every cut.
-  void heal();
+  default void heal() {
+    healAllBut(-1);
+  }
+
+  /// Takes the member's address away, and gives it another. Nothing may be cut.
+  void move(int member);
 
   @Override
   void close();

@@ -98,7 +98,7 @@ abstract class PartPowerProbes {
 
   /// Every primary has what the others have, and nobody else has anything.
   private void awaitConvergence() throws IOException {
-    Convergence convergence = new Convergence(cluster);
+    Convergence convergence = new Convergence(cluster.backend());
     List<String> last = new ArrayList<>();
     boolean came =
         Waiting.until(

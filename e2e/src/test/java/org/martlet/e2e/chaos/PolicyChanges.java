@@ -17,10 +17,12 @@ final class PolicyChanges {
   private static final int BEATS_BETWEEN = 12;
 
   private final Environment shared;
+  private final List<String> policies;
   private final Random random;
   private final Set<String> changed = new HashSet<>();
 
-  PolicyChanges(Environment shared, long seed) {
+  PolicyChanges(Environment shared, List<String> policies, long seed) {
+    this.policies = policies;
     this.shared = shared;
     this.random = new Random(seed);
   }
@@ -30,7 +32,7 @@ final class PolicyChanges {
       return;
     }
     String bucket = buckets.get(random.nextInt(buckets.size()));
-    String policy = ClusterFiles.policyName(random.nextInt(2));
+    String policy = policies.get(random.nextInt(policies.size()));
     changed.add(bucket);
     Answer answer = send("POST", bucket, "X-Change-Storage-Policy", policy);
     shared.journal().add("policy of " + bucket + " " + policy + " " + answer.status());
@@ -55,7 +57,8 @@ final class PolicyChanges {
   }
 
   private Answer send(String method, String bucket, String... headers) {
-    ProxyClient proxy = shared.gateways().get(random.nextInt(shared.gateways().size())).swift();
+    List<Gateway> healthy = shared.proxies().healthy();
+    ProxyClient proxy = healthy.get(random.nextInt(healthy.size())).swift();
     try {
       return Answer.of(proxy.send(method, "/" + bucket, Call.NOTHING, headers));
     } catch (IOException e) {

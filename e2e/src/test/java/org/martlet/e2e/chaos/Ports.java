@@ -7,6 +7,11 @@ record Ports(int object, int container, int account, int proxy) {
     return object;
   }
 
+  /// Of a machine.
+  int console() {
+    return proxy + 1;
+  }
+
   /// Where the devices of a ring are served: `object`, `object-1` …, `container`, `account`.
   int of(String ring) {
     return switch (ring.replaceFirst("-[0-9]+$", "")) {

@@ -19,7 +19,6 @@ import java.util.stream.StreamSupport;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.PathHasher;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -60,7 +59,7 @@ final class ProbeCluster implements AutoCloseable {
 
   static ClusterShape shape(int proxies, int policies, boolean separate) {
     List<Consistency> all = Collections.nCopies(policies, Consistency.AVAILABLE);
-    return new ClusterShape(NODES, proxies, all, separate, false, 7, ClusterShape.PATIENT);
+    return new ClusterShape(NODES, proxies, all, separate, 7, ClusterShape.PATIENT);
   }
 
   /// @param cluster of four nodes
@@ -132,37 +131,8 @@ final class ProbeCluster implements AutoCloseable {
 
   /// Waits until the devices of a new cluster have compared themselves, and so have a vote.
   void awaitVotes() {
-    for (Map.Entry<String, Ring> ring : rings.entrySet()) {
-      int policy = ClusterFiles.policyOf(ring.getKey());
-      for (RingDevice device : ring.getValue().devices()) {
-        if (device.weight() > 0) {
-          await(
-              placeOfPrimary(device, ring.getKey(), policy),
-              "",
-              "a vote",
-              answer ->
-                  answer.statusCode() == 404
-                      && ObjectReads.header(answer, BackendHeaders.STANDING).isEmpty());
-        }
-      }
-    }
-  }
-
-  /// An unused name of which the device is a primary: about others it says only that it has left.
-  private Place placeOfPrimary(RingDevice device, String ringName, int policy) {
-    Ring ring = Objects.requireNonNull(rings.get(ringName), ringName);
-    for (int i = 0; ; i++) {
-      ObjectPath path =
-          switch (ringName) {
-            case "account" -> ObjectPath.account("unused" + i);
-            case "container" -> of("/unused" + i);
-            default -> of("/unused/" + i);
-          };
-      PartitionId partition = ring.partition(hasher.hash(path));
-      if (ring.primaries(partition).contains(device)) {
-        return place(device, partition, path, policy);
-      }
-    }
+    Waiting.until(PATIENCE, () -> cluster.backend().whoLacksAVote().isEmpty());
+    assertThat(cluster.backend().whoLacksAVote()).isEmpty();
   }
 
   /// Where a primary that is down is stood in for.

@@ -35,7 +35,15 @@ final class Recording {
   }
 
   List<Gateway> gateways() {
-    return to.gateways();
+    return to.proxies().all();
+  }
+
+  Balancer balancer() {
+    return to.proxies();
+  }
+
+  boolean encrypts() {
+    return to.encrypts();
   }
 
   /// Another one each time.

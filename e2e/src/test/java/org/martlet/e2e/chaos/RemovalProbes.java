@@ -54,7 +54,7 @@ abstract class RemovalProbes {
     for (String name : List.of(undecided, decided, "deleted", "overwritten", "overwritten")) {
       put(name, 300_000);
     }
-    try (FragmentCensus census = new FragmentCensus(cluster.cluster());
+    try (FragmentCensus census = new FragmentCensus(cluster.cluster().backend());
         InputStream download =
             new ProxyClient(cluster.cluster().url()).download("/coded/" + read)) {
       leaveRemains(census.on(ring.primaries(ring.partition(hash("failed"))).getFirst()));

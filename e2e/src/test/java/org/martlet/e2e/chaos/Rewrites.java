@@ -24,7 +24,7 @@ final class Rewrites {
   private long encrypted;
 
   Rewrites(Environment shared) {
-    this.proxies = shared.gateways().stream().map(gateway -> gateway.swift().asOperator()).toList();
+    this.proxies = shared.proxies().all().stream().map(Gateway::operator).toList();
     this.findings = shared.findings();
   }
 

@@ -2,11 +2,9 @@ package org.martlet.e2e.chaos;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -28,20 +26,19 @@ import javax.crypto.spec.SecretKeySpec;
 ///
 /// Threads: any.
 final class S3Client {
-  private static final String KEY_ID = "test:tester";
-  private static final String SECRET = "testing";
   private static final String MD5 = "Content-MD5";
   private static final Set<String> UNSIGNED = Set.of("encryption", "list-type", "prefix");
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
-  private final String url;
+  private final Wire wire;
+  private final Credentials keys;
 
-  S3Client(String url) {
-    this.url = url;
+  S3Client(Wire wire, Credentials keys) {
+    this.wire = wire;
+    this.keys = keys;
+  }
+
+  S3Client via(Wire other) {
+    return new S3Client(other, keys);
   }
 
   /// @param path bucket, key and query, which need no encoding
@@ -58,20 +55,18 @@ final class S3Client {
     if (body.length > 0) {
       all.put(MD5, Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Content.etag(body))));
     }
-    URI uri = URI.create(url + path);
+    URI uri = wire.uri(path);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri)
             .method(
                 method,
                 method.startsWith("P") ? BodyPublishers.ofByteArray(body) : BodyPublishers.noBody())
             .timeout(Duration.ofSeconds(120))
-            .header("Authorization", "AWS " + KEY_ID + ":" + signature(toSign(method, uri, all)));
+            .header(
+                "Authorization",
+                "AWS " + keys.accessKey() + ":" + signature(toSign(method, uri, all)));
     all.forEach(request::header);
-    try {
-      return http.send(request.build(), BodyHandlers.ofByteArray());
-    } catch (InterruptedException e) {
-      throw new AssertionError("interrupted", e);
-    }
+    return wire.exchange(request.build());
   }
 
   /// @param headers sorted by name
@@ -89,10 +84,10 @@ final class S3Client {
     return text + uri.getRawPath() + (query.isEmpty() ? "" : "?" + query);
   }
 
-  private static String signature(String text) {
+  private String signature(String text) {
     try {
       Mac mac = Mac.getInstance("HmacSHA1");
-      mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
+      mac.init(new SecretKeySpec(keys.secretKey().getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
       return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

@@ -12,20 +12,6 @@ record Step(List<Fault> faults, int length, int rest) {
     faults = List.copyOf(faults);
   }
 
-  /// How many nodes it breaks.
-  private int away() {
-    return (int) faults.stream().filter(fault -> fault.kind().isOfNode()).count();
-  }
-
-  /// What the checker may expect meanwhile.
-  Grade grade() {
-    return switch (away()) {
-      case 0 -> Grade.CALM;
-      case 1 -> Grade.ONE;
-      default -> Grade.MANY;
-    };
-  }
-
   @Override
   public String toString() {
     return faults.stream().map(Fault::toString).collect(Collectors.joining(" + "))

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// How many requests of each kind were sent, and how many failed, by how many nodes were away.
+/// How many requests of each kind were sent, and how many failed, by how many machines were away.
 ///
 /// Threads: any.
 final class Tally {
-  private static final List<String> AWAY = List.of("no node away", "one", "two or more");
+  private static final List<String> AWAY = List.of("no machine away", "one", "two or more");
   private static final String ALL = "all";
 
   private static final class Cell {

@@ -6,7 +6,6 @@ import static org.martlet.common.protocol.Attributes.CRYPTO_META;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,12 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
-import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingFile;
-import org.martlet.common.ring.RingFileException;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ObjectTruth.State;
 
@@ -32,20 +29,19 @@ final class Verification {
   private static final Duration LISTINGS = Duration.ofSeconds(60);
 
   private final ProxyClient proxy;
-  private final Backend backend = new Backend();
+  private final Backend backend;
   private final World world;
   private final Findings findings;
-  private final Path rings;
-  private final PathHasher hasher = new PathHasher("", ClusterFiles.HASH_SUFFIX);
+  private final StoragePolicy policy;
   private final ObjectReads reads;
   private final Listing listing;
 
-  /// @param rings a directory with the rings as everybody has them
-  Verification(ProxyClient proxy, World world, Findings findings, Path rings) {
+  Verification(ProxyClient proxy, World world, Findings findings, Backend backend) {
     this.proxy = proxy;
     this.world = world;
     this.findings = findings;
-    this.rings = rings;
+    this.backend = backend;
+    this.policy = backend.cluster().policies().byDefault();
     this.reads = new ObjectReads(findings);
     this.listing = new Listing(findings);
   }
@@ -104,7 +100,7 @@ final class Verification {
   /// Asks every primary for every copy, so that what rotted unseen is found, and repaired, before
   /// it counts.
   void readCopies() throws IOException {
-    Ring ring = ring("object");
+    Ring ring = backend.ring(policy.ringName());
     world.all().parallelStream().forEach(truth -> readCopies(ring, truth));
   }
 
@@ -126,6 +122,8 @@ final class Verification {
     return backend.get(
         device.address(),
         target(device, partition, truth),
+        Backend.POLICY,
+        Integer.toString(policy.index()),
         BackendHeaders.KNOWS_ENCRYPTION,
         "true",
         BackendHeaders.KNOWS_FRAGMENTS,
@@ -146,7 +144,7 @@ final class Verification {
 
   private PartitionId partition(Ring ring, ObjectTruth truth) {
     ObjectPath path = ObjectPath.object(ProxyClient.ACCOUNT, truth.container(), truth.name());
-    return ring.partition(hasher.hash(path));
+    return backend.partition(ring, path);
   }
 
   private static String target(RingDevice device, PartitionId partition, ObjectTruth truth) {
@@ -161,7 +159,7 @@ final class Verification {
 
   /// What every device holds, once replicas say that they are equal.
   void copiesAreEqualAndInPlace() throws IOException {
-    Ring ring = ring("object");
+    Ring ring = backend.ring(policy.ringName());
     world.all().parallelStream()
         .forEach(
             truth -> {
@@ -216,14 +214,6 @@ final class Verification {
     return true;
   }
 
-  private Ring ring(String service) throws IOException {
-    try {
-      return RingFile.read(rings.resolve(service + ".ring.gz"));
-    } catch (RingFileException e) {
-      throw new IOException(e);
-    }
-  }
-
   /// Listings and counts become equal to the truth, on every replica.
   void listingsAreTrue() throws IOException {
     for (ContainerTruth container : world.containers()) {
@@ -243,9 +233,9 @@ final class Verification {
       String name = container.name();
       HttpResponse<byte[]> answer = proxy.send("GET", "/" + name + "?format=json", NOTHING);
       String seen = differenceOf(container, "proxy", answer);
-      Ring ring = ring("container");
+      Ring ring = backend.ring("container");
       ObjectPath path = ObjectPath.container(ProxyClient.ACCOUNT, name);
-      PartitionId partition = ring.partition(hasher.hash(path));
+      PartitionId partition = backend.partition(ring, path);
       for (RingDevice device : ring.primaries(partition)) {
         String target =
             "/"

@@ -4,8 +4,8 @@
 /// Beside it `*ProbeIT`: single failures on purpose, and that every replica comes to know what it
 /// missed.
 ///
-/// Nothing here links against a server's classes. What may be found of an object is decided by
-/// [ObjectTruth] alone; the controller tells the checker only how much is broken ([Grade]).
+/// What may be found of an object is decided by [ObjectTruth] alone; the controller tells the
+/// checker only how much is broken ([Grade]). Which requests may fail is decided by [Timeline].
 @NullMarked
 package org.martlet.e2e.chaos;
 
