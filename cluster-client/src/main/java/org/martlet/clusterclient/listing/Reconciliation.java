@@ -124,10 +124,11 @@ final class Reconciliation {
             members.placement().hash());
     metFull = false;
     try {
-      return exchange.thereOnly(span) == RowExchange.Outcome.SAME;
+      RowExchange.Outcome outcome = exchange.thereOnly(span);
+      metFull = outcome == RowExchange.Outcome.PEER_FULL;
+      return outcome == RowExchange.Outcome.SAME;
     } catch (ReplicaFault | LocalFault e) {
       LOG.debug("rows did not get from {} to {}", from.node().key(), to.node().key(), e);
-      metFull = e instanceof ReplicaFault fault && fault.kind() == ReplicaFault.Kind.FULL;
       return false;
     }
   }

@@ -44,6 +44,11 @@ public final class HttpListingRows implements ListingRows {
     return new HttpListingRows(calls, "&client=true");
   }
 
+  /// For a device that keeps a listing until a full primary has room. Older servers refuse it.
+  public static HttpListingRows forStandIn(DeviceCalls calls) {
+    return new HttpListingRows(calls, "&stand_in=true");
+  }
+
   private String path(String what, ObjectHash listing) {
     return "/replication/" + what + "?hash=" + listing + purpose;
   }

@@ -39,6 +39,11 @@ public final class RowExchange {
   private boolean stateGot;
   private boolean notPrimary;
 
+  /// The sides that had no room. They are sent nothing more, and the other direction goes on.
+  private boolean peerFull;
+
+  private boolean localFull;
+
   /// @param lapsedBefore older deletions may be forgotten, so a side that lacks them gets none
   /// @param goesOn whether the exchange is still wanted
   public record Terms(Timestamp lapsedBefore, BooleanSupplier goesOn, Moved moved) {}
@@ -61,6 +66,12 @@ public final class RowExchange {
     SAME,
     /// The exchange ended early.
     NOT_YET,
+
+    /// The peer had no room for something.
+    PEER_FULL,
+
+    /// The local device had no room for something.
+    LOCAL_FULL,
     /// The side that needed something is not a primary by its own ring.
     NOT_PRIMARY
   }
@@ -81,7 +92,7 @@ public final class RowExchange {
     BitSet leaves = differing(leaves(ours), leaves(theirs));
     Deque<RowSpan> spans =
         new ArrayDeque<>(leaves.isEmpty() ? List.of() : spans(whole, ours, theirs));
-    while (!spans.isEmpty() && !notPrimary) {
+    while (!spans.isEmpty() && !notPrimary && !(peerFull && (localFull || !both))) {
       if (!terms.goesOn().getAsBoolean()) {
         return Outcome.NOT_YET;
       }
@@ -109,7 +120,13 @@ public final class RowExchange {
     if (!notPrimary && !digest(ours).equals(digest(theirs))) {
       bringStates(ours, theirs, both);
     }
-    return notPrimary ? Outcome.NOT_PRIMARY : Outcome.SAME;
+    if (notPrimary) {
+      return Outcome.NOT_PRIMARY;
+    }
+    if (localFull) {
+      return Outcome.LOCAL_FULL;
+    }
+    return peerFull ? Outcome.PEER_FULL : Outcome.SAME;
   }
 
   /// The spans to search for differing rows: everything, unless both sides offer blocks.
@@ -184,17 +201,16 @@ public final class RowExchange {
 
   /// @return how many of the first names are done
   private int bringPart(List<String> names, boolean there) throws ReplicaFault, LocalFault {
+    if (there ? peerFull : localFull) {
+      return names.size();
+    }
     Optional<ListingPart> part =
         there ? LocalFault.in(() -> local.fetch(listing, names)) : peer.fetch(listing, names);
     if (part.isEmpty()) {
       return names.size();
     }
     ListingPart found = part.get();
-    boolean merged =
-        there
-            ? peer.merge(listing, found, false)
-            : LocalFault.in(() -> local.merge(listing, found, false));
-    notPrimary |= !merged;
+    merge(found, there);
     stateSent |= there;
     stateGot |= !there;
     long bytes =
@@ -203,5 +219,20 @@ public final class RowExchange {
     // Rows that are missing before the last returned one no longer exist. If none were returned,
     // none of them exists.
     return found.rows().isEmpty() ? names.size() : names.indexOf(found.rows().getLast().name()) + 1;
+  }
+
+  private void merge(ListingPart part, boolean there) throws ReplicaFault, LocalFault {
+    try {
+      notPrimary |= !(there ? peer : local).merge(listing, part, false);
+    } catch (ReplicaFault e) {
+      if (e.kind() == ReplicaFault.Kind.FULL) {
+        peerFull |= there;
+        localFull |= !there;
+      } else if (there) {
+        throw e;
+      } else {
+        throw new LocalFault(e);
+      }
+    }
   }
 }

@@ -43,6 +43,6 @@ public final class ReplicaFault extends Exception {
 
   /// Whether another request to the same device would fail in the same way.
   public boolean isOfDevice() {
-    return kind == Kind.UNREACHABLE || kind == Kind.UNAVAILABLE || kind == Kind.FULL;
+    return kind == Kind.UNREACHABLE || kind == Kind.UNAVAILABLE;
   }
 }

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.MissingRecords;
 import org.martlet.replicator.plan.PassStep;
+import org.martlet.replicator.run.FullPeers;
 import org.martlet.replicator.run.Pass;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Progress;
@@ -122,6 +124,7 @@ class ListingReplicationIT {
         new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d1", clock),
         new MissingRecords(false),
+        new FullPeers(ring(), new DeviceId(self), List.of(), Set.of()),
         () -> true);
   }
 

@@ -68,6 +68,9 @@ final class ContainerSender {
   /// Whether the last request failed as a whole.
   private boolean unreachable;
 
+  /// Whether the device had no room for some of the last rows.
+  private volatile boolean full;
+
   /// Whether the log says that the device fails.
   private boolean warned;
 
@@ -107,6 +110,10 @@ final class ContainerSender {
   /// Whether [#retry] would be refused because the last attempts failed.
   synchronized boolean isBackingOff() {
     return clock.millis() < retryAt;
+  }
+
+  boolean isFull() {
+    return full;
   }
 
   /// Whether clients should not wait for the device.
@@ -290,6 +297,7 @@ final class ContainerSender {
 
   private void takeInStatuses(List<List<Delivery>> groups, List<Integer> statuses) {
     boolean faulty = false;
+    full = statuses.isEmpty() ? full : statuses.contains(507);
     List<Delivery> arrived = new ArrayList<>();
     List<Delivery> atNewcomer = new ArrayList<>();
     List<Delivery> refused = new ArrayList<>();

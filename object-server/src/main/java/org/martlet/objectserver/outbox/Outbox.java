@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpClient;
@@ -275,7 +276,7 @@ public final class Outbox implements AutoCloseable {
     StoredObject object = found.get();
     DueMark current = new DueMark(mark.key(), mark.target(), object.sequence());
     Delivery delivery = Delivery.of(device, current, object.record(), "");
-    ContainerNode node = node(delivery, ring.replicas(delivery.container()));
+    ContainerNode node = withRoom(delivery, ring.replicas(delivery.container()));
     return dispatch(delivery, node, true) ? Optional.of(delivery) : Optional.empty();
   }
 
@@ -302,6 +303,16 @@ public final class Outbox implements AutoCloseable {
 
   private static ContainerNode node(Delivery delivery, List<ContainerNode> replicas) {
     return replicas.get(delivery.mark().target() % replicas.size());
+  }
+
+  /// A full replica may stay so for long, and a record cannot move while its row is due. Another
+  /// replica takes the row then, and replication brings it when there is room.
+  private ContainerNode withRoom(Delivery delivery, List<ContainerNode> replicas) {
+    return IntStream.range(0, replicas.size())
+        .mapToObj(next -> replicas.get((delivery.mark().target() + next) % replicas.size()))
+        .filter(node -> !sender(node).isFull())
+        .findFirst()
+        .orElseGet(() -> node(delivery, replicas));
   }
 
   private ContainerSender sender(ContainerNode node) {

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.outbox;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Bodies;
@@ -13,6 +14,7 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.BackgroundIds;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.UpdateBatch;
 
 /// Sends batches of rows as `UPDATE` requests.
@@ -47,6 +49,9 @@ final class UpdateTransport implements ContainerSender.Transport {
   private static CompletableFuture<List<Integer>> results(Response response, int expected) {
     if (!response.isSuccess()) {
       response.body().close();
+      if (Reserves.isFull(response.headers())) {
+        return CompletableFuture.completedFuture(Collections.nCopies(expected, 507));
+      }
       String why = "it answered " + response.status();
       return CompletableFuture.failedFuture(
           BatchRejected.isMeantBy(response.status())

@@ -57,6 +57,10 @@ final class FragmentPass {
   private final AtomicLong moved = new AtomicLong();
   private final AtomicLong unmended = new AtomicLong();
   private long kept;
+
+  /// The fragments that the local device lacks, if it is full.
+  private long withoutRoom;
+
   private volatile boolean postponed;
   private volatile boolean cut;
   private boolean collected;
@@ -111,6 +115,15 @@ final class FragmentPass {
       fill(survey.gaps(), new Turn(time));
       collected = !cut && !postponed;
       site.tally().filled(collected && unmended.get() == 0);
+    } catch (LocalFault e) {
+      if (e.fault().kind() != ReplicaFault.Kind.FULL) {
+        throw e;
+      }
+      // Those who have its fragments keep the ring from settling, unless they may keep them.
+      collected = true;
+      hasStrays = true;
+      withoutRoom = survey.lacking();
+      site.tally().filled(false);
     } finally {
       // A device that is too full for its own fragments must still get rid of others.
       giveAway(misplaced, new Turn(time));
@@ -137,8 +150,8 @@ final class FragmentPass {
     if (cut) {
       return End.CUT;
     }
-    site.tally().remaining(unmended.get() + kept);
-    if (!whole || kept > 0) {
+    site.tally().remaining(unmended.get() + kept + withoutRoom);
+    if (!whole || kept + withoutRoom > 0) {
       return End.HINDERED;
     }
     if (moved.get() > 0) {
@@ -242,7 +255,10 @@ final class FragmentPass {
     for (FragmentDigest held : misplaced) {
       long staying = giveAway(held, turn);
       kept += staying;
-      progress.gaveAway(new SpaceExchange.Handover(0, staying, 0));
+      progress.gaveAway(
+          staying > 0 && handover.isParked(held.partition(), held.index())
+              ? SpaceExchange.Handover.parked(staying)
+              : new SpaceExchange.Handover(0, staying, 0));
       progress.partitionsDone(1);
     }
   }

@@ -16,6 +16,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.run.PeerHealth;
 
 /// Brings a misplaced fragment to its primary, or a whole copy to all primaries, and then drops it.
 ///
@@ -38,6 +39,8 @@ final class Handover {
   /// Devices that have refused a fragment. They may only be full, so they remain sources.
   private final Set<RingDevice> refusing = ConcurrentHashMap.newKeySet();
 
+  private final Set<RingDevice> full = ConcurrentHashMap.newKeySet();
+
   Handover(Site site, Peers peers) {
     this.site = site;
     this.peers = peers;
@@ -49,6 +52,20 @@ final class Handover {
         .anyMatch(
             home ->
                 peers.mayAsk(home) && inVain.count(new Target(partition, home)) < LOOKS_IN_VAIN);
+  }
+
+  /// Whether the fragments of an index wait only for room on their primary, and may do so here.
+  boolean isParked(PartitionId partition, int index) {
+    Homes homes = peers.homes(partition);
+    List<RingDevice> wanted = homes.of(index);
+    if (wanted.size() != 1 || !full.contains(wanted.getFirst())) {
+      return false;
+    }
+    boolean mayStay = peers.mayStandIn(partition, wanted.getFirst());
+    if (!mayStay) {
+      site.progress().awaitsRoom(PeerHealth.label(wanted.getFirst()));
+    }
+    return mayStay;
   }
 
   private PartitionId partitionOf(FragmentName name) {
@@ -140,7 +157,10 @@ final class Handover {
       return transfer.writeTo(site.environment().fragments().apply(home));
     } catch (ReplicaFault e) {
       peers.note(home, e);
-      if (e.isOfDevice()) {
+      if (e.kind() == ReplicaFault.Kind.FULL) {
+        full.add(home);
+      }
+      if (e.isOfDevice() || full.contains(home)) {
         refusing.add(home);
       }
       return false;

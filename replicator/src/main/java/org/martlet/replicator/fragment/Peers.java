@@ -116,6 +116,22 @@ final class Peers {
     return near(Leaf.of(partition, ring.partPower()).range().first());
   }
 
+  /// Whether the local device can keep a primary's fragments once the previous rings are forgotten:
+  /// it stays, reads find them there, and its machine does not get too many of one body.
+  boolean mayStandIn(PartitionId partition, RingDevice home) {
+    RingDevice local = self.filter(device -> device.weight() > 0).orElse(null);
+    if (local == null) {
+      return false;
+    }
+    Homes homes = homes(partition);
+    boolean isFound =
+        homes.primaries().contains(local)
+            || Iterables.contains(Iterables.limit(ring.handoffs(partition), ring.rows()), local);
+    long beside = homes.primaries().stream().filter(one -> one.ip().equals(local.ip())).count();
+    return isFound
+        && (previous.isEmpty() || local.ip().equals(home.ip()) || beside < homes.scheme().parity());
+  }
+
   boolean isLocal(RingDevice device) {
     return self.filter(device::equals).isPresent();
   }

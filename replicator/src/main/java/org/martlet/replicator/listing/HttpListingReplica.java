@@ -42,6 +42,11 @@ public final class HttpListingReplica extends HttpReplica implements ListingRepl
   }
 
   @Override
+  public ListingRows asStandIn() {
+    return HttpListingRows.forStandIn(calls());
+  }
+
+  @Override
   public Listed listings(HashRange range, int limit) throws ReplicaFault {
     String path =
         path(

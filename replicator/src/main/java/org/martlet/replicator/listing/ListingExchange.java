@@ -22,6 +22,7 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.PassStep;
 import org.martlet.replicator.run.Pass;
+import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
 
@@ -67,6 +68,8 @@ public final class ListingExchange implements SpaceExchange {
     ListingReplica there = peer(peer);
     Optional<HashRange> rest = Optional.of(range);
     boolean same = true;
+    boolean peerFull = false;
+    boolean localFull = false;
     while (rest.isPresent()) {
       if (!pass.isCurrent().getAsBoolean()) {
         return Comparison.DIFFERED;
@@ -83,12 +86,17 @@ public final class ListingExchange implements SpaceExchange {
         switch (exchange.inBothDirections()) {
           case SAME -> {}
           case NOT_YET -> same = false;
+          case PEER_FULL -> peerFull = true;
+          case LOCAL_FULL -> localFull = true;
           case NOT_PRIMARY -> {
             return Comparison.RINGS_DIFFER;
           }
         }
       }
       rest = found.rest();
+    }
+    if (localFull || peerFull) {
+      return localFull ? Comparison.LOCAL_FULL : Comparison.PEER_FULL;
     }
     return same ? Comparison.SAME : Comparison.DIFFERED;
   }
@@ -125,13 +133,28 @@ public final class ListingExchange implements SpaceExchange {
       }
       boolean all = true;
       boolean allThatAnswer = true;
+      List<RingDevice> full = new ArrayList<>();
       for (RingDevice primary : primaries) {
-        boolean has = pass.mayAsk(primary) && bring(pass, primary, listing);
-        all &= has;
-        allThatAnswer &= has || !pass.mayAsk(primary);
+        RowExchange.Outcome outcome = bring(pass, primary, listing);
+        if (outcome == RowExchange.Outcome.PEER_FULL) {
+          full.add(primary);
+        } else if (outcome != RowExchange.Outcome.SAME) {
+          all = false;
+          allThatAnswer &= !pass.mayAsk(primary);
+        }
       }
       if (!all) {
-        return new Handover(0, 1, allThatAnswer ? 1 : 0, 0);
+        return new Handover(0, 1, allThatAnswer && full.isEmpty() ? 1 : 0, 0);
+      }
+      if (!full.isEmpty()) {
+        boolean mayWait = pass.full().mayWait(listing, full);
+        if (mayWait && !pass.full().isLeaving()) {
+          return Handover.parked(1);
+        }
+        if (!mayWait || !hasStandIn(pass, listing)) {
+          full.forEach(device -> pass.progress().awaitsRoom(PeerHealth.label(device)));
+          return new Handover(0, 1, 0);
+        }
       }
       Digest given = ours.get().digests().all();
       if (LocalFault.in(() -> local.drop(listing, given))) {
@@ -141,23 +164,44 @@ public final class ListingExchange implements SpaceExchange {
     return new Handover(0, 1, 0);
   }
 
-  /// @return whether the primary has all of it
-  private boolean bring(Pass pass, RingDevice primary, ObjectHash listing) throws LocalFault {
+  /// @return `SAME` if the primary has all of it
+  private RowExchange.Outcome bring(Pass pass, RingDevice primary, ObjectHash listing)
+      throws LocalFault {
+    if (!pass.mayAsk(primary)) {
+      return RowExchange.Outcome.NOT_YET;
+    }
     ListingReplica there = peer(primary);
     try {
-      RowExchange exchange = new RowExchange(terms(pass), local, there, listing);
-      return switch (exchange.thereOnly(RowSpan.ALL)) {
-        case SAME -> hadItReported(there, listing);
-        case NOT_YET -> false;
-        case NOT_PRIMARY -> {
-          pass.progress().ringsDiffer(primary);
-          yield false;
-        }
-      };
+      RowExchange.Outcome outcome =
+          new RowExchange(terms(pass), local, there, listing).thereOnly(RowSpan.ALL);
+      if (outcome == RowExchange.Outcome.NOT_PRIMARY) {
+        pass.progress().ringsDiffer(primary);
+      }
+      return outcome == RowExchange.Outcome.SAME && !hadItReported(there, listing)
+          ? RowExchange.Outcome.NOT_YET
+          : outcome;
     } catch (ReplicaFault e) {
       pass.failed(primary, e);
-      return false;
+      return e.kind() == ReplicaFault.Kind.FULL
+          ? RowExchange.Outcome.PEER_FULL
+          : RowExchange.Outcome.NOT_YET;
     }
+  }
+
+  /// Another handoff keeps the listing of a device that leaves, until its primaries have room.
+  private boolean hasStandIn(Pass pass, ObjectHash listing) throws LocalFault {
+    for (RingDevice standIn : pass.full().standIns(listing)) {
+      try {
+        RowExchange exchange =
+            new RowExchange(terms(pass), local, peer(standIn).asStandIn(), listing);
+        if (pass.mayAsk(standIn) && exchange.thereOnly(RowSpan.ALL) == RowExchange.Outcome.SAME) {
+          return true;
+        }
+      } catch (ReplicaFault e) {
+        pass.failed(standIn, e);
+      }
+    }
+    return false;
   }
 
   /// Lets a primary report the container. The account may have its last report from this device,

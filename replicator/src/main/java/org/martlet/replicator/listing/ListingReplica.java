@@ -44,4 +44,9 @@ public interface ListingReplica extends Replica, ListingRows {
   /// Removes rows of containers that were deleted before a moment, although another replica may not
   /// know the deletion. The device remembers enough to tell that replica again.
   ReclaimStep reclaimAlone(ReclaimFrom from, Timestamp before) throws ReplicaFault;
+
+  /// The rows of the same device, which also takes listings that belong elsewhere.
+  default ListingRows asStandIn() {
+    return this;
+  }
 }

@@ -11,7 +11,7 @@ public enum PushContent {
   STATE_AND_BODY;
 
   /// For a peer that does not have the record.
-  static PushContent toNothing(RecordClocks ours) {
+  public static PushContent toNothing(RecordClocks ours) {
     return ours.data().deleted() ? STATE : STATE_AND_BODY;
   }
 

@@ -13,7 +13,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
@@ -74,6 +76,12 @@ final class DevicePass {
   private final Map<PartitionId, Integer> cleanWith = new ConcurrentHashMap<>();
   private final Set<RingDevice> unreached = ConcurrentHashMap.newKeySet();
   private final Set<String> leftToOthers = ConcurrentHashMap.newKeySet();
+  private final Map<PartitionId, Set<DeviceId>> withoutRoom = new ConcurrentHashMap<>();
+
+  /// Whether copies that the ring needs have found no room, and whether the local device had none.
+  private volatile boolean lacksCopies;
+
+  private volatile boolean lacksRoom;
   private @Nullable SortedMap<PartitionId, Digest> roots;
   private Instant rootsAt = Instant.EPOCH;
 
@@ -107,8 +115,12 @@ final class DevicePass {
     PassPlan plan = PassPlan.of(pass.ring(), pass.self(), held);
     stuck.keySet().retainAll(held);
     giveAway(plan, step -> true);
+    // A node that has settled forgets the previous rings, which tell what copies are needed.
+    boolean needsCopies = pass.full().needsCopies();
+    settleIf(!needsCopies);
     SpaceExchange.Reclaim reclaimable = reclaim ? beginReclaim() : SpaceExchange.Reclaim.NOTHING;
     compare(plan, step -> true);
+    settleIf(needsCopies && !lacksCopies);
     if (reclaim) {
       report.phase(Phase.RECLAIMING, 0);
       report.reclaimed(reclaimable.finish(cleanAmong(held)));
@@ -118,10 +130,29 @@ final class DevicePass {
     if (ended && pass.isInRing()) {
       // Of two primaries both must agree to a write: the other one knows what this one lacks.
       boolean whole =
-          unreached.isEmpty() && (pass.ring().rows() <= 2 || exchange.fetchMissing(pass));
-      pass.progress().knowsAll(LocalFault.in(() -> exchange.local().inTouch(whole)));
+          unreached.isEmpty()
+              && !lacksRoom
+              && (pass.ring().rows() <= 2 || exchange.fetchMissing(pass));
+      noteInTouch(whole);
     }
-    return ended && unreached.isEmpty();
+    return ended && unreached.isEmpty() && !lacksCopies;
+  }
+
+  private void settleIf(boolean isTime) {
+    if (isTime && pass.isCurrent().getAsBoolean()) {
+      report.settled();
+    }
+  }
+
+  /// A device that has no room even for this note has still done its pass.
+  private void noteInTouch(boolean whole) throws LocalFault {
+    try {
+      pass.progress().knowsAll(exchange.local().inTouch(whole));
+    } catch (ReplicaFault e) {
+      if (e.kind() != ReplicaFault.Kind.FULL) {
+        throw new LocalFault(e);
+      }
+    }
   }
 
   /// Runs only the part of the pass that concerns some peers.
@@ -140,9 +171,6 @@ final class DevicePass {
     List<PassStep.GiveAway> steps = all.stream().filter(which).toList();
     report.phase(Phase.HANDOFFS, steps.size());
     nodeWorkers.handoffs().each(steps, this::giveAway);
-    if (pass.isCurrent().getAsBoolean()) {
-      report.settled();
-    }
   }
 
   private void giveAway(PassStep.GiveAway step) throws LocalFault {
@@ -285,8 +313,26 @@ final class DevicePass {
     return switch (exchange.compare(pass, peer, range)) {
       case SAME -> true;
       case DIFFERED -> false;
+      case PEER_FULL -> peerIsFull(peer, range.first());
+      case LOCAL_FULL -> {
+        lacksRoom = true;
+        yield false;
+      }
       case RINGS_DIFFER -> ringsDiffer(peer);
     };
+  }
+
+  /// The comparison goes on: the peer may take deletions, and make room by them.
+  private boolean peerIsFull(RingDevice peer, ObjectHash hash) {
+    Set<DeviceId> full =
+        withoutRoom.computeIfAbsent(
+            pass.ring().partition(hash), any -> ConcurrentHashMap.newKeySet());
+    full.add(peer.id());
+    if (!pass.full().mayCopyLater(hash, full.size())) {
+      lacksCopies = true;
+      pass.progress().awaitsRoom(PeerHealth.label(peer));
+    }
+    return false;
   }
 
   /// The peer has another ring and refuses data that it should have. For this pass it counts as

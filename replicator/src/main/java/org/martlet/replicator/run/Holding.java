@@ -2,9 +2,11 @@ package org.martlet.replicator.run;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
@@ -38,6 +40,18 @@ public record Holding(
         && now.primaries(now.partition(hash)).stream()
             .map(PeerHealth::label)
             .noneMatch(old::contains);
+  }
+
+  /// For a pass with this ring.
+  FullPeers fullPeers(Ring current) {
+    List<Ring> before = previous.get();
+    Set<String> labels =
+        before.stream()
+            .flatMap(any -> any.devices().stream())
+            .filter(isThis)
+            .map(PeerHealth::label)
+            .collect(Collectors.toSet());
+    return new FullPeers(current, idIn(current), before, labels);
   }
 
   void probe(Ring current, RingDevice peer) throws ReplicaFault {

@@ -224,6 +224,7 @@ final class HoldingWorker {
         health,
         progress,
         missing,
+        holding.fullPeers(ring),
         () -> !stopped.getAsBoolean() && holding.ring().get() == ring);
   }
 

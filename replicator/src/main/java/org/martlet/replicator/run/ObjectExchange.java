@@ -1,5 +1,7 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,6 +87,7 @@ public final class ObjectExchange implements SpaceExchange {
       throws ReplicaFault, LocalFault {
     ObjectReplica there = peer(peer);
     boolean same = true;
+    boolean isFull = false;
     Optional<RecordRange> rest = Optional.of(range);
     while (rest.isPresent() && pass.isCurrent().getAsBoolean()) {
       RecordRange from = rest.get();
@@ -96,14 +99,18 @@ public final class ObjectExchange implements SpaceExchange {
       LeafComparison found = compare(ours, theirs.page(), pass);
       same &= found.isClean();
       Map<RecordName, Pusher.Pushed> results = new HashMap<>();
-      pusher.push(pass, there, found.pushes(), results);
+      pusher.push(pass, peer.id(), there, found.pushes(), results);
+      isFull |= results.values().stream().anyMatch(Pusher.Pushed::isFull);
       orphans.forgetAmong(pass, results);
       pass.missing().add(peer, found.expected());
       boolean allSent = ours.entries().isEmpty() && ours.covered().equals(from);
       if (allSent && !same && !pass.missing().isWanted()) {
-        return Comparison.DIFFERED;
+        break;
       }
       rest = range.after(found.compared());
+    }
+    if (isFull) {
+      return Comparison.PEER_FULL;
     }
     return same && rest.isEmpty() ? Comparison.SAME : Comparison.DIFFERED;
   }
@@ -253,7 +260,8 @@ public final class ObjectExchange implements SpaceExchange {
   private boolean bring(Pass pass, RingDevice primary, RecordRange one) throws LocalFault {
     try {
       return switch (compare(pass, primary, one)) {
-        case SAME, DIFFERED -> true;
+        // Passes bring it when there is room.
+        case SAME, DIFFERED, PEER_FULL, LOCAL_FULL -> true;
         case RINGS_DIFFER -> {
           pass.progress().ringsDiffer(primary);
           yield false;
@@ -278,6 +286,9 @@ public final class ObjectExchange implements SpaceExchange {
 
     private final Set<RecordName> staying = new HashSet<>();
 
+    /// The primaries that had no room for a copy.
+    private final SetMultimap<RecordName, RingDevice> full = HashMultimap.create();
+
     HandoffRound(Pass pass, List<RingDevice> primaries, List<RecordEntry> copies) {
       this.pass = pass;
       this.primaries = primaries;
@@ -296,13 +307,20 @@ public final class ObjectExchange implements SpaceExchange {
       List<ForgetItem> unknown = new ArrayList<>();
       long aside = 0;
       long silent = 0;
+      List<RecordEntry> crowdedOut = new ArrayList<>();
       for (RecordEntry copy : copies) {
         switch (decide(copy)) {
           case HandoffDecision.Drop drop -> drops.add(new ForgetItem(drop.name(), drop.sequence()));
           case HandoffDecision.Hold hold ->
               unknown.add(new ForgetItem(copy.name(), copy.sequence()));
           case HandoffDecision.SetAside orphan -> aside++;
-          case HandoffDecision.Push push -> staying.add(copy.name());
+          case HandoffDecision.Push push -> {
+            if (mayWaitForRoom(push)) {
+              crowdedOut.add(copy);
+            } else {
+              staying.add(copy.name());
+            }
+          }
           case HandoffDecision.Wait wait -> {
             staying.add(copy.name());
             silent += isForSilentOnly(wait) ? 1 : 0;
@@ -311,19 +329,82 @@ public final class ObjectExchange implements SpaceExchange {
           case HandoffDecision.BelongsHere here -> {}
         }
       }
+      long parked = pass.full().isLeaving() ? 0 : crowdedOut.size();
+      if (pass.full().isLeaving()) {
+        drops.addAll(giveToStandIns(crowdedOut));
+      }
+      // They are never pushed, so only the device itself can find the orphans among them.
+      Set<RecordName> held = new HashSet<>();
+      forget(local, ObjectReplica.Reason.IF_BODY_GONE, unknown, held);
       if (pass.isCurrent().getAsBoolean()) {
         forget(local, ObjectReplica.Reason.DROPPED, drops, staying);
       } else {
         drops.forEach(drop -> staying.add(drop.name()));
       }
-      // They are never pushed, so only the device itself can find the orphans among them.
-      Set<RecordName> held = new HashSet<>();
-      forget(local, ObjectReplica.Reason.IF_BODY_GONE, unknown, held);
+      long kept = staying.size() + parked;
       return new Handover(
-          copies.size() - staying.size() - held.size() - aside,
-          staying.size(),
-          silent,
-          held.size());
+          copies.size() - kept - held.size() - aside, kept, silent, held.size(), parked);
+    }
+
+    /// Whether all primaries have a copy but for full ones, and that is enough for now.
+    private boolean mayWaitForRoom(HandoffDecision.Push push) {
+      RecordName name = push.copy().name();
+      Set<RingDevice> lacking = full.get(name);
+      if (lacking.size() < push.to().size()
+          || !primaries.stream().allMatch(one -> hasReported(one, name))) {
+        return false;
+      }
+      boolean mayWait = pass.full().mayWait(name.hash(), lacking);
+      if (!mayWait) {
+        awaitRoom(name);
+      }
+      return mayWait;
+    }
+
+    private boolean hasReported(RingDevice primary, RecordName name) {
+      PrimaryReport report = reports.getOrDefault(primary.id(), Map.of()).get(name);
+      return report != null && !(report instanceof PrimaryReport.NotPrimary);
+    }
+
+    private void awaitRoom(RecordName name) {
+      full.get(name).forEach(device -> pass.progress().awaitsRoom(PeerHealth.label(device)));
+    }
+
+    /// Other handoffs keep the copies of a device that leaves, until their primaries have room.
+    ///
+    /// @return those that one of them has taken; the others stay
+    private List<ForgetItem> giveToStandIns(List<RecordEntry> some) throws LocalFault {
+      List<ForgetItem> taken = new ArrayList<>();
+      List<RecordEntry> left = new ArrayList<>(some);
+      for (RingDevice standIn : pass.full().standIns(copies.getFirst().hash())) {
+        Map<RecordName, Pusher.Pushed> results = offer(standIn, left);
+        results.values().removeIf(one -> one.result().outcome() != MergeResult.Outcome.MERGED);
+        results.forEach(
+            (name, one) -> taken.add(new ForgetItem(name, sequences.getOrDefault(name, -1L))));
+        left.removeIf(copy -> results.containsKey(copy.name()));
+      }
+      for (RecordEntry copy : left) {
+        staying.add(copy.name());
+        awaitRoom(copy.name());
+      }
+      return taken;
+    }
+
+    private Map<RecordName, Pusher.Pushed> offer(RingDevice standIn, List<RecordEntry> some)
+        throws LocalFault {
+      Map<RecordName, Pusher.Pushed> results = new HashMap<>();
+      List<RecordDifference.Push> pushes =
+          some.stream()
+              .map(copy -> new RecordDifference.Push(copy, PushContent.toNothing(copy.clocks())))
+              .toList();
+      try {
+        if (pass.mayAsk(standIn)) {
+          pusher.push(pass, standIn.id(), peer(standIn).asStandIn(), pushes, results);
+        }
+      } catch (ReplicaFault e) {
+        pass.failed(standIn, e);
+      }
+      return results;
     }
 
     private boolean isForSilentOnly(HandoffDecision.Wait wait) {
@@ -428,7 +509,7 @@ public final class ObjectExchange implements SpaceExchange {
     private void push(RingDevice primary, List<RecordDifference.Push> pushes) throws LocalFault {
       Map<RecordName, Pusher.Pushed> results = new HashMap<>();
       try {
-        pusher.push(pass, peer(primary), pushes, results);
+        pusher.push(pass, primary.id(), peer(primary), pushes, results);
       } catch (ReplicaFault e) {
         pass.failed(primary, e);
       }
@@ -454,7 +535,8 @@ public final class ObjectExchange implements SpaceExchange {
           answers.put(name, new PrimaryReport.NotPrimary());
         }
         case BODY_MISSING, BODY_GONE -> answers.put(name, new PrimaryReport.BodyMissing());
-        case BODY_NEEDED, TRY_LATER, FULL, REFUSED, BODY_AWAY -> {}
+        case BODY_NEEDED, TRY_LATER, REFUSED, BODY_AWAY -> {}
+        case FULL -> full.put(name, primary);
       }
     }
   }

@@ -79,4 +79,9 @@ public interface ObjectReplica extends Replica {
     /// Any record. The device keeps it unless its own check gives [MergeResult.Outcome#BODY_GONE].
     IF_BODY_GONE
   }
+
+  /// The same device, which also takes records that belong elsewhere. Older servers do not.
+  default ObjectReplica asStandIn() {
+    return this;
+  }
 }

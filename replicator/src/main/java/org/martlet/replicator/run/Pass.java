@@ -20,6 +20,7 @@ import org.martlet.replicator.plan.MissingRecords;
 /// @param health of the devices of the space
 /// @param progress of this device in this space
 /// @param missing collects the records that the local device lacks
+/// @param full the devices without room
 /// @param isCurrent whether the ring is still the present one, and nobody wants the pass to end
 public record Pass(
     Ring ring,
@@ -29,6 +30,7 @@ public record Pass(
     PeerHealth health,
     Progress progress,
     MissingRecords missing,
+    FullPeers full,
     BooleanSupplier isCurrent) {
   /// The id of a device that its ring does not have.
   public static final DeviceId NOWHERE = new DeviceId(Integer.MAX_VALUE);

@@ -37,6 +37,7 @@ public final class Progress implements DevicePass.Report {
   private final Map<String, Faults> faults = new TreeMap<>();
   private final TreeSet<String> otherRings = new TreeSet<>();
 
+  private final TreeSet<String> awaitedRoom = new TreeSet<>();
   private long passes;
   private Phase phase = Phase.IDLE;
   private Instant began;
@@ -51,6 +52,7 @@ public final class Progress implements DevicePass.Report {
   private long bytes;
   private double lastRate;
   private int handoffPartitions;
+  private int parkedPartitions;
   private long handoffsKept;
   private long handoffsHeld;
   private long tombstonesKept;
@@ -83,6 +85,11 @@ public final class Progress implements DevicePass.Report {
   /// By its own ring, a device is not a primary of the data that our ring gives it.
   public synchronized void ringsDiffer(RingDevice peer) {
     otherRings.add(PeerHealth.label(peer));
+  }
+
+  /// The ring cannot settle until a device has room.
+  public synchronized void awaitsRoom(String label) {
+    awaitedRoom.add(label);
   }
 
   /// Whether the passes with this ring have reached every peer, and moved all that it moves.
@@ -119,6 +126,7 @@ public final class Progress implements DevicePass.Report {
     left = 0;
     faults.clear();
     otherRings.clear();
+    awaitedRoom.clear();
     localFault = null;
     settled &= ring.version() == ringVersion;
     complete &= ring.version() == ringVersion;
@@ -143,7 +151,9 @@ public final class Progress implements DevicePass.Report {
     handoffPartitions = partitions;
     handoffsKept = 0;
     handoffsHeld = 0;
-    settled &= partitions == 0;
+    // What waited for room is found again by every pass.
+    settled &= partitions == 0 || parkedPartitions > 0;
+    parkedPartitions = 0;
   }
 
   @Override
@@ -151,11 +161,12 @@ public final class Progress implements DevicePass.Report {
     handoffsKept += handover.kept();
     handoffsHeld += handover.held();
     handoffPartitions -= handover.isComplete() ? 1 : 0;
+    parkedPartitions += handover.isParked() ? 1 : 0;
   }
 
   @Override
   public synchronized void settled() {
-    settled = handoffPartitions == 0;
+    settled = handoffPartitions == parkedPartitions;
   }
 
   @Override
@@ -233,6 +244,7 @@ public final class Progress implements DevicePass.Report {
       reasons.add("this device: " + localFault);
     }
     down.forEach(peer -> reasons.add(peer.reason()));
+    awaitedRoom.forEach(peer -> reasons.add(peer + " is full, and no other disk can stand in"));
     otherRings.forEach(peer -> reasons.add(peer + " had another ring in this pass"));
     return reasons;
   }

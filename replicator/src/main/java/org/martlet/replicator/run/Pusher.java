@@ -1,16 +1,21 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
+import org.martlet.common.replication.RecordEntry;
 import org.martlet.replicator.plan.PushContent;
 import org.martlet.replicator.plan.RecordDifference;
 
@@ -27,7 +32,11 @@ final class Pusher {
   /// The result for a record.
   ///
   /// @param sequence its sequence here when it was sent
-  record Pushed(long sequence, MergeResult result) {}
+  record Pushed(long sequence, MergeResult result) {
+    boolean isFull() {
+      return result.outcome() == MergeResult.Outcome.FULL;
+    }
+  }
 
   private final ObjectReplica local;
 
@@ -50,7 +59,65 @@ final class Pusher {
     }
   }
 
-  /// The same without large bodies.
+  /// The same for a device of the ring, which is spared the bodies that it has no room for. They
+  /// get the result that it would give.
+  void push(
+      Pass pass,
+      DeviceId device,
+      ObjectReplica to,
+      List<RecordDifference.Push> pushes,
+      Map<RecordName, Pushed> results)
+      throws ReplicaFault, LocalFault {
+    for (List<RecordDifference.Push> some : Lists.partition(pushes, MAX_BATCH)) {
+      Map<RecordName, RecordEntry> withBody = new HashMap<>();
+      List<RecordDifference.Push> offered = new ArrayList<>();
+      for (RecordDifference.Push push : some) {
+        RecordEntry ours = push.ours();
+        boolean hasBody = push.content() == PushContent.STATE_AND_BODY && sizeOf(ours) > 0;
+        if (hasBody) {
+          withBody.put(ours.name(), ours);
+        }
+        // A large body is left out at first anyway.
+        boolean isBatched = hasBody && sizeOf(ours) <= ObjectReplica.MAX_BATCHED_BODY;
+        if (!isBatched || !isSpared(pass, device, ours, results)) {
+          offered.add(push);
+        }
+      }
+      List<RecordName> alone = pushBatches(pass, to, offered, results);
+      offered.forEach(push -> noteRefusal(pass, device, withBody.get(push.ours().name()), results));
+      for (RecordName name : alone) {
+        RecordEntry ours = withBody.get(name);
+        if (ours == null || !isSpared(pass, device, ours, results)) {
+          copy(pass, to, name, results);
+          noteRefusal(pass, device, ours, results);
+        }
+      }
+    }
+  }
+
+  private static long sizeOf(RecordEntry record) {
+    return record.clocks().data().size();
+  }
+
+  private static boolean isSpared(
+      Pass pass, DeviceId device, RecordEntry ours, Map<RecordName, Pushed> results) {
+    boolean isSpared = pass.full().wouldRefuse(device, sizeOf(ours));
+    if (isSpared) {
+      MergeResult full = new MergeResult(MergeResult.Outcome.FULL, null);
+      results.put(ours.name(), new Pushed(ours.sequence(), full));
+    }
+    return isSpared;
+  }
+
+  private static void noteRefusal(
+      Pass pass, DeviceId device, @Nullable RecordEntry withBody, Map<RecordName, Pushed> results) {
+    Pushed pushed = withBody == null ? null : results.get(withBody.name());
+    if (withBody != null && pushed != null && pushed.isFull()) {
+      pass.full().refused(device, sizeOf(withBody));
+    }
+  }
+
+  /// Pushes without large bodies.
   ///
   /// @return the records that need theirs
   List<RecordName> pushBatches(
@@ -128,8 +195,8 @@ final class Pusher {
       switch (answer.outcome()) {
         case MERGED -> merged++;
         case BODY_NEEDED -> bodiless.add(head.name());
-        case TRY_LATER, FULL -> tryLater = true;
-        case NOT_PRIMARY, REFUSED, BODY_AWAY, BODY_MISSING, BODY_GONE -> {}
+        case TRY_LATER -> tryLater = true;
+        case FULL, NOT_PRIMARY, REFUSED, BODY_AWAY, BODY_MISSING, BODY_GONE -> {}
       }
     }
     pass.progress().moved(merged, bytes);

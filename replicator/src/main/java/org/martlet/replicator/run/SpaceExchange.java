@@ -34,6 +34,12 @@ public interface SpaceExchange {
     SAME,
     /// They differed, and the peer was sent the data that it lacked.
     DIFFERED,
+    /// They differed, and the peer had no room for some of the data.
+    PEER_FULL,
+
+    /// They differed, and the local device had no room for some of the data.
+    LOCAL_FULL,
+
     /// By its own ring, the peer is not a primary: nothing was sent.
     RINGS_DIFFER
   }
@@ -57,8 +63,17 @@ public interface SpaceExchange {
   /// @param silent how many of those kept wait only for primaries that do not answer: until these
   ///     are back, nothing can be done
   /// @param held past the reclaim age and unknown to every primary: an operator must look at them
-  record Handover(long forgotten, long kept, long silent, long held) {
+  /// @param parked how many of those kept wait only for room, and may: see [FullPeers]
+  record Handover(long forgotten, long kept, long silent, long held, long parked) {
     public static final Handover NOTHING = new Handover(0, 0, 0, 0);
+
+    public Handover(long forgotten, long kept, long silent, long held) {
+      this(forgotten, kept, silent, held, 0);
+    }
+
+    public static Handover parked(long count) {
+      return new Handover(0, count, 0, 0, count);
+    }
 
     /// For an exchange that does not know why records were kept.
     public Handover(long forgotten, long kept, long held) {
@@ -67,11 +82,20 @@ public interface SpaceExchange {
 
     public Handover plus(Handover other) {
       return new Handover(
-          forgotten + other.forgotten, kept + other.kept, silent + other.silent, held + other.held);
+          forgotten + other.forgotten,
+          kept + other.kept,
+          silent + other.silent,
+          held + other.held,
+          parked + other.parked);
     }
 
     boolean waitsForSilentOnly() {
       return kept > 0 && silent == kept;
+    }
+
+    /// Whether something is left, but no change of the ring has to wait for it.
+    boolean isParked() {
+      return kept > 0 && parked == kept && held == 0;
     }
 
     public boolean isComplete() {

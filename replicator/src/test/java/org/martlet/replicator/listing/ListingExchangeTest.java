@@ -31,6 +31,7 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.MissingRecords;
 import org.martlet.replicator.plan.PassStep;
+import org.martlet.replicator.run.FullPeers;
 import org.martlet.replicator.run.Pass;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Progress;
@@ -102,6 +103,7 @@ class ListingExchangeTest {
         new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d" + self, clock),
         new MissingRecords(false),
+        new FullPeers(RING, new DeviceId(self), List.of(), Set.of()),
         () -> true);
   }
 

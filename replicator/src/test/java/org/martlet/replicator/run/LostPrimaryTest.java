@@ -56,6 +56,7 @@ class LostPrimaryTest {
             health,
             new Progress(Space.CONTAINERS, "d0", () -> now),
             new MissingRecords(false),
+            new FullPeers(RING, new DeviceId(0), List.of(), Set.of()),
             () -> true);
     clean.clear();
     alone.clear();

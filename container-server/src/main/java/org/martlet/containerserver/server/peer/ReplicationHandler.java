@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
@@ -268,6 +269,7 @@ public final class ReplicationHandler {
     // While a former primary has the listing, it votes for the earlier ring.
     boolean primary =
         rings.isPrimary(kind, hash, device.name())
+            || query.isTrue("stand_in")
             || (query.isForClient() && replicas(device).has(kind, hash));
     Headers headers = Headers.of(BackendHeaders.PRIMARY, "" + primary);
     if (!primary) {
@@ -353,6 +355,8 @@ public final class ReplicationHandler {
     ListingStore store = device.online().store();
     try {
       note(device, device.lastPass(kind));
+    } catch (DiskFull e) {
+      throw device.full();
     } catch (IOException e) {
       throw device.unavailable(String.valueOf(e.getMessage()));
     }

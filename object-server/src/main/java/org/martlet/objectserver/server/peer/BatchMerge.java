@@ -46,7 +46,8 @@ final class BatchMerge {
     this.buffers = buffers;
   }
 
-  CompletableFuture<Response> merge(Device device, int policy, Body body) {
+  CompletableFuture<Response> merge(
+      Device device, int policy, RecordMerger.Addressee to, Body body) {
     if (body.length() > MAX_BYTES) {
       body.close();
       throw tooLarge();
@@ -59,7 +60,7 @@ final class BatchMerge {
             taken ->
                 BodyPump.run(body, chunk -> gather(gathered, bytes, chunk))
                     .thenCompose(
-                        whole -> device.lane().callAsync(() -> merge(device, policy, gathered)))
+                        whole -> device.lane().callAsync(() -> merge(device, policy, to, gathered)))
                     .whenComplete(
                         (done, failure) -> {
                           gathered.release();
@@ -87,11 +88,12 @@ final class BatchMerge {
     return CompletableFuture.completedFuture(null);
   }
 
-  private CompletableFuture<Response> merge(Device device, int policy, GatheredBody gathered) {
+  private CompletableFuture<Response> merge(
+      Device device, int policy, RecordMerger.Addressee to, GatheredBody gathered) {
     List<FrameReader.Frame> frames = frames(gathered.views());
     List<Verdict> verdicts =
         frames.stream()
-            .map(frame -> merger.judge(device, policy, frame.head(), frame.record(), false))
+            .map(frame -> merger.judge(device, policy, frame.head(), frame.record(), to))
             .toList();
     return merger
         .screen(device, verdicts)

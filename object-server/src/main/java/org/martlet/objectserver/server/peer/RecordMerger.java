@@ -70,6 +70,18 @@ public final class RecordMerger {
     this.late = late;
   }
 
+  /// Which devices a record is meant for.
+  enum Addressee {
+    PRIMARY,
+
+    /// Also a primary of an earlier ring whose data is moving: a read may need that device for its
+    /// majority.
+    VOTER,
+
+    /// Any device: it keeps the record until a full primary has room.
+    STAND_IN
+  }
+
   /// What to do about a frame, as far as its head and record show.
   sealed interface Verdict {}
 
@@ -86,9 +98,7 @@ public final class RecordMerger {
   /// Does not block.
   ///
   /// @param record the bytes of the frame's record
-  /// @param asFormer whether it also belongs on a primary of an earlier ring whose data is moving:
-  ///     a read may need that device for its majority
-  Verdict judge(Device device, int policy, FrameHead head, ByteBuffer record, boolean asFormer) {
+  Verdict judge(Device device, int policy, FrameHead head, ByteBuffer record, Addressee to) {
     CRC32C crc = new CRC32C();
     crc.update(record.duplicate());
     if ((int) crc.getValue() != head.recordCrc()) {
@@ -103,8 +113,9 @@ public final class RecordMerger {
     if (!hasher.hash(decoded.record().path()).equals(head.hash()) || !isFitting(decoded, head)) {
       return refused();
     }
-    if (!primaries.isPrimary(policy, head.hash(), device)
-        && !(asFormer && primaries.wasPrimary(policy, head.hash(), device))) {
+    if (to != Addressee.STAND_IN
+        && !primaries.isPrimary(policy, head.hash(), device)
+        && !(to == Addressee.VOTER && primaries.wasPrimary(policy, head.hash(), device))) {
       return new Decided(new MergeResult(Outcome.NOT_PRIMARY, null));
     }
     ObjectClocks clocks = decoded.record().state().clocks();
@@ -118,7 +129,7 @@ public final class RecordMerger {
     boolean bodyComes = !data.deleted() && !data.isCoded();
     long bodyBytes = bodyComes ? head.bodyBytes() : FrameHead.OMITTED;
     // A read waits for a write-back, but can do without one that would take much of the reserve.
-    boolean isUrgent = asFormer && bodyBytes <= device.store().inlineLimit();
+    boolean isUrgent = to == Addressee.VOTER && bodyBytes <= device.store().inlineLimit();
     SpaceUse use =
         Reserves.useOf(decoded.record().path())
             .orMore(isUrgent ? SpaceUse.METADATA : SpaceUse.DATA);

@@ -141,9 +141,9 @@ public final class ReplicationHandler {
               incoming.buffers(),
               device,
               policy,
-              "true".equals(query.text("former")),
+              addressee(query),
               body);
-      case "POST merge" -> merges.merge(device, policy, body);
+      case "POST merge" -> merges.merge(device, policy, addressee(query), body);
       case "POST forget" -> forgets.forget(device, policy, query, body);
       case "POST repairs" -> repairs.add(device, policy, body);
       default -> throw notAllowed(what);
@@ -163,5 +163,14 @@ public final class ReplicationHandler {
         ? new Refused(404, "Replicas have no word " + what)
         : new Refused(
             405, "The method is not allowed for this resource.", Headers.of("Allow", methods));
+  }
+
+  private static RecordMerger.Addressee addressee(ReplicationQuery query) {
+    if ("true".equals(query.text("stand_in"))) {
+      return RecordMerger.Addressee.STAND_IN;
+    }
+    return "true".equals(query.text("former"))
+        ? RecordMerger.Addressee.VOTER
+        : RecordMerger.Addressee.PRIMARY;
   }
 }

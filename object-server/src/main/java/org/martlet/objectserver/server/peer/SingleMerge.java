@@ -42,7 +42,7 @@ final class SingleMerge {
   private final RecordMerger merger;
   private final Device device;
   private final int policy;
-  private final boolean asFormer;
+  private final RecordMerger.Addressee to;
   private final Body body;
   private final int inlineLimit;
   private final BodyMemory memory;
@@ -69,28 +69,27 @@ final class SingleMerge {
       ReadBuffers buffers,
       Device device,
       int policy,
-      boolean asFormer,
+      RecordMerger.Addressee to,
       Body body) {
     this.merger = merger;
     this.device = device;
     this.policy = policy;
-    this.asFormer = asFormer;
+    this.to = to;
     this.body = body;
     this.inlineLimit = device.store().inlineLimit();
     this.memory = new BodyMemory(budget, device, body.length(), buffers);
     this.gathered = memory.gathered();
   }
 
-  /// @param asFormer see [RecordMerger#judge]
   static CompletableFuture<Response> receive(
       RecordMerger merger,
       BodyBudget budget,
       ReadBuffers buffers,
       Device device,
       int policy,
-      boolean asFormer,
+      RecordMerger.Addressee to,
       Body body) {
-    return new SingleMerge(merger, budget, buffers, device, policy, asFormer, body)
+    return new SingleMerge(merger, budget, buffers, device, policy, to, body)
         .receive()
         .thenApply(result -> PeerAnswers.merged(List.of(result)));
   }
@@ -151,7 +150,7 @@ final class SingleMerge {
     }
     FrameReader reader = new FrameReader(gathered.views());
     ByteBuffer record = reader.take(known.bytes(), known.recordBytes());
-    return switch (merger.judge(device, policy, known, record, asFormer)) {
+    return switch (merger.judge(device, policy, known, record, to)) {
       case Decided decided -> CompletableFuture.failedFuture(new Known(decided.result()));
       case Welcome taken -> {
         welcome = taken;

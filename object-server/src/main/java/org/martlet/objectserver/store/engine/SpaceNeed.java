@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.Facet;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectClocks;
@@ -61,11 +62,15 @@ record SpaceNeed(SpaceUse use, long bytes) {
   /// is stored; one that replaces a tombstone at least leaves garbage for compaction.
   private static SpaceUse kindOf(
       ObjectRecord record, @Nullable NewBody body, @Nullable IndexEntry entry) {
+    ObjectClocks old = entry == null ? null : entry.clocks();
     if (record.state().isLive()) {
+      if (old != null && LedgerMark.isLedger(record.path())) {
+        // Parts are removed only after their ledger is closed.
+        return SpaceUse.SERVICE;
+      }
       boolean hasBytes = body != null && !(body instanceof FragmentedBody) && body.size() > 0;
       return hasBytes ? SpaceUse.DATA : SpaceUse.METADATA;
     }
-    ObjectClocks old = entry == null ? null : entry.clocks();
     if (old == null || record.key().facet() == Facet.CLAIM) {
       return SpaceUse.METADATA;
     }

@@ -10,6 +10,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
@@ -28,8 +29,24 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   /// The longest answer to a fetch: the device stops after 8 MiB, and may then add one more frame.
   private static final int MAX_FETCH = 16 << 20;
 
+  private final int policy;
+
+  /// The end of the query of a merge.
+  private final String role;
+
   public HttpObjectReplica(DeviceCalls calls, int policy) {
+    this(calls, policy, "");
+  }
+
+  private HttpObjectReplica(DeviceCalls calls, int policy, String role) {
     super(calls, policy);
+    this.policy = policy;
+    this.role = role;
+  }
+
+  @Override
+  public ObjectReplica asStandIn() {
+    return new HttpObjectReplica(calls(), policy, "&stand_in=true");
   }
 
   @Override
@@ -127,14 +144,15 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   public List<MergeResult> merge(List<RecordFrame> frames) throws ReplicaFault {
     return calls()
         .post(
-            path("/replication/merge"),
+            path("/replication/merge") + role,
             FrameReader.write(frames),
             MergeResult.MAX_BYTES,
             answer -> results(answer, frames.size()));
   }
 
   private static List<MergeResult> results(DeviceCalls.Answer answer, int expected) {
-    List<MergeResult> results = MergeResult.decode(answer.body());
+    List<MergeResult> results =
+        MergeResult.decode(answer.body(), Reserves.isFull(answer.headers()));
     if (results.size() != expected) {
       throw new IllegalArgumentException(results.size() + " results for " + expected + " records");
     }
@@ -159,7 +177,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
     FrameHead head = stream.head();
     try {
       Response response =
-          calls().put(path("/replication/record", "hash", name.toString()), stream.body());
+          calls().put(path("/replication/record", "hash", name.toString()) + role, stream.body());
       MergeResult result =
           calls().decoded(response, MergeResult.MAX_BYTES, answer -> results(answer, 1).getFirst());
       return Optional.of(new Copied(head, result));
