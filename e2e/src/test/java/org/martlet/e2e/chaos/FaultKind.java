@@ -92,8 +92,7 @@ enum FaultKind {
 
   /// Whether the seed may choose it. The others come only with `--events`.
   boolean comesByLot() {
-    return !Set.of(OLD_DISK, OLD_IMAGE, HOME_LOST, ADDRESS, ALL_HOMES_LOST, ALL_ADDRESSES, ALL_FULL)
-        .contains(this);
+    return this != OLD_IMAGE;
   }
 
   /// Whether it takes a step for itself, since it needs the other machines.

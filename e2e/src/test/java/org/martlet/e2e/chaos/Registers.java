@@ -67,7 +67,7 @@ final class Registers {
     switch (status) {
       case 200 -> done.add(content);
       case 404, 409, 412 -> refused.add(content);
-      case -1, 408, 500, 503 -> {
+      case -1, 408, 500, 503, 507 -> {
         // Nobody knows.
       }
       default -> findings.add("ANSWER", "exclusive PUT " + name + " answered " + status);

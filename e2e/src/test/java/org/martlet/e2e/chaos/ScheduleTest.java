@@ -88,6 +88,10 @@ class ScheduleTest {
             FaultKind.FREEZE,
             FaultKind.ROT,
             FaultKind.WIPE,
+            FaultKind.HOME_LOST,
+            FaultKind.ADDRESS,
+            FaultKind.ALL_HOMES_LOST,
+            FaultKind.ALL_ADDRESSES,
             FaultKind.RING);
   }
 
