@@ -127,7 +127,7 @@ class PartRemovalSimTest {
     void race() {
       world.faultEvery = faultEvery;
       for (int device = 0; device < PartsWorld.DEVICES; device++) {
-        startRemover(device, 40);
+        startRemover(device, 200);
       }
       for (int client = 0; client < 4; client++) {
         world.start(() -> repeat(8, this::anything));
@@ -251,11 +251,13 @@ class PartRemovalSimTest {
     private boolean write(LedgerMark mark, List<String> parts, Name name, boolean isVersioned)
         throws Exception {
       Ledger.Holder holder = new Ledger.Holder(world.timestamps.next(), name, Optional.empty());
+      world.mayStall();
       Optional<ManifestWrite> write =
           ManifestWrite.begin(world, mark, holder, PartList.of(parts), isVersioned);
       if (write.isEmpty()) {
         return false;
       }
+      world.mayStall();
       boolean isStored = false;
       // Without any round, its condition has failed.
       for (int rounds = random.nextInt(6); rounds > 0 && !isStored; rounds--) {

@@ -138,13 +138,24 @@ final class PartsWorld implements Ledgers, PartStore {
 
   /// Lets others run.
   void step() {
+    letOthersRun();
+    if (isFaulty()) {
+      throw new Crash();
+    }
+  }
+
+  /// Now and then, stands still for minutes, as a paused proxy does.
+  void mayStall() {
+    for (int turns = random.nextInt(3) == 0 ? 200 : 0; turns > 0; turns--) {
+      letOthersRun();
+    }
+  }
+
+  private void letOthersRun() {
     Turn turn = new Turn(new Semaphore(0));
     waiting.add(turn);
     back.release();
     turn.go.acquireUninterruptibly();
-    if (isFaulty()) {
-      throw new Crash();
-    }
   }
 
   boolean isFaulty() {
