@@ -95,10 +95,11 @@ spec:
                   - |
                     # The Service still sends clients for a moment.
                     sleep 5
-                    # Nobody needs a pod that does not listen, or whose name has gone with the release.
+                    # Nobody needs a pod that does not listen, or whose Service has gone with the release.
+                    # Its own name says nothing about that: it is in /etc/hosts.
                     is_needed() {
                       for _ in 1 2 3; do
-                        timeout 10 bash -c ": </dev/tcp/$POD.{{ $domain }}/6200" 2>/dev/null && return
+                        timeout 10 bash -c ': </dev/tcp/127.0.0.1/6200' && getent hosts {{ $domain }} && return
                         sleep 2
                       done
                       return 1
