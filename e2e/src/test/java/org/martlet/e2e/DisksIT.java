@@ -174,7 +174,7 @@ class DisksIT {
     return device(name).path("state").asString("");
   }
 
-  /// Without those that it opens for a moment: a device's identity, and copies of the home.
+  /// Without those that it opens for a moment: a device's identity, and copies from the home.
   private static List<Path> openFiles(MartletProcess server) throws IOException {
     List<Path> files = new ArrayList<>();
     try (Stream<Path> all = Files.list(Path.of("/proc/" + server.pid() + "/fd"))) {
@@ -188,7 +188,8 @@ class DisksIT {
     }
     assertThat(files).anyMatch(file -> file.endsWith("object.lock"));
     files.removeIf(
-        file -> file.endsWith("device.json") || file.toString().contains("martlet-home"));
+        file ->
+            file.endsWith("device.json") || file.toString().matches(".*martlet-(home|record).*"));
     return files;
   }
 }

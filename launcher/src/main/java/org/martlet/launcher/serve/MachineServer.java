@@ -123,7 +123,7 @@ public final class MachineServer {
     missing.forEach(line -> LOG.error("{}", line));
   }
 
-  private static void checkAddress(Network network) throws IOException {
+  static void checkAddress(Network network) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(network.storageHost(), 0));
     } catch (BindException e) {
