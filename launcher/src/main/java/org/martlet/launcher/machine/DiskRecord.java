@@ -1,7 +1,9 @@
 package org.martlet.launcher.machine;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -124,7 +126,7 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
   private static List<String> files(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries
-          .filter(Files::isRegularFile)
+          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .map(file -> file.getFileName().toString())
           .filter(name -> !name.startsWith(".") && !name.endsWith(".lock"))
           .sorted()
@@ -132,9 +134,12 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
     }
   }
 
+  /// Follows no link: root may run this, and the user of the service owns both ends.
   private static void copy(Path source, Path target, Home owner) throws IOException {
     if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
-      AtomicFile.write(target, out -> Files.copy(source, out));
+      try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
+        AtomicFile.write(target, in::transferTo);
+      }
       owner.own(target);
     }
   }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.launcher.admission.Backup;
@@ -134,6 +135,19 @@ class RestoreCommandIT {
       assertThat(b.keyFile()).hasSameTextualContentAs(a.keyFile());
       assertThat(b.certificate().certificate()).exists();
     }
+  }
+
+  @Test
+  void aLinkOnADiskDoesNotBringItsTargetIntoTheHome() throws IOException {
+    Path secret = Files.writeString(work.resolve("secret"), "only for root");
+    for (Path disk : disks(b)) {
+      Path rings = new Home(disk.resolve(DeviceIdentity.RECORD)).rings();
+      Files.createSymbolicLink(rings.resolve("planted"), secret);
+    }
+    away(b.root());
+
+    assertThat(run(new RestoreCommand(), b, backup)).contains("is restored");
+    assertThat(b.rings().resolve("planted")).doesNotExist();
   }
 
   @Test
