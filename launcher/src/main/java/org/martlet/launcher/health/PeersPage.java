@@ -22,7 +22,8 @@ import org.martlet.launcher.cluster.Cluster;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tells how this process sees the cluster, and keeps its reservation to stop. All requests are
-/// signed; see `docs/internals/protocol/monitoring.md`.
+/// signed; see `docs/internals/protocol/monitoring.md`. Without signatures, the page does not
+/// exist.
 ///
 /// - Threads: any; never blocks.
 public final class PeersPage {
@@ -35,6 +36,7 @@ public final class PeersPage {
   private final Supplier<List<Quorum>> quorums;
   private final Reach reach;
   private final BackendSignature signature;
+  private final boolean signs;
   private final Ticker ticker;
   private volatile OptionalLong reservedAt = OptionalLong.empty();
 
@@ -42,6 +44,7 @@ public final class PeersPage {
     this.quorums = () -> Quorum.of(cluster);
     this.reach = reach;
     this.signature = signature;
+    this.signs = cluster.signs();
     this.ticker = ticker;
   }
 
@@ -51,7 +54,8 @@ public final class PeersPage {
       Request request = server.request();
       // Without a signature, the path may be that of a client's object.
       boolean mine =
-          (request.rawPath().equals(PATH) || request.rawPath().equals(RESERVATION))
+          signs
+              && (request.rawPath().equals(PATH) || request.rawPath().equals(RESERVATION))
               && request.headers().contains(BackendHeaders.SIGNATURE);
       if (!mine) {
         return behind.handle(server);
