@@ -74,7 +74,10 @@ public final class LayoutRescue {
         Layout stored = store.change(change);
         cluster.layoutCopy().take(stored);
         return stored;
-      } catch (UserMistake noMajority) {
+      } catch (UserMistake failure) {
+        if (!LayoutStore.lacksMajority(failure)) {
+          throw failure;
+        }
         before = newest();
         after = applied(change, before);
       }

@@ -44,12 +44,23 @@ public final class LayoutStore {
   private static final class Unavailable extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final boolean heard;
+    private final Cause cause;
 
-    Unavailable(String why, boolean heard) {
+    Unavailable(String why, Cause cause) {
       super(why);
-      this.heard = heard;
+      this.cause = cause;
     }
+  }
+
+  private enum Cause {
+    SILENCE,
+    NO_MAJORITY,
+    RIVALS
+  }
+
+  /// Whether a call has failed for lack of a majority, and not because a majority has refused.
+  static boolean lacksMajority(UserMistake failure) {
+    return failure.getCause() instanceof Unavailable e && e.cause != Cause.RIVALS;
   }
 
   public LayoutStore(Cluster cluster, NodeClient client) {
@@ -116,7 +127,7 @@ public final class LayoutStore {
     if (!forced) {
       SealedLayout sealed = SealedLayout.of(next, cluster.ringSeal());
       if (ask("PUT", sealed.headers(), sealed.content()).status() == 409) {
-        throw new Unavailable("other commands keep changing it", true);
+        throw new Unavailable("other commands keep changing it", Cause.RIVALS);
       }
     }
     return next;
@@ -162,7 +173,8 @@ public final class LayoutStore {
       }
     }
     if (faults.isEmpty()) {
-      throw new Unavailable("no proxy is known: name them in proxies of cluster.toml", false);
+      throw new Unavailable(
+          "no proxy is known: name them in proxies of cluster.toml", Cause.SILENCE);
     }
     List<String> older =
         faults.entrySet().stream()
@@ -180,7 +192,9 @@ public final class LayoutStore {
         faults.entrySet().stream()
             .map(fault -> "\n  " + fault.getKey() + ": " + fault.getValue().fault())
             .collect(Collectors.joining()),
-        faults.values().stream().anyMatch(reply -> reply.status() == 503));
+        faults.values().stream().anyMatch(reply -> reply.status() == 503)
+            ? Cause.NO_MAJORITY
+            : Cause.SILENCE);
   }
 
   private List<Endpoint> servers() {
@@ -199,7 +213,7 @@ public final class LayoutStore {
       try {
         return attempt.get();
       } catch (Unavailable e) {
-        if (!e.heard || System.nanoTime() - deadline > 0) {
+        if (e.cause == Cause.SILENCE || System.nanoTime() - deadline > 0) {
           throw new UserMistake(
               "the cluster's record is out of reach: "
                   + e.getMessage()
