@@ -70,7 +70,7 @@ final class StampedDisk implements Continuity {
     if (proper.isPresent()) {
       wasMisplaced = true;
       throw new DeviceRefused(
-          "%s holds the disk %s: mount it there. If it has moved for good, run martlet disk add %1$s, or change its address and name in rings that are made by hand"
+          "%s holds the disk %s: mount it there. If it has moved for good, run martlet disk add %1$s, or change its address and name in rings that are made by hand. If you have built those rings anew, remove the files *.stamps-* from all disks while the servers are stopped"
               .formatted(directory, proper.get().place()));
     }
     List<Stamp> missed = missed();
