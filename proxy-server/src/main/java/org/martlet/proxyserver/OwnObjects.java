@@ -1,14 +1,19 @@
 package org.martlet.proxyserver;
 
 import java.time.InstantSource;
+import java.util.Optional;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.service.ContainerObjects;
 import org.martlet.proxyserver.service.SmallObjects;
+import org.martlet.proxyserver.service.SurvivingReplica;
 import org.martlet.proxyserver.service.container.Containers;
 import org.martlet.proxyserver.service.object.Objects;
 
 /// Opens the containers of the objects that the cluster stores for itself.
-record OwnObjects(Objects objects, Containers containers, InstantSource clock)
+record OwnObjects(
+    Objects objects, Containers containers, InstantSource clock, StorageCluster storage)
     implements AccessKeys.Place {
   @Override
   public SmallObjects in(String account, String container) {
@@ -17,6 +22,12 @@ record OwnObjects(Objects objects, Containers containers, InstantSource clock)
 
   /// @param maxBytes of one object
   SmallObjects in(String account, String container, int maxBytes) {
-    return new ContainerObjects(objects, containers, account, container, clock, maxBytes);
+    return new ContainerObjects(
+        objects,
+        containers,
+        ObjectPath.container(account, container),
+        clock,
+        maxBytes,
+        Optional.of(new SurvivingReplica(storage, clock)));
   }
 }

@@ -117,7 +117,7 @@ record Services(
             containers,
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
-    OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock());
+    OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock(), storage);
     ownLater.complete(own);
     return new Services(
         cache,

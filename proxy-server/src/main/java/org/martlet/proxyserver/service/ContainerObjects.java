@@ -45,6 +45,7 @@ public final class ContainerObjects implements SmallObjects {
   private final ObjectPath container;
   private final InstantSource clock;
   private final int maxBytes;
+  private final Optional<SurvivingReplica> survivor;
 
   /// @param account begins with a dot; clients cannot reach such accounts
   /// @param maxBytes of one object
@@ -55,12 +56,30 @@ public final class ContainerObjects implements SmallObjects {
       String container,
       InstantSource clock,
       int maxBytes) {
-    if (!account.startsWith(".")) {
-      throw new IllegalArgumentException("clients may reach the account " + account);
+    this(
+        objects,
+        containers,
+        ObjectPath.container(account, container),
+        clock,
+        maxBytes,
+        Optional.empty());
+  }
+
+  /// @param survivor for [#readFromEither]
+  public ContainerObjects(
+      Objects objects,
+      Containers containers,
+      ObjectPath container,
+      InstantSource clock,
+      int maxBytes,
+      Optional<SurvivingReplica> survivor) {
+    if (!container.account().startsWith(".")) {
+      throw new IllegalArgumentException("clients may reach the account " + container.account());
     }
     this.objects = objects;
     this.containers = containers;
-    this.container = ObjectPath.container(account, container);
+    this.container = container;
+    this.survivor = survivor;
     this.clock = clock;
     this.maxBytes = maxBytes;
   }
@@ -95,6 +114,18 @@ public final class ContainerObjects implements SmallObjects {
       return Optional.of(new BlockingBody(found.body()).readAll(maxBytes));
     } catch (HttpFault e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+  }
+
+  @Override
+  public Optional<byte[]> readFromEither(String name) throws InterruptedException {
+    try {
+      return read(name);
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.UNAVAILABLE || survivor.isEmpty()) {
+        throw failure;
+      }
+      return survivor.get().read(path(name), maxBytes);
     }
   }
 

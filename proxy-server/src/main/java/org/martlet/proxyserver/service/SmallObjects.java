@@ -20,6 +20,12 @@ public interface SmallObjects extends ChangeMarks {
   /// call, through any proxy.
   Optional<byte[]> read(String name) throws InterruptedException;
 
+  /// The same, also while one of two replicas is away. The content may then be that of a write that
+  /// has failed.
+  default Optional<byte[]> readFromEither(String name) throws InterruptedException {
+    return read(name);
+  }
+
   /// Stores content under a name, in place of the earlier content.
   ///
   /// @param until when it expires; empty for never

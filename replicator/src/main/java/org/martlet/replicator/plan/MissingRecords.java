@@ -18,6 +18,7 @@ public final class MissingRecords {
 
   private final Map<RecordEntry, RingDevice> found = new LinkedHashMap<>();
   private boolean wanted;
+private boolean hasOutdated;
 
   /// @param wanted whether the pass must find out if the device lacks something
   public MissingRecords(boolean wanted) {
@@ -40,6 +41,15 @@ public final class MissingRecords {
     if (!wanted) {
       found.clear();
     }
+  }
+
+  /// Notes that the device has an earlier state of a missing record.
+  public synchronized void noteOutdated() {
+    hasOutdated = true;
+  }
+
+  public synchronized boolean hasOutdated() {
+    return hasOutdated;
   }
 
   /// The missing records, each with one of the devices that have it.

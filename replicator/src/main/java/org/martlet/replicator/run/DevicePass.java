@@ -129,10 +129,13 @@ final class DevicePass {
     boolean ended = pass.isCurrent().getAsBoolean();
     if (ended && pass.isInRing()) {
       // Of two primaries both must agree to a write: the other one knows what this one lacks.
+      // But log-ins may ask this one alone, so it must show nothing that was replaced.
       boolean whole =
           unreached.isEmpty()
               && !lacksRoom
-              && (pass.ring().rows() <= 2 || exchange.fetchMissing(pass));
+              && (pass.ring().rows() <= 2
+                  ? !pass.missing().hasOutdated()
+                  : exchange.fetchMissing(pass));
       noteInTouch(whole);
     }
     return ended && unreached.isEmpty() && !lacksCopies;

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
@@ -103,6 +104,10 @@ public final class ObjectExchange implements SpaceExchange {
       isFull |= results.values().stream().anyMatch(Pusher.Pushed::isFull);
       orphans.forgetAmong(pass, results);
       pass.missing().add(peer, found.expected());
+      Set<RecordName> expected = found.expected().stream().map(RecordEntry::name).collect(Collectors.toSet());
+      if (ours.entries().stream().map(RecordEntry::name).anyMatch(expected::contains)) {
+        pass.missing().noteOutdated();
+      }
       boolean allSent = ours.entries().isEmpty() && ours.covered().equals(from);
       if (allSent && !same && !pass.missing().isWanted()) {
         break;

@@ -250,6 +250,24 @@ class ReplicatorTest {
   }
 
   @Test
+  void oneOfTwoReplicasGetsNoVoteWhileItHasAReplacedRecord() {
+    int[][] rows = {{primary(0).device.id.value()}, {primary(1).device.id.value()}};
+    Ring two = Ring.of(0, world.ring().devices(), rows, 99);
+    world.nodes().forEach(node -> node.device.ring = two);
+    put(primary(0));
+    primary(1).device.write(HASH, ModelState.put(world.now() * 100 + 1, 7, 1));
+    primary(0).device.knowsAll = false;
+
+    step(primary(0), "pass-");
+    assertThat(primary(0).device.knowsAll).isFalse();
+
+    step(primary(1), "pass-");
+    primary(0).replicator.passNow();
+    step(primary(0), "pass-");
+    assertThat(primary(0).device.knowsAll).isTrue();
+  }
+
+  @Test
   void anOldOrphanOnAHandoffHoldsUpNoRing() {
     other.device.write(HASH, ModelState.put(1, 7, 1));
     other.device.clearDue();

@@ -55,7 +55,7 @@ public final class StoredUsers implements ClusterUsers {
     SmallObjects objects = place.in(AccessKeys.Place.ACCOUNT, UserStore.CONTAINER);
     this.store = new UserStore(objects, sealing, around.random());
     this.known =
-        new KnownEntries<>(store::find, objects, config, around.executor(), around.ticker());
+        new KnownEntries<>(store::findToLogIn, objects, config, around.executor(), around.ticker());
     this.logIns =
         new LogIns(
             known,

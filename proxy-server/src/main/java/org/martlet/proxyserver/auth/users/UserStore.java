@@ -43,6 +43,13 @@ final class UserStore {
     return stored(login).map(content -> opened(login, content));
   }
 
+  /// The same for a log-in, which an operator needs when one of two disks has died.
+  Optional<Opened> findToLogIn(String login) throws InterruptedException {
+    return StoredUser.isLogin(login)
+        ? objects.readFromEither(name(login)).map(content -> opened(login, content))
+        : Optional.empty();
+  }
+
   private Optional<byte[]> stored(String login) throws InterruptedException {
     return StoredUser.isLogin(login) ? objects.read(name(login)) : Optional.empty();
   }
