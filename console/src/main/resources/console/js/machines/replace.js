@@ -59,7 +59,7 @@ function WithoutFreeBay(subject) {
       <${Terminal} lines=${[close]} />`;
   }
   return html`<p>Without a free bay, close the disk on ${machine.name}.${' '}
-      <b class="wrong">With two replicas, requests and this console can fail until the new disk is filled.</b></p>
+      <b class="wrong">With two replicas, requests fail until the new disk is online.</b></p>
     <${Terminal} lines=${[close + ' --force']} />
     <p>Unmount it, and keep it until the new disk is filled. Mount that in its place. Then:</p>
     <${Terminal} lines=${[command(cluster, 'disk', 'replace', disk.name)]} />`;

@@ -77,18 +77,16 @@ class MachineStepsIT extends AdminCase {
     }
   }
 
-  /// One replica of two is no majority, so the page must give all commands beforehand.
+  /// One replica of two is no majority, but the operator stays signed in.
   private void replaceOneOfTwoDisks() throws IOException {
     keyboard.press("d2");
     keyboard.press("Replace this disk");
-    browser.awaitText("With two replicas, requests and this console can fail");
+    browser.awaitText("With two replicas, requests fail");
     String replace = Pasted.line(browser, "martlet disk replace");
     noScriptHasFailed();
     first.run(Pasted.line(browser, "martlet disk close"));
-    browser.awaitText("The cluster cannot look up users now");
     browser.reload();
-    browser.await("document.querySelector('.door')?.innerText.includes('martlet status')");
-    look("sign-in-without-majority");
+    Pasted.line(browser, "martlet disk replace");
 
     Files.move(first.disk("d2"), first.disk("old"));
     Files.createDirectory(first.disk("d2"));

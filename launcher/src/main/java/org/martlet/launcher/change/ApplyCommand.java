@@ -77,7 +77,7 @@ public final class ApplyCommand extends LayoutCommand {
     UnaryOperator<Layout> wished =
         layout -> wished(layout, policy, cluster.config().policies(), usualReplicas);
     PrintWriter progress = json ? err : out;
-    LayoutStore usual = new LayoutStore(cluster, client);
+    LayoutStore usual = LoneMachine.store(cluster, client);
     LayoutStore store = force ? usual.withoutMajority() : usual;
     Optional<Instant> deadline = Optional.ofNullable(timeout).map(Instant.now()::plusSeconds);
     Rollout rollout = new Rollout(cluster, client, store, progress, deadline);

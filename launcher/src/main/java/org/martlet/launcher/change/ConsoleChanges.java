@@ -191,7 +191,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   }
 
   private LayoutStore store() {
-    return new LayoutStore(cluster, client);
+    return LoneMachine.store(cluster, client);
   }
 
   private Rollout rollout() {

@@ -57,7 +57,7 @@ public final class RemoveCommand extends LayoutCommand {
     }
     Presence presence = cancel ? Presence.STAYING : dead ? Presence.LOST : Presence.DRAINING;
     Removal removal = new Removal(names, Optional.ofNullable(disk), presence);
-    LayoutStore store = new LayoutStore(cluster, client);
+    LayoutStore store = LoneMachine.store(cluster, client);
     Layout layout =
         (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client, force));
     List<String> pending = Pending.of(layout).lines();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.launcher.change.ApplyCommand;
+import org.martlet.launcher.change.LoneMachine;
 import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.layout.Disk;
 import org.martlet.launcher.layout.Layout;
@@ -52,7 +53,7 @@ final class RemoveDiskCommand extends DiskCommand {
           "%s is the last disk of this machine. Add another one first, or remove the machine: martlet cluster remove %s"
               .formatted(bay.name(), member.name()));
     }
-    LayoutStore store = new LayoutStore(here.cluster(), here.client());
+    LayoutStore store = LoneMachine.store(here.cluster(), here.client());
     Layout layout = store.read();
     Member known = layout.member(member.endpoint()).orElse(member);
     Optional<Disk> listed = known.disk(bay.name());

@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.martlet.launcher.change.LoneMachine;
 import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.LayoutStore;
 import org.martlet.launcher.cluster.NodeClient;
 import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.launcher.layout.Disk;
@@ -111,7 +111,8 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
     Layout layout =
         change.apply(known).equals(known)
             ? cluster.layout().orElseThrow()
-            : new LayoutStore(cluster, client).change(now -> now.changing(bays.machine(), change));
+            : LoneMachine.store(cluster, client)
+                .change(now -> now.changing(bays.machine(), change));
     List<String> pending = Pending.of(layout).lines();
     if (!pending.isEmpty()) {
       out.println("Pending: " + String.join("; ", pending) + ". Next: martlet cluster apply");
