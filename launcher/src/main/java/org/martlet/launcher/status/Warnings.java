@@ -68,7 +68,7 @@ record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant 
             Words.count(repairs.lost())
                 + " damaged objects have no other replica on their primaries",
             Remedy.of(
-                "martlet log quarantine names them. Bring back the disks that are away, and look for replicas with martlet where --all."
+                "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
                     + " If there is none, store them again from a backup. Then a restart of the server clears this"));
       }
     }
