@@ -108,13 +108,13 @@ public final class Ext4Image implements AutoCloseable {
   }
 
   /// Whatever writes to it blocks until [#thaw].
-  void freeze() {
+  public void freeze() {
     command("fsfreeze", "--freeze", mountPoint.toString());
     frozen = true;
   }
 
   /// Lets writes go on; does nothing where they do.
-  void thaw() {
+  public void thaw() {
     if (frozen) {
       command("fsfreeze", "--unfreeze", mountPoint.toString());
       frozen = false;

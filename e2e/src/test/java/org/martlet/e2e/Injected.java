@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /// Faults that strace makes in the system calls of a running process, for one file.
-final class Injected implements AutoCloseable {
+public final class Injected implements AutoCloseable {
   private final Process strace;
   private final CountDownLatch attached = new CountDownLatch(1);
 
@@ -19,7 +19,7 @@ final class Injected implements AutoCloseable {
   }
 
   /// @param fault such as `fdatasync:error=EIO`
-  static Injected into(MartletProcess process, Path file, String fault) throws IOException {
+  public static Injected into(MartletProcess process, Path file, String fault) throws IOException {
     String call = fault.substring(0, fault.indexOf(':'));
     return new Injected(
         new ProcessBuilder(
@@ -51,7 +51,7 @@ final class Injected implements AutoCloseable {
     }
   }
 
-  void awaitAttached() throws InterruptedException {
+  public void awaitAttached() throws InterruptedException {
     if (!attached.await(120, TimeUnit.SECONDS)) {
       throw new AssertionError("strace is not attached");
     }

@@ -190,7 +190,7 @@ public final class MartletProcess implements AutoCloseable {
   }
 
   /// Has it read its files again.
-  void reload() {
+  public void reload() {
     Finished done = run(List.of("kill", "-HUP", Long.toString(pid())), null);
     if (done.exitCode() != 0) {
       throw new AssertionError(done.output());

@@ -1,0 +1,158 @@
+package org.martlet.e2e.remedies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.launcher.status.Problem.CHANGES_PENDING;
+import static org.martlet.launcher.status.Problem.DISK_ERRORS;
+import static org.martlet.launcher.status.Problem.DISK_FILLS_UP;
+import static org.martlet.launcher.status.Problem.FRAGMENTS_CROWDED;
+import static org.martlet.launcher.status.Problem.NOT_FINALIZED;
+import static org.martlet.launcher.status.Problem.OLDER_FORMAT;
+import static org.martlet.launcher.status.Problem.PASS_OVERDUE;
+import static org.martlet.launcher.status.Problem.TOO_FEW_REPLICAS;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.martlet.e2e.Injected;
+import org.martlet.launcher.change.ApplyCommand;
+import org.martlet.launcher.where.WhereCommand;
+
+/// Problems whose causes or remedies change a `martlet serve` for good.
+@Tag("remedies")
+class ChangeRemediesIT extends RemedyCase {
+  private Machine machine;
+
+  @Override
+  void setUp() throws IOException {
+    machine = site.newMachine(3);
+  }
+
+  @Override
+  boolean isShared() {
+    return false;
+  }
+
+  private void serve(Map<String, String> variables) throws IOException {
+    machine.serve(variables);
+    site.storeFirstObjects();
+  }
+
+  @Test
+  @Cures({DISK_FILLS_UP, CHANGES_PENDING})
+  void disksAreAddedToAFullServer() throws IOException {
+    serve(Map.of());
+    for (Disk disk : machine.disks()) {
+      disk.fill(64L << 20);
+    }
+    for (int i = 0; i < 54; i++) {
+      site.store("part-" + i, 1 << 20);
+    }
+
+    Warning warning = site.await(DISK_FILLS_UP);
+    site.replication("pause");
+    for (int i = 0; i < 3; i++) {
+      String directory = machine.mountAnother().directory().toString();
+      machine.paste(warning.command("martlet disk add").replace("DIR", directory));
+    }
+    Warning pending = site.await(CHANGES_PENDING);
+    assertThat(pending.json().path("command").asString())
+        .isEqualTo(warning.command("martlet cluster apply"));
+    site.replication("resume");
+    pending.runCommand();
+    
+  }
+
+  /// The first step is stored, and its data does not move.
+  private void beginToApply() {
+    site.replication("pause");
+    assertThat(machine.run(new ApplyCommand(), "--yes", "--timeout=3").output())
+        .contains("the time is over");
+  }
+
+  @Test
+  @Cures(DISK_ERRORS)
+  void aFailingDiskHandsOverItsData() throws Exception {
+    serve(Map.of());
+    site.awaitHealth();
+    Path blob = machine.disk(2).blobs().getFirst();
+    try (Injected fault = Injected.into(machine.server(), blob, "pread64:error=EIO")) {
+      fault.awaitAttached();
+      // Each device reads its replica for this.
+      machine.run(new WhereCommand(), "/AUTH_main/photos/large");
+    }
+
+    Warning warning = site.await(DISK_ERRORS);
+    String directory = machine.mountAnother().directory().toString();
+    machine.paste(warning.command("martlet disk add").replace("DIR", directory));
+    warning.runCommand();
+  }
+
+  @Test
+  @Cures({NOT_FINALIZED, OLDER_FORMAT})
+  void theFormatIsRaised() throws IOException {
+    serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "2"));
+    String newest =
+        machine.edit("cluster.toml", text -> text.replaceFirst("format = .*", "format = 2"));
+
+    site.await(NOT_FINALIZED).runCommand();
+    site.awaitHealth();
+
+    machine.close(machine.disk(2));
+    machine.disk(2).mountEmpty();
+    machine.paste(
+        "martlet init-device --cluster %s %s"
+            .formatted(machine.etc().resolve("cluster.toml"), machine.disk(2).directory()));
+    machine.open(machine.disk(2));
+    Warning warning = site.await(OLDER_FORMAT).says("in cluster.toml for new devices");
+    machine.edit("cluster.toml", text -> newest);
+    warning.runCommand();
+  }
+
+  @Test
+  @Cures(PASS_OVERDUE)
+  void aPassIsStarted() throws IOException {
+    Clock clock = Clock.off(machine, "-2d");
+    Map<String, String> variables = new HashMap<>(clock.variables());
+    variables.put("MARTLET_REPLICATOR__REPLICATION__INTERVAL", "3 d");
+    machine.serve(variables);
+    site.startNoPasses();
+    clock.set();
+
+    site.await(PASS_OVERDUE).runCommand();
+  }
+
+  @Test
+  @Cures(TOO_FEW_REPLICAS)
+  void recordsGetMoreReplicas() throws IOException {
+    serve(Map.of());
+    site.apply("--replicas=1");
+    site.apply("--erasure=2+1", "--keep-replicas");
+
+    site.await(TOO_FEW_REPLICAS).runCommand();
+  }
+
+  private void serveCoded() throws IOException {
+    machine.serve(Map.of());
+    site.apply("--erasure=2+1", "--default");
+    site.storeFirstObjects();
+  }
+
+  @Test
+  @Cures(FRAGMENTS_CROWDED)
+  void theGrowthOfACodedServerIsFinished() throws IOException {
+    serveCoded();
+    machine.stop();
+    machine.init();
+    site.newMachine(3).join(machine);
+    site.newMachine(3).join(machine);
+    site.awaitHealth(CHANGES_PENDING);
+    beginToApply();
+
+    Warning warning = site.await(FRAGMENTS_CROWDED);
+    site.replication("resume");
+    warning.runCommand();
+  }
+}

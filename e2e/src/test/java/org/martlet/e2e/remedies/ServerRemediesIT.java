@@ -1,0 +1,198 @@
+package org.martlet.e2e.remedies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.launcher.status.Problem.KEY_UNAVAILABLE;
+import static org.martlet.launcher.status.Problem.LISTINGS_IMPAIRED;
+import static org.martlet.launcher.status.Problem.NOT_READY;
+import static org.martlet.launcher.status.Problem.NO_MAJORITY;
+import static org.martlet.launcher.status.Problem.NO_REPORT;
+import static org.martlet.launcher.status.Problem.OLDER_RELEASE;
+import static org.martlet.launcher.status.Problem.SERVICE_ERRORS;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.martlet.e2e.MartletProcess;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Event;
+import software.amazon.awssdk.services.s3.model.QueueConfiguration;
+
+/// The settings and the neighbours of one `martlet serve`.
+@Tag("remedies")
+class ServerRemediesIT extends RemedyCase {
+  private Machine machine;
+
+  @Override
+  void setUp() throws IOException {
+    machine = site.newMachine(3);
+    machine.serve(Map.of());
+    site.storeFirstObjects();
+    site.awaitHealth();
+  }
+
+  @Test
+  @Cures(NOT_READY)
+  void aServerSaysWhyItIsNotReady() throws IOException {
+    Path file = Files.createFile(machine.root().resolve("disabled"));
+
+    site.await(NOT_READY).says("GET /ready");
+    assertThat(machine.paste("curl -s " + machine.url() + "/ready")).contains("DISABLED BY FILE");
+    Files.delete(file);
+  }
+
+  @Test
+  @Cures(NO_REPORT)
+  void aServerThatDoesNotReportGetsMoreConnections() {
+    // Enough for the first question of a survey, but not for the others, which come at once.
+    machine.restart(
+        Map.of(
+            "MARTLET_OBJECT_SERVER__SERVER__MAX_CONNECTIONS", "3",
+            "MARTLET_OBJECT_SERVER__SERVER__KEEP_ALIVE", "1 s"));
+
+    site.await(NO_REPORT).says("too many connections", "look at");
+    machine.restart();
+  }
+
+  @Test
+  @Cures(LISTINGS_IMPAIRED)
+  void aChangedDigestKeyIsSetBack() throws IOException {
+    String right =
+        machine.edit(
+            "cluster.toml",
+            text ->
+                text.replaceFirst(
+                    "digest_key = (.*)", "digest_key = \"one-that-came-later\"\nsealing_key = $1"));
+    machine.restart();
+
+    site.await(LISTINGS_IMPAIRED).says("set digest_key to the secret that was in force before");
+    machine.edit("cluster.toml", text -> right);
+    machine.restart();
+  }
+
+  @Test
+  @Cures(NO_MAJORITY)
+  void theMajorityIsBroughtBack() throws IOException {
+    String strong = machine.edit("cluster.toml", text -> text.replace("strong", "available"));
+    machine.restart();
+    machine.close(machine.disk(2));
+    machine.close(machine.disk(3));
+
+    site.await(NO_MAJORITY).says("bring the nodes back, and wait for replication");
+    machine.open(machine.disk(2));
+    machine.open(machine.disk(3));
+
+    site.awaitHealth();
+    machine.edit("cluster.toml", text -> strong);
+    machine.restart();
+  }
+
+  @Test
+  @Cures(KEY_UNAVAILABLE)
+  void aLostKeyFileIsBroughtBack() throws IOException {
+    Path keys = machine.home().resolve("keys/master-keys");
+    Path copy = Files.move(keys, machine.root().resolve("master-keys"));
+
+    Warning warning = site.await(KEY_UNAVAILABLE).says("bring the key manager or the key back");
+    Files.move(copy, keys);
+    warning.runCommand();
+  }
+
+  @Test
+  @Cures(SERVICE_ERRORS)
+  void aReceiverOfEventsIsMended() throws IOException {
+    AtomicInteger answer = new AtomicInteger(500);
+    HttpServer receiver = standIn(answer);
+    try (S3Client s3 = s3()) {
+      String without = machine.edit(
+          "cluster.toml",
+          text ->
+              text
+                  + "\n[[event_receiver]]\nname = \"audit\"\nurl = \"http://%s:%d/\"\n"
+                      .formatted(machine.host(), receiver.getAddress().getPort()));
+      machine.restart();
+      site.client().createContainer("watched");
+      QueueConfiguration queue =
+          QueueConfiguration.builder()
+              .queueArn("arn:martlet:sqs::audit:webhook")
+              .events(Event.S3_OBJECT_CREATED)
+              .build();
+      s3.putBucketNotificationConfiguration(
+          put ->
+              put.bucket("watched").notificationConfiguration(c -> c.queueConfigurations(queue)));
+      site.client().put("/watched/new", new byte[1]);
+
+      site.await(SERVICE_ERRORS).says("500", "look at what the error names");
+      answer.set(200);
+
+      site.awaitHealth();
+      machine.edit("cluster.toml", text -> without);
+      machine.restart();
+    } finally {
+      receiver.stop(0);
+    }
+  }
+
+  private S3Client s3() {
+    return S3Client.builder()
+        .endpointOverride(URI.create(machine.url()))
+        .forcePathStyle(true)
+        .region(Region.US_EAST_1)
+        .credentialsProvider(
+            StaticCredentialsProvider.create(
+                AwsBasicCredentials.create(Machine.ACCESS_KEY, Machine.SECRET)))
+        .build();
+  }
+
+  /// A web server that answers everything with one status.
+  private HttpServer standIn(AtomicInteger status) throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress(machine.host(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          exchange.sendResponseHeaders(status.get(), -1);
+          exchange.close();
+        });
+    server.start();
+    return server;
+  }
+
+  /// No release without majorities was published. Its proxy knows none of the pages of the status.
+  @Test
+  @Cures(OLDER_RELEASE)
+  void anOldProxyIsUpgraded() throws IOException {
+    HttpServer old = standIn(new AtomicInteger(404));
+    int port = old.getAddress().getPort();
+    String alone;
+    try {
+      String line = "proxies = [\"http://%s:%d\"]\n".formatted(machine.host(), port);
+      alone =
+          machine.edit("cluster.toml", text -> text.replace("[cluster]\n", "[cluster]\n" + line));
+
+      site.await(OLDER_RELEASE).says("finish the upgrade");
+    } finally {
+      old.stop(0);
+    }
+    Map<String, String> ports =
+        Map.of(
+            "MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", Integer.toString(port),
+            "MARTLET_PROXY_SERVER__METRICS__BIND_PORT", Integer.toString(Machine.PORT + 6));
+    String file = machine.etc().resolve("proxy-server.toml").toString();
+    try (var proxy = MartletProcess.start(ports, "proxy-server", file)) {
+      proxy.await(Pattern.compile(" ready$"));
+      site.awaitHealth();
+    }
+    machine.edit("cluster.toml", text -> alone);
+  }
+}

@@ -1,0 +1,204 @@
+package org.martlet.e2e.remedies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.MartletProcess.Finished;
+import org.martlet.e2e.SwiftClient;
+import org.martlet.launcher.change.ApplyCommand;
+import org.martlet.launcher.status.Problem;
+import org.martlet.launcher.status.ReplicationCommand;
+import org.martlet.launcher.status.StatusCommand;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The machines of a cluster, its status, and the objects that it must keep.
+final class Site implements AutoCloseable {
+  static final String BUCKET = "photos";
+
+  /// Such a body has a file of its own, also as a fragment.
+  static final int LARGE = 1_200_000;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("remedy.seconds", 180));
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
+  private static final int LOOKS_PER_PASS = 4;
+  private static final String NETWORK = "127.43." + ProcessHandle.current().pid() % 250 + ".";
+  private static final AtomicInteger ADDRESSES = new AtomicInteger();
+
+  private final Path root;
+  private final List<Machine> machines = new ArrayList<>();
+  private final Set<Problem> met = EnumSet.noneOf(Problem.class);
+  private final Map<String, byte[]> objects = new HashMap<>();
+  private Machine here;
+  private SwiftClient client;
+  private boolean startsPasses = true;
+
+  Site(Path root) {
+    this.root = root;
+  }
+
+  /// A machine with empty disks, on which nothing runs yet.
+  Machine newMachine(int disks) throws IOException {
+    String host = NETWORK + (1 + ADDRESSES.getAndIncrement() % 250);
+    machines.add(new Machine(root.resolve(host), host, disks));
+    here = here == null ? machines.getFirst() : here;
+    return machines.getLast();
+  }
+
+  /// The machine at which the operator sits. At first, it is the first one.
+  Machine here() {
+    return here;
+  }
+
+  void sitAt(Machine other) {
+    here = other;
+  }
+
+  /// @param about begins with its address
+  Machine machineAt(String about) {
+    return machines.stream()
+        .filter(machine -> about.startsWith(machine.host() + ":"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("not a machine: " + about));
+  }
+
+  void apply(String... options) {
+    List<String> all = new ArrayList<>(List.of(options));
+    all.add("--yes");
+    here.must(new ApplyCommand(), all.toArray(String[]::new));
+  }
+
+  void replication(String action) {
+    here.must(new ReplicationCommand(), action);
+  }
+
+  /// Waits until the status reports a problem.
+  Warning await(Problem kind) {
+    Warning found =
+        awaitStatus(kind.name(), all -> all.stream().anyMatch(one -> one.kind() == kind)).stream()
+            .filter(one -> one.kind() == kind)
+            .findFirst()
+            .orElseThrow();
+    met.add(kind);
+    return found;
+  }
+
+  /// Waits until the status is healthy, and has no other notes than these, and the one about files
+  // in
+  /// quarantine, which stay for 30 days.
+  void awaitHealth(Problem... notes) {
+    awaitStatus(
+        "health",
+        all ->
+            all.stream()
+                .allMatch(
+                    one ->
+                        (one.kind() == Problem.QUARANTINE || List.of(notes).contains(one.kind()))
+                            && one.json().path("level").asString().equals("NOTE")));
+  }
+
+  /// Meanwhile it starts replication passes, which servers would do twice a minute.
+  private List<Warning> awaitStatus(String what, Predicate<List<Warning>> wanted) {
+    Instant end = Instant.now().plus(PATIENCE);
+    for (int look = 1; ; look++) {
+      Finished status = here.run(new StatusCommand(), "--json");
+      boolean answers = status.output().startsWith("{");
+      List<Warning> warnings = answers ? warnings(status.output()) : List.of();
+      if (answers && wanted.test(warnings)) {
+        return warnings;
+      }
+      if (Instant.now().isAfter(end)) {
+        throw new AssertionError(
+            "waited in vain for " + what + ": " + (answers ? warnings : status.output()));
+      }
+      if (look % LOOKS_PER_PASS == 0 && startsPasses) {
+        here.run(new ReplicationCommand(), "pass");
+      }
+      Waiting.pause(BETWEEN_LOOKS.multipliedBy(Math.min(look, 4)));
+    }
+  }
+
+  /// From now on, waiting leaves it to the servers when they replicate.
+  void startNoPasses() {
+    startsPasses = false;
+  }
+
+  private List<Warning> warnings(String status) {
+    return JsonMapper.shared()
+        .readTree(status)
+        .path("warnings")
+        .valueStream()
+        .map(one -> new Warning(this, one))
+        .toList();
+  }
+
+  /// The problems that were awaited since the last call.
+  Set<Problem> takeMet() {
+    Set<Problem> all = Set.copyOf(met);
+    met.clear();
+    return all;
+  }
+
+  /// Stores a small and a large object in a new bucket.
+  void storeFirstObjects() throws IOException {
+    Waiting.await("the first user", this::logIn);
+    client.createContainer(BUCKET);
+    store("small", 100);
+    store("large", LARGE);
+  }
+
+  private boolean logIn() {
+    try {
+      client = SwiftClient.login(machines.getFirst().url(), "main:admin", Machine.SECRET);
+      return true;
+    } catch (AssertionError notYet) {
+      return false;
+    }
+  }
+
+  SwiftClient client() {
+    return client;
+  }
+
+  /// Stores an object that must be there at the end of each test.
+  void store(String name, int size) throws IOException {
+    byte[] body = new byte[size];
+    new Random(name.hashCode()).nextBytes(body);
+    assertThat(client.put("/" + BUCKET + "/" + name, body).statusCode()).isEqualTo(201);
+    objects.put(name, body);
+  }
+
+  void checkObjects() throws IOException {
+    for (Map.Entry<String, byte[]> object : objects.entrySet()) {
+      var response = client.get("/" + BUCKET + "/" + object.getKey());
+      assertThat(response.statusCode()).as(object.getKey()).isEqualTo(200);
+      assertThat(Arrays.equals(response.body(), object.getValue())).isTrue();
+    }
+    if (!objects.isEmpty()) {
+      assertThat(client.list(BUCKET)).containsAll(objects.keySet());
+    }
+  }
+
+  String logs() {
+    return machines.stream().map(Machine::log).collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public void close() {
+    machines.forEach(Machine::close);
+  }
+}
