@@ -46,7 +46,8 @@ public interface Users {
     private static final long serialVersionUID = 1;
 
     static final String FOR_USERS =
-        "The cluster cannot look up users now: too few of the disks that store them answer. If it" + " lasts, run “martlet status” on"
+        "The cluster cannot look up users now: too few of the disks that store them answer. If it"
+            + " lasts, run “martlet status” on"
             + " a server, which says what to start or replace. Users in proxy-server.toml can still"
             + " sign in.";
 

@@ -62,7 +62,6 @@ class ChangeRemediesIT extends RemedyCase {
         .isEqualTo(warning.command("martlet cluster apply"));
     site.replication("resume");
     pending.runCommand();
-    
   }
 
   /// The first step is stored, and its data does not move.

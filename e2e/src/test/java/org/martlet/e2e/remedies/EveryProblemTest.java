@@ -27,6 +27,8 @@ class EveryProblemTest {
                     .stream())
         .forEach(test -> untested.removeAll(List.of(test.getAnnotation(Cures.class).value())));
 
-    assertThat(untested).as("problems that no test of this package names in @Cures").isEqualTo(WITHOUT_TEST);
+    assertThat(untested)
+        .as("problems that no test of this package names in @Cures")
+        .isEqualTo(WITHOUT_TEST);
   }
 }

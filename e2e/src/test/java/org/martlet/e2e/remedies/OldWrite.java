@@ -35,7 +35,9 @@ record OldWrite(Site site, String name, Duration age) {
     PartitionId partition = ring.partition(cluster.hasher().hash(ObjectPath.parseObject(path)));
     RingDevice device =
         ring.devices().stream()
-            .filter(one -> ring.isPrimary(partition, one.id()) == isPrimary).skip(number).findFirst()
+            .filter(one -> ring.isPrimary(partition, one.id()) == isPrimary)
+            .skip(number)
+            .findFirst()
             .orElseThrow();
     Headers headers =
         new Headers()

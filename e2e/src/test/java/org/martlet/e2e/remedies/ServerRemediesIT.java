@@ -114,12 +114,13 @@ class ServerRemediesIT extends RemedyCase {
     AtomicInteger answer = new AtomicInteger(500);
     HttpServer receiver = standIn(answer);
     try (S3Client s3 = s3()) {
-      String without = machine.edit(
-          "cluster.toml",
-          text ->
-              text
-                  + "\n[[event_receiver]]\nname = \"audit\"\nurl = \"http://%s:%d/\"\n"
-                      .formatted(machine.host(), receiver.getAddress().getPort()));
+      String without =
+          machine.edit(
+              "cluster.toml",
+              text ->
+                  text
+                      + "\n[[event_receiver]]\nname = \"audit\"\nurl = \"http://%s:%d/\"\n"
+                          .formatted(machine.host(), receiver.getAddress().getPort()));
       machine.restart();
       site.client().createContainer("watched");
       QueueConfiguration queue =

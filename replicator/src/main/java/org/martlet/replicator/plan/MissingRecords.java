@@ -18,7 +18,7 @@ public final class MissingRecords {
 
   private final Map<RecordEntry, RingDevice> found = new LinkedHashMap<>();
   private boolean wanted;
-private boolean hasOutdated;
+  private boolean hasOutdated;
 
   /// @param wanted whether the pass must find out if the device lacks something
   public MissingRecords(boolean wanted) {

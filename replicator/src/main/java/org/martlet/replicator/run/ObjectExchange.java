@@ -104,7 +104,8 @@ public final class ObjectExchange implements SpaceExchange {
       isFull |= results.values().stream().anyMatch(Pusher.Pushed::isFull);
       orphans.forgetAmong(pass, results);
       pass.missing().add(peer, found.expected());
-      Set<RecordName> expected = found.expected().stream().map(RecordEntry::name).collect(Collectors.toSet());
+      Set<RecordName> expected =
+          found.expected().stream().map(RecordEntry::name).collect(Collectors.toSet());
       if (ours.entries().stream().map(RecordEntry::name).anyMatch(expected::contains)) {
         pass.missing().noteOutdated();
       }
