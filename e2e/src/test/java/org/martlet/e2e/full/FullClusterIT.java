@@ -132,7 +132,7 @@ class FullClusterIT {
       machine.fill(0, FULL);
       machine.fill(1, FULL);
     }
-    awaitStatus("all uploads fail for lack of space");
+    awaitStatus("all uploads fail");
     lacksSpace(() -> put("small", SMALL));
     lacksSpace(() -> put("coded", LARGE));
     String id = s3.createMultipartUpload(begin -> begin.bucket("photos").key("parts")).uploadId();
