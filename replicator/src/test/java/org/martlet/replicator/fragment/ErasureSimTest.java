@@ -20,7 +20,7 @@ class ErasureSimTest {
       List.of(new Scheme(2, 1), new Scheme(2, 2), new Scheme(4, 2), Scheme.copies(3));
 
   /// About one story in three has a record that returns without its body. The first two must.
-  private static final long FIRST_SEED = 8;
+  private static final long FIRST_SEED = 10;
 
   @Test
   void noBodyIsLostAndNoneIsLeftBehind() {
