@@ -545,7 +545,7 @@ class VersionsIT {
     try (ObjectNode other = new ObjectNode(Files.createDirectory(root.resolve("two")))) {
       assertThat(merge(other, ask(node, "POST", "fetch?policy=0", names).body()))
           .containsExactly(MergeResult.Outcome.MERGED);
-      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":4");
+      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":3");
     }
   }
 
