@@ -323,7 +323,7 @@ final class ContainerSender {
       complete(arrived, Delivery.Outcome.DELIVERED);
     }
     if (faulty) {
-      failed("it cannot store rows now");
+      failed(full ? "its disk is full, or has failed" : "it cannot store rows now");
     } else if (!groups.isEmpty()) {
       succeeded();
     }
