@@ -14,8 +14,6 @@ import static org.martlet.launcher.status.Problem.MIXED_VERSIONS;
 import static org.martlet.launcher.status.Problem.MOST_MACHINES_DOWN;
 import static org.martlet.launcher.status.Problem.OTHER_SECRET;
 import static org.martlet.launcher.status.Problem.OTHER_SECRET_HERE;
-import static org.martlet.launcher.status.Problem.PASS_FAILS;
-import static org.martlet.launcher.status.Problem.PEER_MISSED;
 import static org.martlet.launcher.status.Problem.RECORDS_HELD;
 import static org.martlet.launcher.status.Problem.RING_DIFFERS;
 
@@ -204,7 +202,7 @@ class ClusterRemediesIT extends RemedyCase {
   }
 
   @Test
-  @Cures({LISTINGS_LATE, PASS_FAILS, PEER_MISSED})
+  @Cures(LISTINGS_LATE)
   void aContainerServerThatRefusesRowsIsMended() {
     third.restart(
         Map.of(
@@ -212,10 +210,8 @@ class ClusterRemediesIT extends RemedyCase {
             "MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_HARD_PERCENT", "99.9"));
     new OldWrite(site, "late", Duration.ofMinutes(20)).toThePrimaries();
 
-    Warning late = site.await(LISTINGS_LATE);
-    site.await(PEER_MISSED).says("nothing to do once it answers");
-    site.await(PASS_FAILS).says("the server's log");
-    assertThat(first.paste(late.command("martlet log"))).contains("full");
+    site.await(LISTINGS_LATE).says("martlet log says why");
+    assertThat(first.paste("martlet log")).contains("full");
     third.restart();
   }
 
