@@ -2,6 +2,7 @@ package org.martlet.launcher.disk;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.martlet.launcher.health.Votes;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,7 +29,7 @@ final class CloseDiskCommand extends DiskCommand {
     Bay bay = here.bays().called(disk);
     here.bays().checkClosable(bay);
     if (!force && here.servers().state(bay) instanceof LocalServers.State.Served) {
-      Optional<String> lost = Majorities.lostWithout(bay, here.cluster(), here.client());
+      Optional<String> lost = Votes.ask(here.cluster(), here.client()).lostWithout(bay::is);
       if (lost.isPresent()) {
         throw new UserMistake(
             "without %s, requests would lack a majority of replicas: %s. Nothing was changed; --force closes it all the same"

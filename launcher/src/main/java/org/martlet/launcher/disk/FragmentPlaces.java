@@ -39,7 +39,7 @@ record FragmentPlaces(Cluster cluster, NodeClient client) {
         rings.values().stream()
             .flatMap(ring -> ring.devices().stream())
             .filter(asked)
-            .map(Majorities::server)
+            .map(device -> new Endpoint(device.ip(), device.port()))
             .distinct()
             .toList();
     return rings.isEmpty() || RingLook.at(client, servers, List.of(), rings).done();

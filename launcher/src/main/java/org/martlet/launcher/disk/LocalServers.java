@@ -17,8 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// - Threads: one; blocks.
 record LocalServers(NodeClient client) {
-  static final String REPORT = "/recon/martlet/devices";
-
+  private static final String REPORT = "/recon/martlet/devices";
   private static final Duration CLOSING = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final List<String> SERVING = List.of("online", "low_space", "full");
@@ -59,7 +58,7 @@ record LocalServers(NodeClient client) {
   }
 
   /// The devices in a [#REPORT]; none if the answer is not one.
-  static List<JsonNode> devices(NodeClient.Answer answer) {
+  private static List<JsonNode> devices(NodeClient.Answer answer) {
     try {
       return JsonMapper.shared().readTree(answer.body()).path("devices").valueStream().toList();
     } catch (JacksonException e) {
@@ -67,7 +66,7 @@ record LocalServers(NodeClient client) {
     }
   }
 
-  static boolean isServing(JsonNode device) {
+  private static boolean isServing(JsonNode device) {
     return SERVING.contains(device.path("state").asString(""));
   }
 

@@ -1,14 +1,13 @@
 package org.martlet.launcher.disk;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.change.Reports;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.health.Votes;
 import org.martlet.launcher.layout.Member;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,34 +29,28 @@ public record MachineDisks(Cluster cluster, NodeClient client) {
         Reports.of(client, List.of(first), "martlet/node")
             .getOrDefault(first, MissingNode.getInstance());
     ObjectNode json = JsonMapper.shared().createObjectNode().put("answers", node.has("disks"));
-    Map<Endpoint, List<JsonNode>> reports = new HashMap<>();
-    Reports.of(client, node.has("disks") ? servers : List.of(), "martlet/devices")
-        .forEach(
-            (server, report) -> reports.put(server, report.path("devices").valueStream().toList()));
+    Votes votes = Votes.ask(cluster, client, node.has("disks") ? servers : List.of());
     ArrayNode disks = json.putArray("disks");
     for (JsonNode disk : node.path("disks")) {
       String name = disk.path("device").asString("");
-      List<JsonNode> devices =
-          reports.values().stream()
-              .flatMap(List::stream)
-              .filter(device -> device.path("device").asString("").equals(name))
-              .toList();
       Bay bay = new Bay(name, Path.of(""), servers);
       disks
           .addObject()
           .put("name", name)
           .put("directory", disk.path("directory").asString(""))
-          .put("serves", !devices.isEmpty() && devices.stream().allMatch(LocalServers::isServing))
+          .put("serves", votes.isServed(name))
           .put(
               "filled",
-              Majorities.votes(bay, cluster, reports)
-                  && new FragmentPlaces(cluster, client).areFilledOn(bay));
+              votes.areWhole(bay::is) && new FragmentPlaces(cluster, client).areFilledOn(bay));
     }
     return JsonMapper.shared().writeValueAsBytes(json);
   }
 
   private Stream<Endpoint> inRings() {
-    return Rings.of(cluster).devices().map(Majorities::server).distinct();
+    return Rings.of(cluster)
+        .devices()
+        .map(device -> new Endpoint(device.ip(), device.port()))
+        .distinct();
   }
 
   private Endpoint known(String machine) {

@@ -3,7 +3,6 @@ package org.martlet.launcher.health;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -94,34 +93,24 @@ public final class MemberCheck {
 
   /// One machine that is not ready holds the platform back, as does one that is down.
   private boolean isFirstToLackDisks(Member own, List<Member> members) {
-    if (isWhole(own, devices(List.of(own)))) {
+    if (isWhole(own, votes(List.of(own)))) {
       return false;
     }
-    Map<Endpoint, Report> reports = devices(members);
-    return reports.values().stream().allMatch(Report::tellsDevices)
-        && members.stream().filter(one -> !isWhole(one, reports)).limit(1).anyMatch(own::equals);
+    Votes votes = votes(members);
+    return votes.haveAllTold()
+        && members.stream().filter(one -> !isWhole(one, votes)).limit(1).anyMatch(own::equals);
   }
 
-  private Map<Endpoint, Report> devices(List<Member> members) {
+  private Votes votes(List<Member> members) {
     List<Candidate> machines = members.stream().map(Candidate::of).toList();
     List<Endpoint> servers =
         Quorum.servers(Quorum.of(cluster)).stream()
             .filter(server -> machines.stream().anyMatch(one -> one.servers().contains(server)))
             .toList();
-    return Report.ask(client, servers, Report.Page.DEVICES);
+    return Votes.ask(cluster, client, servers);
   }
 
-  private boolean isWhole(Member member, Map<Endpoint, Report> reports) {
-    Candidate machine = Candidate.of(member);
-    return Quorum.of(cluster).stream()
-        .allMatch(
-            quorum ->
-                quorum.ring().devices().stream()
-                    .filter(machine::has)
-                    .allMatch(
-                        device ->
-                            Optional.ofNullable(reports.get(Quorum.server(device)))
-                                .flatMap(report -> report.whyNoVote(device, quorum))
-                                .isEmpty()));
+  private static boolean isWhole(Member member, Votes votes) {
+    return votes.areWhole(Candidate.of(member)::has);
   }
 }

@@ -126,12 +126,20 @@ record Report(Map<Page, Said> pages) {
   }
 
   boolean serves(RingDevice device) {
-    return SERVING.contains(device(device).path("state").asString(""));
+    return serves(device.device());
+  }
+
+  boolean serves(String disk) {
+    return SERVING.contains(device(disk).path("state").asString(""));
+  }
+
+  boolean has(String disk) {
+    return !device(disk).isMissingNode();
   }
 
   /// Why one of its devices does not serve, or has no vote; empty if it counts.
   Optional<String> whyNoVote(RingDevice device, Quorum quorum) {
-    JsonNode facts = device(device);
+    JsonNode facts = device(device.device());
     if (!serves(device)) {
       return Optional.of("is " + text(facts.path("state")).orElse("missing").replace('_', ' '));
     }
@@ -170,12 +178,12 @@ record Report(Map<Page, Said> pages) {
                     : says(quorum, "complete") && repair.path("left").asLong(-1) == 0);
   }
 
-  private JsonNode device(RingDevice device) {
+  private JsonNode device(String disk) {
     return said(Page.DEVICES)
         .json()
         .path("devices")
         .valueStream()
-        .filter(one -> one.path("device").asString("").equals(device.device()))
+        .filter(one -> one.path("device").asString("").equals(disk))
         .findFirst()
         .orElse(MissingNode.getInstance());
   }

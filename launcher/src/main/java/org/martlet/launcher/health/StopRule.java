@@ -1,9 +1,7 @@
 package org.martlet.launcher.health;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
@@ -52,14 +50,14 @@ final class StopRule {
       }
       Shortfall present = shortfall(quorum, quorum.ring());
       obstacles.addAll(present.absences());
-      if (present.dependsOnMachine()) {
+      if (present.dependsOnLeavers()) {
         dependent.add(quorum.name());
         continue;
       }
       for (Ring before : previousInForce(quorum)) {
         Shortfall earlier = shortfall(quorum, before);
         obstacles.addAll(earlier.absences());
-        if (earlier.dependsOnMachine()) {
+        if (earlier.dependsOnLeavers()) {
           obstacles.add("its data is still on the way to the other machines");
         }
       }
@@ -88,45 +86,18 @@ final class StopRule {
         || witnesses.values().stream().anyMatch(other -> other.misses(server).isEmpty());
   }
 
-  /// @param dependsOnMachine whether some partition has no quorum without it, even with all others
-  /// @param absences what is wrong with the devices for which other partitions have none
-  private record Shortfall(boolean dependsOnMachine, List<String> absences) {}
-
   private Shortfall shortfall(Quorum quorum, Ring ring) {
     Set<String> online =
         ring.devices().stream()
             .filter(device -> report(Quorum.server(device)).serves(device))
             .map(StopRule::label)
             .collect(Collectors.toSet());
-    BitSet others = new BitSet();
-    Map<Integer, String> absent = new HashMap<>();
-    for (RingDevice device : ring.devices()) {
-      if (!machine.has(device)) {
-        others.set(id(device));
-        whyAbsent(device, quorum, online).ifPresent(why -> absent.put(id(device), why));
-      }
-    }
-    BitSet present = (BitSet) others.clone();
-    absent.keySet().forEach(present::clear);
-    boolean depends = false;
-    BitSet lacking = new BitSet();
-    for (int partition = 0; partition < ring.partitionCount(); partition++) {
-      List<RingDevice> primaries = ring.primaries(new PartitionId(partition));
-      if (quorum.isMet(primaries, device -> present.get(id(device)))) {
-        continue;
-      }
-      if (quorum.isMet(primaries, device -> others.get(id(device)))) {
-        primaries.forEach(device -> lacking.set(id(device)));
-      } else {
-        depends = true;
-      }
-    }
-    absent.keySet().removeIf(id -> !lacking.get(id));
-    return new Shortfall(depends, List.copyOf(absent.values()));
-  }
-
-  private static int id(RingDevice device) {
-    return device.id().value();
+    return Shortfall.of(
+        quorum,
+        ring,
+        IntStream.range(0, ring.partitionCount()),
+        machine::has,
+        device -> whyAbsent(device, quorum, online));
   }
 
   /// In words that are the same for all rings and ports that have this cause.

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.launcher.health.Votes;
 
 /// What `martlet disk close` makes of the answers of a machine with three disks.
 class ClosingTest {
@@ -64,10 +66,9 @@ class ClosingTest {
   @ParameterizedTest
   @ValueSource(strings = {"object", "container", "account"})
   void aDiskIsNeededWhileAnotherHasNoVoteInSomeRing(String ring) {
-    assertThat(Majorities.lostWithout(d1, cluster, client)).isEmpty();
+    assertThat(lostWithoutD1()).isEmpty();
     whereD2IsFilled = ring;
-    assertThat(Majorities.lostWithout(d1, cluster, client).orElseThrow())
-        .endsWith("d2 is offline, or not filled yet");
+    assertThat(lostWithoutD1().orElseThrow()).endsWith("d2 is offline, or not filled yet");
   }
 
   @Test
@@ -76,9 +77,18 @@ class ClosingTest {
     List<RingDevice> devices = rings.current().devices();
     rings.replace(Ring.of(1, devices, new int[][] {{0, 1}}, 2));
     rings.replace(Ring.of(1, devices, new int[][] {{1, 1}}, 3));
-    assertThat(Majorities.lostWithout(d1, cluster, client)).isPresent();
+    assertThat(lostWithoutD1()).isPresent();
     rings.settled(rings.previous());
-    assertThat(Majorities.lostWithout(d1, cluster, client)).isEmpty();
+    assertThat(lostWithoutD1()).isEmpty();
+  }
+
+  @Test
+  void partitionsWithoutTheDiskDoNotKeepItOpen() {
+    RingHolder rings = cluster.containerRing();
+    rings.replace(Ring.of(1, rings.current().devices(), new int[][] {{1, 1}, {2, 2}}, 2));
+    rings.settled(rings.previous());
+    whereD2IsFilled = "container";
+    assertThat(lostWithoutD1()).isEmpty();
   }
 
   @Test
@@ -92,6 +102,10 @@ class ClosingTest {
     stopped = true;
     new LocalServers(client).close(d1);
     assertThat(new LocalServers(client).state(d1)).isInstanceOf(LocalServers.State.Silent.class);
+  }
+
+  private Optional<String> lostWithoutD1() {
+    return Votes.ask(cluster, client).lostWithout(d1::is);
   }
 
   private void writeRing(int port) throws IOException {
