@@ -244,9 +244,15 @@ groups:
           description: "No primary has a good replica of an object that was found damaged. The log names it. Look for one on devices that are switched off, and in backups."
           runbook_url: docs/run/alerts.md#martletdatalost
 
+      # A device that is cut off counts its bodies with the few fragments that it sees. The next three
+      # alerts leave it out while another device reaches most fragments: that side counts the same bodies.
       - alert: MartletBodiesUnreadable
         expr: |
-          sum by (space) (martlet_replication_bodies{state="unreadable"}) > 0
+          sum by (space) (
+            martlet_replication_bodies{state="unreadable"}
+            unless ignoring (state) (martlet_replication_fragments_reached_ratio < 0.5
+              and on (space) martlet_replication_fragments_reached_ratio > 0.5)
+          ) > 0
         for: 5m
         labels:
           severity: critical
@@ -257,7 +263,11 @@ groups:
 
       - alert: MartletBodiesAtRisk
         expr: |
-          sum by (space) (martlet_replication_bodies{state="critical"}) > 0
+          sum by (space) (
+            martlet_replication_bodies{state="critical"}
+            unless ignoring (state) (martlet_replication_fragments_reached_ratio < 0.5
+              and on (space) martlet_replication_fragments_reached_ratio > 0.5)
+          ) > 0
         for: 15m
         labels:
           severity: critical
@@ -268,7 +278,11 @@ groups:
 
       - alert: MartletBodiesDegraded
         expr: |
-          sum by (space) (martlet_replication_bodies{state="degraded"}) > 0
+          sum by (space) (
+            martlet_replication_bodies{state="degraded"}
+            unless ignoring (state) (martlet_replication_fragments_reached_ratio < 0.5
+              and on (space) martlet_replication_fragments_reached_ratio > 0.5)
+          ) > 0
         for: 1h
         labels:
           severity: warning

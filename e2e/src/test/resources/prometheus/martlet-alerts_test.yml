@@ -513,6 +513,76 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 10m
         exp_samples: []
+  - name: the count of a machine that is cut off gives way to that of the others
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="degraded"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s1",device="d1",space="fragments"}'
+        values: '0.83x70'
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s2",device="d1",space="fragments",state="unreadable"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s2",device="d1",space="fragments"}'
+        values: '0.17x70'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesDegraded"}'
+            value: 1
+  - name: a minority raises no lesser alert either
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="whole"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s1",device="d1",space="fragments"}'
+        values: '1x70'
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s2",device="d1",space="fragments",state="critical"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s2",device="d1",space="fragments"}'
+        values: '0.4x70'
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s3",device="d1",space="fragments",state="degraded"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s3",device="d1",space="fragments"}'
+        values: '0.4x70'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
+  - name: bodies are unreadable if no device reaches most others
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="unreadable"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s1",device="d1",space="fragments"}'
+        values: '0.33x70'
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s2",device="d1",space="fragments",state="whole"}'
+        values: '0x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s2",device="d1",space="fragments"}'
+        values: '0.5x70'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesUnreadable"}'
+            value: 1
+  - name: bodies that the majority cannot read are unreadable beside a cut
+    interval: 1m
+    input_series:
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s1",device="d1",space="fragments",state="unreadable"}'
+        values: '2x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s1",device="d1",space="fragments"}'
+        values: '0.75x70'
+      - series: 'martlet_replication_bodies{job="martlet-storage",instance="s2",device="d1",space="fragments",state="unreadable"}'
+        values: '9x70'
+      - series: 'martlet_replication_fragments_reached_ratio{job="martlet-storage",instance="s2",device="d1",space="fragments"}'
+        values: '0.17x70'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - labels: '{alertname="MartletBodiesUnreadable"}'
+            value: 1
   - name: MartletBodiesAtRisk fires
     interval: 1m
     input_series:

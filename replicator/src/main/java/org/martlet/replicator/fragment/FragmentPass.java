@@ -103,6 +103,7 @@ final class FragmentPass {
                 .map(PeerHealth::label)
                 .sorted()
                 .toList(),
+            peers.shareReached(),
             misplaced.stream().mapToLong(FragmentDigest::count).sum());
     if (peers.isInRing()) {
       noteInTouch();

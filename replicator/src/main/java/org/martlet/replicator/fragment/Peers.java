@@ -145,6 +145,16 @@ final class Peers {
     return !failed.contains(device);
   }
 
+  /// The share of the primaries of the local device's partitions that were reached. NaN if it has
+  /// none.
+  double shareReached() {
+    return ownPartitions().stream()
+        .flatMap(partition -> ring.primaries(partition).stream())
+        .mapToInt(primary -> wasReached(primary) ? 1 : 0)
+        .average()
+        .orElse(Double.NaN);
+  }
+
   /// Whether a device of the ring was missed that may only be restarting.
   boolean missedOneBriefly() {
     Instant longAgo = site.now().minus(site.node().interval().multipliedBy(2));

@@ -18,6 +18,7 @@ final class Tally {
   private final InstantSource clock;
   private SortedMap<Integer, Long> bodies = new TreeMap<>();
   private List<String> unreached = List.of();
+  private double reached = Double.NaN;
   private boolean isFilled;
   private long copied;
   private long rebuilt;
@@ -34,7 +35,9 @@ final class Tally {
   /// A pass has counted the bodies, and the fragments to get or to hand over.
   ///
   /// @param missed the primaries that it has not reached
-  synchronized void surveyed(Survey.Result survey, List<String> missed, long misplaced) {
+  /// @param share see [Peers#shareReached]
+  synchronized void surveyed(
+      Survey.Result survey, List<String> missed, double share, long misplaced) {
     long backlog = survey.lacking() + misplaced;
     if (left == 0 && backlog > 0) {
       done = 0;
@@ -42,6 +45,7 @@ final class Tally {
     }
     bodies = survey.bodies();
     unreached = missed;
+    reached = share;
     isFilled &= survey.lacking() == 0;
     left = backlog;
   }
@@ -86,6 +90,7 @@ final class Tally {
         scheme,
         bodies,
         unreached,
+        reached,
         isFilled,
         new FragmentStatus.Done(copied, rebuilt, handedOver, done),
         left,

@@ -15,9 +15,17 @@ record FragmentMeters(MeterRegistry metrics, Tags tags, Supplier<Optional<Fragme
     for (FragmentStatus.State state : FragmentStatus.State.values()) {
       gauge("bodies", of -> of.bodiesIn(state))
           .tag("state", state.name().toLowerCase(Locale.ROOT))
-          .description("coded bodies by the fragments that are left; one device counts each body")
+          .description(
+              "coded bodies by the fragments within reach; of devices that reach each other, one counts each body")
           .register(metrics);
     }
+    Gauge.builder(
+            "martlet.replication.fragments.reached.ratio",
+            () -> status.get().map(FragmentStatus::reached).orElse(Double.NaN))
+        .tags(tags)
+        .description(
+            "share of the primaries of the device's partitions that its count of bodies has reached; NaN if it has none")
+        .register(metrics);
     gauge("fragments.left", FragmentStatus::left)
         .description("fragments that the device has yet to get or to hand over")
         .register(metrics);

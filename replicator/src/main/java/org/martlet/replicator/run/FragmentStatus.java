@@ -14,6 +14,8 @@ import org.martlet.common.erasure.Scheme;
 /// @param bodies how many bodies have so many fragments on devices that answer. The first primary
 ///     that answers counts a partition, so the sum over all devices has each body once
 /// @param unreached the primaries that this count has missed, as `address/device`
+/// @param reached the share of the primaries that it has reached, over all partitions of the
+///     device; NaN without a count. Below a half, other devices may have a better count
 /// @param isFilled whether a pass has got all fragments for the device that the others could give,
 ///     and no survey has found a gap since
 /// @param left fragments that the device has yet to get or to hand over
@@ -24,6 +26,7 @@ public record FragmentStatus(
     Scheme scheme,
     SortedMap<Integer, Long> bodies,
     List<String> unreached,
+    double reached,
     boolean isFilled,
     Done done,
     long left,

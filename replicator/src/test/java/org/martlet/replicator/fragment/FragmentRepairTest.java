@@ -294,6 +294,7 @@ class FragmentRepairTest {
       assertThat(cluster.counted()).isEqualTo(Map.of(4 - down, 30L));
       assertThat(node(down).status().bodiesIn(state)).isEqualTo(30);
       assertThat(node(down).status().unreached()).hasSize(down);
+      assertThat(node(down).status().reached()).isEqualTo((4 - down) / 4.0);
       assertThat(node(down).status().isFilled()).isTrue();
       node(down).up = false;
     }
