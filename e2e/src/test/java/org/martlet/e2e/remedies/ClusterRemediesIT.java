@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.launcher.status.Problem.BODIES_UNREADABLE;
 import static org.martlet.launcher.status.Problem.CERTIFICATE_REFUSED;
 import static org.martlet.launcher.status.Problem.CLOCK_OFF;
+import static org.martlet.launcher.status.Problem.DISK_EMPTY;
 import static org.martlet.launcher.status.Problem.DISK_REFUSED;
 import static org.martlet.launcher.status.Problem.ENCRYPTION_DIFFERS;
+import static org.martlet.launcher.status.Problem.FRAGMENTS_MISSING;
 import static org.martlet.launcher.status.Problem.LISTINGS_LATE;
 import static org.martlet.launcher.status.Problem.MACHINE_DOWN;
 import static org.martlet.launcher.status.Problem.MASTER_KEYS_DIFFER;
@@ -14,6 +16,7 @@ import static org.martlet.launcher.status.Problem.MIXED_VERSIONS;
 import static org.martlet.launcher.status.Problem.MOST_MACHINES_DOWN;
 import static org.martlet.launcher.status.Problem.OTHER_SECRET;
 import static org.martlet.launcher.status.Problem.OTHER_SECRET_HERE;
+import static org.martlet.launcher.status.Problem.PEER_MISSED;
 import static org.martlet.launcher.status.Problem.RECORDS_HELD;
 import static org.martlet.launcher.status.Problem.RING_DIFFERS;
 
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.launcher.machine.Home;
+import org.martlet.launcher.status.ReplicationCommand;
 
 /// The cluster of the README: three machines with two disks each, and erasure coding 4+2.
 @Tag("remedies")
@@ -81,6 +85,59 @@ class ClusterRemediesIT extends RemedyCase {
     site.await(BODIES_UNREADABLE).says("bring back the disks and machines", "erase none");
     second.launch(Map.of());
     third.launch(Map.of());
+  }
+
+  /// A pause would also stop the surveys that find the gaps, and at full speed they close at once.
+  @Test
+  @Cures(FRAGMENTS_MISSING)
+  void theRepairOfFragmentsIsWaitedFor() throws IOException {
+    for (int number = 0; number < 8; number++) {
+      site.store("coded-" + number, Site.LARGE);
+    }
+    site.awaitHealth();
+    String usual =
+        third.edit("replicator.toml", text -> "[replication]\nbytes_per_second = \"50 KiB\"\n");
+    third.reload();
+    Disk disk = third.disk(2);
+    third.close(disk);
+    disk.mountEmpty();
+    site.await(DISK_EMPTY).runCommand();
+
+    site.await(FRAGMENTS_MISSING).says("until repair is done", "martlet status --all says");
+    assertThat(first.paste("martlet status --all || [ $? = 1 ]")).contains("budget of bytes");
+    third.edit("replicator.toml", text -> usual);
+    third.reload();
+
+    site.awaitHealth();
+    assertThat(disk.blobs()).hasSameSizeAs(third.disk(1).blobs());
+  }
+
+  /// The next pass ends the problem, so the test decides when there is one.
+  @Test
+  @Cures(PEER_MISSED)
+  void aPeerThatIsBackIsReachedByTheNextPass() {
+    site.startNoPasses();
+    first.restart(Map.of("MARTLET_REPLICATOR__REPLICATION__INTERVAL", "1 h"));
+    site.awaitPasses(
+        first,
+        "the first passes",
+        all -> !all.isEmpty() && all.stream().allMatch(pass -> pass.hasNonNull("last_complete")));
+    third.kill();
+    first.run(new ReplicationCommand(), "pass");
+    site.awaitPasses(
+        first,
+        "a pass that misses the third machine",
+        all ->
+            all.stream()
+                .filter(pass -> pass.path("ring").asString().equals("account"))
+                .anyMatch(pass -> !pass.path("faults").isEmpty()));
+    third.start();
+
+    site.await(PEER_MISSED).says("nothing to do", "the next pass continues by itself");
+    site.startPassesAgain();
+
+    site.awaitHealth();
+    first.restart();
   }
 
   @Test

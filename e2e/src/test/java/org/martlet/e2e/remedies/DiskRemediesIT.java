@@ -16,6 +16,7 @@ import static org.martlet.launcher.status.Problem.LISTINGS_OPENING;
 import static org.martlet.launcher.status.Problem.NO_VOTE;
 import static org.martlet.launcher.status.Problem.OBJECTS_DAMAGED;
 import static org.martlet.launcher.status.Problem.OBJECTS_LOST;
+import static org.martlet.launcher.status.Problem.PASS_FAILS;
 import static org.martlet.launcher.status.Problem.QUARANTINE;
 import static org.martlet.launcher.status.Problem.REPLICATION_PAUSED;
 
@@ -136,6 +137,19 @@ class DiskRemediesIT extends RemedyCase {
 
     site.await(DISK_ERRORS).says("If it is sound, a restart of the server clears this");
     machine.restart();
+  }
+
+  @Test
+  @Cures(PASS_FAILS)
+  void whatEndsThePassesIsFoundInTheLog() throws IOException {
+    machine.close(disk);
+    Path obstacle = disk.directory().resolve("container.last-pass.new");
+    Files.createDirectories(obstacle.resolve("stray"));
+    machine.open(disk);
+
+    site.await(PASS_FAILS).says("look at the device and at the server's log");
+    assertThat(machine.paste("martlet log")).contains("end early", "container.last-pass.new");
+    machine.paste("rm -r " + obstacle);
   }
 
   /// Whether all replicas are there and sound. The devices read them for that.

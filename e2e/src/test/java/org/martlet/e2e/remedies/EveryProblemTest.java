@@ -12,10 +12,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.martlet.launcher.status.Problem;
 
 class EveryProblemTest {
-  /// No test causes these yet. Add nothing here.
-  private static final Set<Problem> WITHOUT_TEST =
-      Set.of(Problem.FRAGMENTS_MISSING, Problem.PASS_FAILS, Problem.PEER_MISSED);
-
   @Test
   void hasATestThatCarriesOutItsRemedy() {
     Set<Problem> untested = EnumSet.allOf(Problem.class);
@@ -28,8 +24,6 @@ class EveryProblemTest {
                     .stream())
         .forEach(test -> untested.removeAll(List.of(test.getAnnotation(Cures.class).value())));
 
-    assertThat(untested)
-        .as("problems that no test of this package names in @Cures")
-        .isEqualTo(WITHOUT_TEST);
+    assertThat(untested).as("problems that no test of this package names in @Cures").isEmpty();
   }
 }

@@ -24,6 +24,7 @@ import org.martlet.launcher.change.ApplyCommand;
 import org.martlet.launcher.status.Problem;
 import org.martlet.launcher.status.ReplicationCommand;
 import org.martlet.launcher.status.StatusCommand;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The machines of a cluster, its status, and the objects that it must keep.
@@ -98,8 +99,7 @@ final class Site implements AutoCloseable {
   }
 
   /// Waits until the status is healthy, and has no other notes than these, and the one about files
-  // in
-  /// quarantine, which stay for 30 days.
+  /// in quarantine, which stay for 30 days.
   void awaitHealth(Problem... notes) {
     awaitStatus(
         "health",
@@ -135,6 +135,24 @@ final class Site implements AutoCloseable {
   /// From now on, waiting leaves it to the servers when they replicate.
   void startNoPasses() {
     startsPasses = false;
+  }
+
+  void startPassesAgain() {
+    startsPasses = true;
+  }
+
+  /// Waits until the status has these replication passes for the disks of a machine.
+  void awaitPasses(Machine machine, String what, Predicate<List<JsonNode>> wanted) {
+    Waiting.await(
+        what,
+        () ->
+            wanted.test(
+                JsonMapper.shared()
+                    .readTree(here.run(new StatusCommand(), "--json").output())
+                    .path("replication")
+                    .valueStream()
+                    .filter(pass -> pass.path("node").asString().startsWith(machine.host() + ":"))
+                    .toList()));
   }
 
   private List<Warning> warnings(String status) {
