@@ -35,6 +35,11 @@ public record Departure(String ip, int port, List<String> devices, Instant at, d
     return (ip + ":" + port + "/" + String.join(",", devices) + "@" + at).replaceAll("\\s", "_");
   }
 
+  /// Whether another departure names all of its devices.
+  public boolean isPartOf(Departure other) {
+    return ip.equals(other.ip) && port == other.port && other.devices.containsAll(devices);
+  }
+
   boolean includes(RingDevice device) {
     return device.replicationIp().equals(ip)
         && device.replicationPort() == port
@@ -81,7 +86,7 @@ public record Departure(String ip, int port, List<String> devices, Instant at, d
   }
 
   /// @throws IllegalArgumentException if an entry is incomplete
-  static List<Departure> parse(JsonNode ring) {
+  public static List<Departure> parse(JsonNode ring) {
     return ring.path(KEY)
         .valueStream()
         .map(
@@ -93,6 +98,12 @@ public record Departure(String ip, int port, List<String> devices, Instant at, d
                     Instant.ofEpochMilli(one.path("at").asLong(0)),
                     one.path("share").asDouble(0)))
         .toList();
+  }
+
+  /// An entry of `departed`, for other JSON than that of a ring file.
+  public Map<String, Object> fields() {
+    return Map.of(
+        "at", at.toEpochMilli(), "devices", devices, "ip", ip, "port", port, "share", share);
   }
 
   /// Adds nothing to a ring without departures.

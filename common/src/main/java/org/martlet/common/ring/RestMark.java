@@ -45,7 +45,7 @@ final class RestMark {
 
   private String text(String md5) {
     List<Departure> awaited = holder.awaited();
-    return holder.current().departures().stream()
+    return holder.departures(holder.current()).stream()
         .filter(left -> !awaited.contains(left))
         .map(left -> left.key() + "\n")
         .collect(Collectors.joining("", holder.hasRested() ? md5 + "\n" : "", ""));

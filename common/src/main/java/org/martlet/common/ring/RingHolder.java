@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.martlet.common.model.PartitionId;
 
 /// The current ring, and previous ones that may still be needed.
@@ -40,6 +41,9 @@ public final class RingHolder {
 
   /// The keys of the departures whose data is known to be elsewhere.
   private final Set<String> heard = new HashSet<>();
+
+  /// Departures that this server has noticed, and that the current ring does not name.
+  private List<Departure> unnamed = List.of();
 
   public RingHolder(Ring first) {
     this(first, List.of(), System::nanoTime);
@@ -82,11 +86,17 @@ public final class RingHolder {
   }
 
   /// Makes a new ring the current one.
-  public synchronized void replace(Ring ring) {
+  public void replace(Ring ring) {
+    replace(ring, List.of());
+  }
+
+  /// @param noticed the departures that the ring does not name
+  public synchronized void replace(Ring ring, List<Departure> noticed) {
+    unnamed = List.copyOf(noticed);
     State old = state;
     noteServers(old.current);
     if (rested) {
-      ring.departures().stream()
+      departures(ring).stream()
           .filter(left -> wereDrained(left, old.current))
           .forEach(left -> heard.add(left.key()));
     }
@@ -116,14 +126,23 @@ public final class RingHolder {
     if (ring.equals(current())) {
       rested = true;
       if (isComplete) {
-        ring.departures().forEach(left -> heard.add(left.key()));
+        departures(ring).forEach(left -> heard.add(left.key()));
       }
     }
   }
 
   /// The departures of the current ring that may still matter.
   public synchronized List<Departure> awaited() {
-    return current().departures().stream().filter(left -> !heard.contains(left.key())).toList();
+    return departures(current()).stream().filter(left -> !heard.contains(left.key())).toList();
+  }
+
+  synchronized List<Departure> departures(Ring ring) {
+    return Stream.concat(ring.departures().stream(), unnamed.stream()).toList();
+  }
+
+  /// Adds departures of the current ring that it does not name.
+  synchronized void notice(List<Departure> noticed) {
+    unnamed = List.copyOf(noticed);
   }
 
   /// Takes over what was known before a restart.

@@ -8,6 +8,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +42,7 @@ public final class RingWatcher {
   private final PreviousRingFiles before;
   private final RingHolder holder;
   private final RestMark rest;
+  private Optional<SeenRing> history = Optional.empty();
   private volatile Stamp seen;
   private @Nullable String reported;
 
@@ -119,6 +121,15 @@ public final class RingWatcher {
     listener = change;
   }
 
+  /// From now on, [RingHolder#awaited] also has the devices that leave without being named.
+  public synchronized void noticeDepartures(InstantSource clock) {
+    List<Ring> previous = holder.previous();
+    SeenRing past =
+        new SeenRing(file, previous.isEmpty() ? holder.current() : previous.getLast(), clock);
+    holder.notice(past.next(holder.current()));
+    history = Optional.of(past);
+  }
+
   /// Checks every [#INTERVAL] from now on, until the future is cancelled.
   public ScheduledFuture<?> watch(ScheduledExecutorService scheduler) {
     long period = INTERVAL.toMillis();
@@ -147,7 +158,8 @@ public final class RingWatcher {
         return false;
       }
       RingFile.Loaded arrived = load(file, rule);
-      holder.replace(arrived.ring());
+      holder.replace(
+          arrived.ring(), history.map(past -> past.next(arrived.ring())).orElse(List.of()));
       keepPrevious();
       seen = now;
       loaded = arrived;

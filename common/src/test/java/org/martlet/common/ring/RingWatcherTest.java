@@ -9,15 +9,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.model.DeviceId;
 
 class RingWatcherTest {
   @TempDir Path directory;
@@ -92,6 +97,57 @@ class RingWatcherTest {
       assertThat(restarted.hasRested()).isFalse();
       assertThat(restarted.awaited()).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void devicesThatARingDropsWithoutAWordAreAwaitedThroughRestarts(boolean isRunning)
+      throws IOException {
+    RingFile.write(file, onServers(1, 1, 2, 3));
+    RingWatcher watcher = served();
+    RingFile.write(file, onServers(2, 4, 5, 6));
+    if (isRunning) {
+      watcher.check();
+      assertThat(watcher.holder().awaited()).hasSize(3);
+      watcher.holder().settled(watcher.holder().previous());
+      watcher.check();
+    }
+
+    served();
+    RingWatcher restarted = served();
+    assertThat(restarted.holder().awaited()).extracting(Departure::port).containsExactly(1, 2, 3);
+
+    restarted.holder().rested(restarted.holder().current(), true);
+    restarted.check();
+    assertThat(served().holder().awaited()).isEmpty();
+  }
+
+  @Test
+  void aDepartureThatTheRingNamesCountsOnce() throws IOException {
+    Ring before = onServers(1, 1, 2, 3);
+    Ring after = onServers(2, 1, 2, 4);
+    RingFile.write(file, before);
+    RingWatcher watcher = served();
+    RingFile.write(file, after.with(Departure.between(before, after, Instant.now())));
+    watcher.check();
+
+    assertThat(watcher.holder().awaited()).extracting(Departure::port).containsExactly(3);
+  }
+
+  private RingWatcher served() throws IOException {
+    RingWatcher watcher = RingWatcher.open(file);
+    watcher.noticeDepartures(InstantSource.system());
+    return watcher;
+  }
+
+  private static Ring onServers(long version, int... ports) {
+    return Ring.of(
+        1,
+        IntStream.of(ports)
+            .mapToObj(id -> RingDevice.of(new DeviceId(id), 1, id, "127.0.0.1", id, "d", 1))
+            .toList(),
+        IntStream.of(ports).mapToObj(id -> new int[] {id, id}).toArray(int[][]::new),
+        version);
   }
 
   @Test

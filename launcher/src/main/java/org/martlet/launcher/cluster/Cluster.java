@@ -152,7 +152,14 @@ public final class Cluster {
   @SuppressWarnings("FutureReturnValueIgnored") // checks report their own failures
   public void watch(ScheduledExecutorService scheduler) {
     rings.serve();
-    forEachRing((name, ring) -> ring.watch(scheduler));
+    forEachRing(
+        (name, ring) -> {
+          // The record drops a device only when its data has moved, or it is called dead.
+          if (layout().isEmpty() && name.startsWith(StoragePolicy.ringName(0))) {
+            ring.noticeDepartures(InstantSource.system());
+          }
+          ring.watch(scheduler);
+        });
   }
 
   /// Calls the listener with each ring that is there, and with each that is added later.

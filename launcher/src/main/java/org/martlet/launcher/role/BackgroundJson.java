@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.ServiceStatus;
+import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.ReplicationStatus;
@@ -31,6 +32,8 @@ final class BackgroundJson {
           Map.of(
               "version",
               version,
+              "departed",
+              service.departures(space).stream().map(Departure::fields).toList(),
               "former_servers",
               service.formerServers(space).stream().map(BackgroundJson::server).toList(),
               "settled",
@@ -114,7 +117,14 @@ final class BackgroundJson {
             "handoffs_held", holding.backlog().handoffsHeld(),
             "tombstones_kept", holding.backlog().tombstonesKept()));
     json.put(
-        "ring", Map.of("version", holding.ring().version(), "settled", holding.ring().settled()));
+        "ring",
+        Map.of(
+            "version",
+            holding.ring().version(),
+            "settled",
+            holding.ring().settled(),
+            "delivered",
+            holding.ring().delivered()));
     json.put(
         "faults",
         holding.faults().stream()

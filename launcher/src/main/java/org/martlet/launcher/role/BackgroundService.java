@@ -51,6 +51,7 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.tls.Trust;
@@ -368,6 +369,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   long ringVersion(Space space) {
     RingHolder ring = rings.get(space);
     return ring == null ? 0 : ring.current().version();
+  }
+
+  List<Departure> departures(Space space) {
+    RingHolder ring = rings.get(space);
+    return ring == null ? List.of() : ring.awaited();
   }
 
   List<RingDevice> formerServers(Space space) {

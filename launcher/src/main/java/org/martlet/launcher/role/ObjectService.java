@@ -189,14 +189,13 @@ final class ObjectService implements AutoCloseable {
     @Override
     public boolean isAtRest(int policy, ObjectHash hash, int primaries) {
       return cluster
-              .policies()
-              .find(policy)
-              .map(cluster::objectRing)
-              .filter(RingHolder::hasRested)
-              .map(RingHolder::current)
-              .filter(ring -> ring.primaries(ring.partition(hash)).size() == primaries)
-              .isPresent()
-          && earlier(policy).isEmpty();
+          .policies()
+          .find(policy)
+          .map(cluster::objectRing)
+          .filter(RingHolder::hasRested)
+          .map(RingHolder::current)
+          .filter(ring -> ring.primaries(ring.partition(hash)).size() == primaries)
+          .isPresent();
     }
 
     @Override

@@ -59,6 +59,9 @@ final class DevicePass {
 
     default void gaveAway(SpaceExchange.Handover handover) {}
 
+    /// A partition stays here only for silent primaries, which are no majority.
+    default void delivered() {}
+
     /// The pass has tried to hand over everything that a ring places elsewhere.
     default void settled() {}
 
@@ -189,6 +192,9 @@ final class DevicePass {
           step.primaries().stream().filter(primary -> !pass.mayAsk(primary)).toList();
       if (handover.waitsForSilentOnly() && !silent.isEmpty()) {
         stuck.put(partition, new Stuck(pass.ring(), root, silent, handover));
+        if (handover.held() == 0 && 2 * silent.size() <= step.primaries().size()) {
+          report.delivered();
+        }
       } else {
         stuck.remove(partition);
       }

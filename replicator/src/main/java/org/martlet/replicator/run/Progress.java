@@ -58,6 +58,8 @@ public final class Progress implements DevicePass.Report {
   private long tombstonesKept;
   private long ringVersion;
   private boolean settled;
+  private int deliveredPartitions;
+  private boolean delivered;
   private boolean complete;
   private boolean knowsAll;
 
@@ -129,6 +131,7 @@ public final class Progress implements DevicePass.Report {
     awaitedRoom.clear();
     localFault = null;
     settled &= ring.version() == ringVersion;
+    delivered &= ring.version() == ringVersion;
     complete &= ring.version() == ringVersion;
     filling &= ring.version() == ringVersion;
     ringVersion = ring.version();
@@ -154,6 +157,7 @@ public final class Progress implements DevicePass.Report {
     // What waited for room is found again by every pass.
     settled &= partitions == 0 || parkedPartitions > 0;
     parkedPartitions = 0;
+    deliveredPartitions = 0;
   }
 
   @Override
@@ -165,7 +169,14 @@ public final class Progress implements DevicePass.Report {
   }
 
   @Override
+  public synchronized void delivered() {
+    deliveredPartitions++;
+  }
+
+  @Override
   public synchronized void settled() {
+    delivered =
+        deliveredPartitions > 0 && handoffPartitions == parkedPartitions + deliveredPartitions;
     settled = handoffPartitions == parkedPartitions;
   }
 
@@ -218,7 +229,7 @@ public final class Progress implements DevicePass.Report {
             down),
         new Moved(objects, bytes, phase == Phase.IDLE ? lastRate : rate(now)),
         new Backlog(handoffPartitions, handoffsKept, handoffsHeld, tombstonesKept),
-        new RingState(ringVersion, settled, complete && !filling),
+        new RingState(ringVersion, settled, complete && !filling, settled || delivered),
         faults.entrySet().stream()
             .map(
                 entry ->

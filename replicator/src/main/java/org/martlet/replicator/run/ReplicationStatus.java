@@ -119,7 +119,13 @@ public record ReplicationStatus(
   /// @param settled whether this device has given away all data that the ring moved
   /// @param complete whether a pass with this ring has reached every peer, and all of them had the
   ///     same ring; and whether this device has its vote
-  public record RingState(long version, boolean settled, boolean complete) {}
+  /// @param delivered whether it has settled, or only keeps copies of what all primaries have but
+  ///     for silent ones, which are no majority
+  public record RingState(long version, boolean settled, boolean complete, boolean delivered) {
+    public RingState(long version, boolean settled, boolean complete) {
+      this(version, settled, complete, settled);
+    }
+  }
 
   /// @param last as a text
   public record PeerFault(String peer, long count, String last) {}

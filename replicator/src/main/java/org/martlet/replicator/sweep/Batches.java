@@ -93,4 +93,15 @@ final class Batches {
     Silence silence = silent.get(device.label());
     return silence != null && silence.last - silence.first >= patience.toNanos();
   }
+
+  /// The labels of the devices that have been failing for so long, and are still needed.
+  List<String> longAway(SweepPace pace) {
+    long recent = nanos.getAsLong() - pace.times().grace().multipliedBy(2).toNanos();
+    return silent.entrySet().stream()
+        .filter(one -> one.getValue().last - one.getValue().first >= pace.patience().toNanos())
+        .filter(one -> one.getValue().last - recent >= 0)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
 }

@@ -1,8 +1,10 @@
 package org.martlet.replicator.sweep;
 
+import java.util.List;
 import java.util.Set;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Departure;
 
 /// Asks servers how far they have handed over the records that a ring places elsewhere.
 public interface HandoverReports {
@@ -11,12 +13,25 @@ public interface HandoverReports {
   /// @param unsettled its other open devices
   /// @param formerServers those of earlier rings that it knows, which this one lacks
   /// @param isComplete whether its devices have also compared their data with all peers
+  /// @param delivered those of `unsettled` that only keep copies for a silent minority of primaries
+  /// @param departed the departures from its ring that may still matter
   record Report(
       long version,
       Set<String> settled,
       Set<String> unsettled,
       Set<Endpoint> formerServers,
-      boolean isComplete) {
+      boolean isComplete,
+      Set<String> delivered,
+      List<Departure> departed) {
+    public Report(
+        long version,
+        Set<String> settled,
+        Set<String> unsettled,
+        Set<Endpoint> formerServers,
+        boolean isComplete) {
+      this(version, settled, unsettled, formerServers, isComplete, Set.of(), List.of());
+    }
+
     public Report(
         long version, Set<String> settled, Set<String> unsettled, Set<Endpoint> formerServers) {
       this(version, settled, unsettled, formerServers, true);

@@ -6,6 +6,7 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.Departure;
 import org.martlet.replicator.run.Space;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -31,12 +32,16 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
       long version = current.path("version").asLong(-1);
       Set<String> settled = new HashSet<>();
       Set<String> unsettled = new HashSet<>();
+      Set<String> delivered = new HashSet<>();
       for (JsonNode holding : root.path("holdings")) {
         if (holding.path("space").asString("").equals(ring)) {
-          boolean done =
-              holding.at("/ring/settled").asBoolean(false)
-                  && holding.at("/ring/version").asLong(-1) == version;
-          (done ? settled : unsettled).add(holding.path("device").asString(""));
+          String device = holding.path("device").asString("");
+          boolean isCurrent = holding.at("/ring/version").asLong(-1) == version;
+          boolean done = isCurrent && holding.at("/ring/settled").asBoolean(false);
+          (done ? settled : unsettled).add(device);
+          if (!done && isCurrent && holding.at("/ring/delivered").asBoolean(false)) {
+            delivered.add(device);
+          }
         }
       }
       Set<Endpoint> former = new HashSet<>();
@@ -44,7 +49,13 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
         former.add(new Endpoint(server.path("ip").asString(""), server.path("port").asInt(0)));
       }
       return new Report(
-          version, settled, unsettled, former, current.path("complete").asBoolean(true));
+          version,
+          settled,
+          unsettled,
+          former,
+          current.path("complete").asBoolean(true),
+          delivered,
+          Departure.parse(current));
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not the JSON of replication", e);
     }

@@ -38,6 +38,16 @@ final class Inquiry {
     this.rule = new RemovalRule(cluster.reclaimAge());
   }
 
+  /// Why some bodies do not go, if primaries of their records have long been silent.
+  Optional<String> holdUp() {
+    return Optional.of(batches.longAway(new SweepPace(cluster.times())))
+        .filter(away -> !away.isEmpty())
+        .map(
+            away ->
+                "deleted bodies keep their space while these primaries of their records are away: "
+                    + String.join(", ", away));
+  }
+
   /// Does one round of questions.
   Function<Suspect, Finding> about(List<Suspect> suspects) {
     Map<Suspect, Finding> found = hear(suspects);
@@ -83,12 +93,12 @@ final class Inquiry {
         suspect, ring, handovers.proof(suspect.recordPolicy(), ring), new HashMap<>());
   }
 
-  /// Empty if the record's policy is unknown, or its data moves.
+  /// Empty if the record's policy is unknown, or its ring has not rested.
   private Optional<Ring> restingRing(int policy) {
     return cluster
         .recordRings()
         .apply(policy)
-        .filter(rings -> rings.previous().isEmpty() && rings.hasRested())
+        .filter(RingHolder::hasRested)
         .map(RingHolder::current);
   }
 

@@ -1,17 +1,22 @@
 package org.martlet.replicator.sweep;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Departure;
@@ -46,6 +51,11 @@ final class RestCheck {
 
   private final Set<Endpoint> complete = new HashSet<>();
 
+  /// The departures that each server has last told of. This one may never have seen their ring.
+  private final Map<Endpoint, List<Departure>> told = new HashMap<>();
+
+  private Optional<String> holdUp = Optional.empty();
+
   RestCheck(SweptCluster cluster, int policy, InstantSource clock, LongSupplier nanos) {
     this.cluster = cluster;
     this.pace = new SweepPace(cluster.times());
@@ -54,7 +64,15 @@ final class RestCheck {
     this.nanos = nanos;
   }
 
+  /// Why no body of the policy goes, if devices have long been silent that may have its records.
+  Optional<String> holdUp() {
+    return holdUp;
+  }
+
   void runIfDue() {
+    if (cluster.recordRings().apply(policy).filter(RingHolder::hasRested).isPresent()) {
+      holdUp = Optional.empty();
+    }
     cluster
         .recordRings()
         .apply(policy)
@@ -71,15 +89,29 @@ final class RestCheck {
       hasWarned = false;
       done.clear();
       complete.clear();
+      told.clear();
     } else if (now - nextTry < 0) {
       return;
     }
     // A move takes seconds or days.
     nextTry = now + Math.min((now - firstTry) / 2, pace.retry().toNanos());
     Poll poll = new Poll(ring);
+    holdUp = Optional.empty();
     if (poll.isAtRest(rings.awaited())) {
       rings.rested(ring, poll.isComplete);
-    } else if (!hasWarned && !rings.hasRested() && now - firstTry > pace.patience().toNanos()) {
+    } else if (!rings.hasRested() && now - firstTry > pace.patience().toNanos()) {
+      warn(ring, poll);
+    }
+  }
+
+  private void warn(Ring ring, Poll poll) {
+    if (!poll.silent.isEmpty()) {
+      holdUp =
+          Optional.of(
+              "deleted bodies of policy %d keep their space: devices of %s are away, and may have records that the ring has moved"
+                  .formatted(policy, poll.silent));
+    }
+    if (!hasWarned) {
       hasWarned = true;
       LOG.warn(
           "deleted bodies of policy {} keep their space until these servers have handed over their"
@@ -95,6 +127,7 @@ final class RestCheck {
     private final Ring ring;
     private final Map<Endpoint, Optional<Report>> reports = new HashMap<>();
     private final List<Endpoint> behind = new ArrayList<>();
+    private final Set<Endpoint> silent = new LinkedHashSet<>();
     private boolean isComplete = true;
 
     /// No less than the part of any partition's replicas that devices have which are not done.
@@ -110,7 +143,23 @@ final class RestCheck {
               .collect(Collectors.groupingBy(RingDevice::replicationAddress))
               .values()
               .stream()
-              .allMatch(this::allows);
+              .allMatch(this::allows)
+          && toldBeside(departures).stream().allMatch(this::allows);
+    }
+
+    /// The other departures that servers of the ring know, each once.
+    private List<Departure> toldBeside(List<Departure> own) {
+      for (RingDevice device : ring.devices()) {
+        Endpoint server = new Endpoint(device.replicationIp(), device.replicationPort());
+        current(server).ifPresent(said -> told.put(server, said.departed()));
+      }
+      List<Departure> all = new ArrayList<>(own);
+      for (Departure left : Iterables.concat(told.values())) {
+        if (Stream.concat(all.stream(), ring.departures().stream()).noneMatch(left::isPartOf)) {
+          all.add(left);
+        }
+      }
+      return all.subList(own.size(), all.size());
     }
 
     /// A device that is away for `reclaim_age` cannot come back. One that runs may take any time.
@@ -121,6 +170,7 @@ final class RestCheck {
       if (left.at().plus(cluster.reclaimAge()).isBefore(clock.instant())) {
         open.removeIf(name -> report(server).filter(said -> has(said, name)).isEmpty());
       }
+      noteIfSilent(server, open);
       return open.isEmpty() || allows(server, left.share());
     }
 
@@ -135,6 +185,7 @@ final class RestCheck {
         complete.add(server);
       }
       isComplete &= open.isEmpty() && complete.contains(server);
+      noteIfSilent(server, open.stream().map(RingDevice::device).toList());
       // Of a server that runs, each device counts: an earlier ring may have given it several.
       return open.isEmpty()
           || allows(
@@ -148,13 +199,21 @@ final class RestCheck {
       return share <= 0.5;
     }
 
+    private void noteIfSilent(Endpoint server, Collection<String> open) {
+      if (open.stream()
+          .anyMatch(name -> report(server).filter(said -> has(said, name)).isEmpty())) {
+        silent.add(server);
+      }
+    }
+
     private static boolean has(Report report, String device) {
       return report.settled().contains(device) || report.unsettled().contains(device);
     }
 
     private boolean isDone(Endpoint server, String device) {
       if (!done.containsEntry(server, device)) {
-        current(server).ifPresent(said -> done.putAll(server, said.settled()));
+        current(server)
+            .ifPresent(said -> done.putAll(server, Sets.union(said.settled(), said.delivered())));
       }
       return done.containsEntry(server, device);
     }

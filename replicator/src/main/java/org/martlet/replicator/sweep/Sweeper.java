@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.model.ObjectHash;
@@ -39,7 +40,8 @@ public final class Sweeper {
 
   /// @param removed notes and local fragments that were garbage, since the start
   /// @param left suspects that wait for their second round, or could not be decided or removed
-  /// @param failing how many sources on local devices have failed at their last use
+  /// @param failing how many sources on local devices have failed at their last use, and how many
+  ///     reasons there are for which bodies wait for silent devices
   public record Figures(long removed, long left, long failing, Optional<String> lastError) {}
 
   /// A page between its two rounds.
@@ -116,12 +118,16 @@ public final class Sweeper {
     if (hasRoom()) {
       firstRound();
     }
+    List<String> holdUps =
+        Stream.concat(rests.values().stream().map(RestCheck::holdUp), Stream.of(inquiry.holdUp()))
+            .flatMap(Optional::stream)
+            .toList();
     figures =
         new Figures(
             removed,
             waitingBodies + cursors.stream().mapToLong(Cursor::open).sum(),
-            cursors.stream().filter(Cursor::isFailing).count(),
-            lastError);
+            cursors.stream().filter(Cursor::isFailing).count() + holdUps.size(),
+            holdUps.stream().findFirst().or(() -> lastError));
     long now = nanos.getAsLong();
     long pause = untilSecondRound();
     if (hasRoom()) {

@@ -169,11 +169,7 @@ final class SimRecords implements BodyReferences {
     if (named.equals(Optional.of(body)) || versions.contains(body)) {
       return Verdict.NAMED;
     }
-    boolean votes =
-        isPrimary(body.hash())
-            && !filling
-            && node.recordRings.previous().isEmpty()
-            && node.recordRings.hasRested();
+    boolean votes = isPrimary(body.hash()) && !filling && node.recordRings.hasRested();
     if (!votes || !isPast(question.commitBy())) {
       return Verdict.UNSURE;
     }

@@ -132,6 +132,21 @@ class ReplicatorTest {
     assertThat(status(other).ring().settled()).isTrue();
   }
 
+  @Test
+  void aCopyIsDeliveredWhileOnlyAMinorityOfItsPrimariesIsSilent() {
+    primary(1).crash();
+    primary(2).crash();
+    ModelState state = put(other);
+    pass(120 * SECOND);
+    assertThat(status(other).ring().delivered()).isFalse();
+
+    primary(1).start();
+    pass(120 * SECOND);
+    assertThat(primary(1).device.state(HASH)).isEqualTo(state);
+    assertThat(status(other).ring().settled()).isFalse();
+    assertThat(status(other).ring().delivered()).isTrue();
+  }
+
   private RingDevice deviceOf(SimNode node) {
     RingDevice device = world.ring().device(node.device.id);
     assertThat(device).isNotNull();

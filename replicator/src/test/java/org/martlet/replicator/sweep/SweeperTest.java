@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +18,9 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Departure;
+import org.martlet.common.ring.Ring;
 import org.martlet.replicator.sweep.HandoverReports.Report;
+import tools.jackson.databind.json.JsonMapper;
 
 class SweeperTest extends SweepCase {
   @Test
@@ -174,6 +177,74 @@ class SweeperTest extends SweepCase {
     reports.put(6200, new Report(3, ALL, Set.of(), Set.of()));
     seenReplaced(deleted());
     assertThat(after(3 * MINUTE)).isEqualTo(left);
+  }
+
+  /// The ring names nobody, and only another server has seen the one before.
+  @Test
+  void departuresThatAnotherServerHasNoticedCostNoBody() {
+    withoutNote();
+    replaceAllAfter();
+    List<Departure> noticed = List.of(departure(6201), departure(6202));
+    reports.put(6200, new Report(2, ALL, Set.of(), Set.of(), true, Set.of(), noticed));
+    assertThat(after(3 * HOUR)).isEqualTo(3);
+    assertThat(sweeper.figures().lastError().orElseThrow()).contains("127.0.0.1:6201", "space");
+
+    reports.put(6201, new Report(2, Set.of("d9"), Set.of(), Set.of()));
+    assertThat(after(10 * MINUTE)).isEqualTo(2);
+    assertThat(sweeper.figures().failing()).isZero();
+  }
+
+  @Test
+  void aDepartureThatSeveralKnowCountsOnce() {
+    Departure left = departure(6201);
+    replaceAllAfter(left);
+    wall.advance(Duration.ofSeconds(1));
+    reports.put(
+        6200, new Report(2, ALL, Set.of(), Set.of(), true, Set.of(), List.of(departure(6201))));
+    seenReplaced(deleted());
+    assertThat(after(3 * MINUTE)).isZero();
+  }
+
+  /// Devices 1 and 2 keep records for the dead one, so no server forgets the previous ring.
+  @Test
+  void aDeadDeviceKeepsOnlyTheBodiesOfItsPartitionsAfterARingChange() {
+    int[][] rows = {{0, 0}, {1, 3}, {2, 4}};
+    records.replace(Ring.of(1, records.current().devices(), rows, 2));
+    devices.get(4).away = true;
+    Set<String> waiting = Set.of("d1", "d2");
+    reports.put(
+        6200, new Report(2, Set.of("d0", "d3"), waiting, Set.of(), false, waiting, List.of()));
+    List<BodyName> all = Stream.generate(this::deleted).limit(20).toList();
+    all.forEach(this::seenReplaced);
+
+    after(HOUR);
+
+    assertThat(local.fragments.keySet().stream().map(name -> name.body()))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(
+            all.stream().filter(body -> body.hash().partition(1).value() == 1).toList());
+    assertThat(sweeper.figures().failing()).isOne();
+    assertThat(sweeper.figures().lastError().orElseThrow()).contains("d4", "space");
+
+    devices.get(4).away = false;
+    after(3 * MINUTE);
+    assertThat(local.fragments).isEmpty();
+    assertThat(sweeper.figures().failing()).isZero();
+  }
+
+  @Test
+  void aReportTellsOfDeparturesAndOfDevicesThatWaitOnlyForTheSilent() {
+    Departure left = departure(7);
+    String json =
+        """
+        {"rings": {"object": {"version": 2, "departed": [%s]}}, "holdings": [
+          {"space": "object", "device": "a", "ring": {"version": 2, "delivered": true}},
+          {"space": "object", "device": "b", "ring": {"version": 1, "delivered": true}}]}"""
+            .formatted(JsonMapper.shared().writeValueAsString(left.fields()));
+
+    assertThat(HttpHandoverReports.read(json.getBytes(StandardCharsets.UTF_8), "object"))
+        .isEqualTo(
+            new Report(2, Set.of(), Set.of("a", "b"), Set.of(), true, Set.of("a"), List.of(left)));
   }
 
   private Departure departure(int port) {

@@ -35,7 +35,7 @@ public interface ObjectRings {
     return false;
   }
 
-  /// Whether no data of the policy's ring is moving, and an object has this many primaries in it.
+  /// Whether the policy's ring has rested, and an object has this many primaries in it.
   /// Quick; any thread.
   default boolean isAtRest(int policy, ObjectHash hash, int primaries) {
     return false;

@@ -1,0 +1,63 @@
+package org.martlet.common.ring;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the departures that rings do not name, as those of Swift's builder. It keeps a copy of the
+/// last ring with them, so it also notices a ring file that was replaced while the server was down.
+///
+/// - Shape: `docs/internals/ring-file.md`.
+/// - Threads: one at a time. Processes of one machine may share the file.
+final class SeenRing {
+  private static final Logger LOG = LoggerFactory.getLogger(SeenRing.class);
+
+  private final Path file;
+  private final InstantSource clock;
+  private Ring seen;
+  private boolean isStored;
+
+  /// @param ring the file of the current ring
+  /// @param oldest counts as seen if there is no copy
+  SeenRing(Path ring, Ring oldest, InstantSource clock) {
+    this.file = ring.resolveSibling(ring.getFileName() + ".seen");
+    this.clock = clock;
+    this.seen = oldest.with(List.of());
+    if (Files.exists(file)) {
+      try {
+        seen = RingFile.read(file);
+        isStored = true;
+      } catch (RingFileException e) {
+        LOG.warn("forgot which devices have left the ring: {}", e.getMessage());
+      }
+    }
+  }
+
+  /// Takes note of a ring.
+  ///
+  /// @return the devices that have left lately, and that it does not name
+  List<Departure> next(Ring ring) {
+    List<Departure> unnamed =
+        Departure.between(seen, ring, clock.instant()).stream()
+            .filter(left -> ring.departures().stream().noneMatch(left::isPartOf))
+            .toList();
+    isStored &= seen.saysAs(ring) && seen.departures().equals(unnamed);
+    seen = ring.with(unnamed);
+    if (!isStored) {
+      try {
+        RingFile.write(file, seen);
+        isStored = true;
+      } catch (IOException e) {
+        LOG.warn(
+            "cannot write {}, so a restart forgets which devices have left the ring: {}",
+            file,
+            e.toString());
+      }
+    }
+    return unnamed;
+  }
+}
