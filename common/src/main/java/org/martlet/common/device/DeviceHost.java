@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// A storage service whose devices are opened and closed while it runs. Calls for one name never
-/// overlap; all but [#failure] may block.
+/// overlap; all but [#failure] and [#changes] may block.
 public interface DeviceHost {
   /// Serves a device, or begins to open it.
   void open(String name, Path directory) throws IOException;
@@ -15,6 +15,9 @@ public interface DeviceHost {
 
   /// Why a device that was opened will not serve any more.
   Optional<String> failure(String name);
+
+  /// A number that grows after an open device has stored a change, and stays while it is idle.
+  long changes(String name);
 
   /// Closes a device, which operators still see as offline; can be repeated.
   ///

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
@@ -84,6 +85,7 @@ public final class ListingStore implements AutoCloseable {
   private final Timer commits;
   private final DistributionSummary groups;
   private final Gauge waiting;
+  private final AtomicLong writes = new AtomicLong();
   private volatile @Nullable ListingFault offline;
   private volatile boolean committing;
   private volatile long commitBegan;
@@ -220,6 +222,11 @@ public final class ListingStore implements AutoCloseable {
               + "; nothing was changed: start the version that wrote it, or move listings/ away,"
               + " and the other replicas fill it again");
     }
+  }
+
+  /// How many batches were written since the database was opened; never blocks.
+  public long writes() {
+    return writes.get();
   }
 
   /// Whether the device may lack listings or rows that it has once acknowledged; never blocks.
@@ -526,7 +533,10 @@ public final class ListingStore implements AutoCloseable {
         left,
         batch,
         environment.ticker().read(),
-        mode -> trees.commit(() -> store.write(batch, mode), done, hasher));
+        mode -> {
+          trees.commit(() -> store.write(batch, mode), done, hasher);
+          writes.incrementAndGet();
+        });
     rowsChanged.increment(transaction.changedRows());
     return left;
   }

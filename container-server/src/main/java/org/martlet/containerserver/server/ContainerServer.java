@@ -236,6 +236,14 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   }
 
   @Override
+  public long changes(String name) {
+    ListingDevice device = devices.get(name);
+    return device != null && device.state() instanceof DeviceState.Online online
+        ? online.store().writes()
+        : 0;
+  }
+
+  @Override
   public boolean release(String name, String why) {
     Future<?> passes = reporting.remove(name);
     if (passes != null) {

@@ -64,7 +64,7 @@ final class DeviceSlot {
       host.failure(name).or(this::whyGone).ifPresent(this::beginClosing);
     }
     if (open) {
-      continuity.keep().ifPresent(this::beginClosing);
+      continuity.keep(host.changes(name)).ifPresent(this::beginClosing);
       reopening = !open;
     }
     if (!open && isReleased()) {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// each [DeviceSlot] looks at its own. It never makes a device (ADR 4).
 ///
 /// - Bound: a thread for each name below the root, so that a disk that hangs stops only itself.
-/// - Threads: any; only [#openAll] and [#close] block.
+/// - Threads: any; [#recall], [#openAll], [#serve] and [#close] block.
 public final class DeviceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -74,12 +74,23 @@ public final class DeviceWatch implements AutoCloseable {
     return taken;
   }
 
-  /// Opens the devices that are there, all at once, and waits for that.
-  public void openAll() {
+  /// Reads what the devices know of each other, and asks the witnesses. This comes first.
+  public void recall() {
     discover();
     onAll(DeviceSlot::recall).join();
     witnesses.exchange();
+  }
+
+  /// Opens the devices that are there, all at once, and waits for that. They get no requests yet.
+  public void openAll() {
     onAll(DeviceSlot::follow).join();
+  }
+
+  /// Hears the witnesses that have not answered, opens what is not open or must lose its vote, and
+  /// lets requests in. The server must listen by now.
+  public void serve() {
+    witnesses.settle();
+    openAll();
     witnesses.start();
   }
 
@@ -104,7 +115,7 @@ public final class DeviceWatch implements AutoCloseable {
   }
 
   /// Starts the background work on the open devices, and follows all changes from now on. Call this
-  /// once, after [#openAll].
+  /// once, after [#serve].
   @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
   public void follow(DeviceWork work) {
     places.values().forEach(place -> place.slot().keepWorking(work));

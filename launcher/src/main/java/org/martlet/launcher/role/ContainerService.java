@@ -106,10 +106,11 @@ final class ContainerService implements AutoCloseable {
               "account",
               config.accounts(),
               tls,
-              ofAccountRing.before(background.before(ofAccounts)),
+              ofAccountRing.before(witnesses.guard(background.before(ofAccounts))),
               runtime);
       server.start();
-      watch.openAll();
+      watch.recall();
+      watch.serve();
       runtime.readiness().add(() -> server.whyNotReady().map(why -> "container-server: " + why));
       LocalServer localContainers =
           LocalServer.of(config.containers(), containers.port(), watch, containersHere);

@@ -48,6 +48,11 @@ record ObjectHost(
   }
 
   @Override
+  public long changes(String name) {
+    return devices.changedBytes(name);
+  }
+
+  @Override
   public boolean release(String name, String why) {
     logs.closed(name);
     return devices.release(name, why);

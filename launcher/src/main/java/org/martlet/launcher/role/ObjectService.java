@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpHandler;
@@ -100,9 +101,11 @@ final class ObjectService implements AutoCloseable {
     DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
     HttpHandler pages =
         witnesses.before(background.before(devices.before(recon.before(runtime.mounted(server)))));
+    @Nullable HttpServer http = null;
     try {
+      watch.recall();
       watch.openAll();
-      HttpServer http =
+      http =
           HttpServer.start(
               config.http(),
               tls,
@@ -113,11 +116,15 @@ final class ObjectService implements AutoCloseable {
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());
+      watch.serve();
       runtime.readiness().add(() -> whyNotReady(server));
       LocalServer local = LocalServer.of(config.http(), http.port(), watch, here);
       runtime.reach(local.endpoint(), http, addressee);
       return new ObjectService(http, server, local);
     } catch (IOException | RuntimeException e) {
+      if (http != null) {
+        http.close();
+      }
       watch.close();
       server.close();
       throw e;

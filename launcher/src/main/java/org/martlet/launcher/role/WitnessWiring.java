@@ -1,6 +1,5 @@
 package org.martlet.launcher.role;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,8 +17,6 @@ import org.martlet.launcher.witness.Witnesses;
 
 /// Gives each storage service its [Witnesses].
 final class WitnessWiring {
-  private static final Duration ANSWER = Duration.ofSeconds(5);
-
   private WitnessWiring() {}
 
   static Witnesses ofObjects(Cluster cluster, SharedRuntime runtime, LocalDevices here) {
@@ -54,7 +51,7 @@ final class WitnessWiring {
     return new Witnesses(
         service,
         slots,
-        NodeClient.over(runtime.client(), cluster, ANSWER),
+        NodeClient.over(runtime.client(), cluster, Witnesses.OUT_OF_REACH),
         cluster.signature(runtime.clock()),
         cluster.ringSeal());
   }

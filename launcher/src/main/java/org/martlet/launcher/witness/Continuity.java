@@ -22,8 +22,9 @@ public interface Continuity {
 
   /// Call this every second while the disk is open.
   ///
+  /// @param changes see [org.martlet.common.device.DeviceHost#changes]
   /// @return why it must be closed and admitted again
-  Optional<String> keep();
+  Optional<String> keep(long changes);
 
   /// Whether the last disk was refused for a reason that the rings no longer give; true only once.
   boolean deservesAnotherTry();

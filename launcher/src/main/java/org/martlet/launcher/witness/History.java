@@ -45,7 +45,7 @@ record History(long floor, List<Stamp> runs) {
     return new History(missed.stream().mapToLong(Stamp::tick).reduce(top(), Math::max), List.of());
   }
 
-  private long top() {
+  long top() {
     return Math.max(floor, newest().map(Stamp::tick).orElse(0L));
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.launcher.witness;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class StampedDisk implements Continuity {
   private static final Logger LOG = LoggerFactory.getLogger(StampedDisk.class);
 
-  /// An image that is younger than so many seconds at a crash of the server is not noticed.
+  /// A change may wait so many seconds for its stamp.
   static final int LOOKS_PER_STAMP = 5;
 
   private final String name;
@@ -33,6 +34,8 @@ final class StampedDisk implements Continuity {
   private boolean wasMisplaced;
   private long run;
   private long runsKnown;
+  private long changesKnown;
+  private boolean isStampOwed;
   private int looks;
 
   StampedDisk(
@@ -62,6 +65,7 @@ final class StampedDisk implements Continuity {
   @Override
   public void admit(Path directory) throws IOException {
     wasMisplaced = false;
+    changesKnown = 0;
     files = new StampFiles(disk, directory, service.name());
     stored = files.read();
     witness.recall(stored);
@@ -70,17 +74,21 @@ final class StampedDisk implements Continuity {
     if (proper.isPresent()) {
       wasMisplaced = true;
       throw new DeviceRefused(
-          "%s holds the disk %s: mount it there. If it has moved for good, run martlet disk add %1$s, or change its address and name in rings that are made by hand. If you have built those rings anew, remove the files *.stamps-* from all disks while the servers are stopped"
+          "%s holds the disk %s: mount it there. If it has moved for good, run martlet disk add %1$s, or change its address and name in rings that are made by hand."
               .formatted(directory, proper.get().place()));
     }
     List<Stamp> missed = missed();
-    if (!missed.isEmpty()) {
+    if (slot != null && !missed.isEmpty()) {
       service.vote().withdraw(disk, directory);
       history = history.beyond(missed);
+      witness.serves(name, slot.key(), history);
       if (!stored.own().isEmpty()) {
         LOG.warn(
-            "device {} was replaced, or is an old image of itself: it has no vote in {} data until it is filled",
+            "device {} {}: it has no vote in {} data until it is filled",
             name,
+            stored.servedAs(slot.key())
+                ? "was replaced, or is an old image of itself"
+                : "has another number in the rings now",
             service.name());
       }
     }
@@ -91,11 +99,17 @@ final class StampedDisk implements Continuity {
     List<Slot> here = candidates();
     slot =
         here.stream()
-            .filter(one -> stored.own().containsKey(one.key()))
+            .filter(one -> stored.servedAs(one.key()))
             .findFirst()
             .orElse(here.isEmpty() ? null : here.getFirst());
     history = slot == null ? History.NONE : stored.own().getOrDefault(slot.key(), History.NONE);
     run = random.nextLong();
+    isStampOwed = true;
+    if (slot == null) {
+      witness.servesNowhere(name);
+    } else {
+      witness.serves(name, slot.key(), history);
+    }
   }
 
   private List<Slot> candidates() {
@@ -106,12 +120,24 @@ final class StampedDisk implements Continuity {
   /// where it was, or under another name of this server.
   private Optional<Slot> properSlot() {
     List<Slot> here = candidates();
+    if (hasStayed() || here.stream().anyMatch(one -> stored.own().containsKey(one.key()))) {
+      return Optional.empty();
+    }
     return stored.own().keySet().stream()
+        .filter(stored::servedAs)
         .flatMap(key -> slots.withKey(key).stream())
-        .filter(last -> !here.contains(last))
         .filter(last -> last.place().equals(stored.place()) || slots.isHere().test(last.server()))
         .filter(last -> !here.isEmpty() || !last.device().device().equals(name))
         .findFirst();
+  }
+
+  /// Whether the disk has the name under which it last served, on the same server or on one whose
+  /// address has left the rings. Rings that are built anew may have given its number to another.
+  private boolean hasStayed() {
+    return stored.place().endsWith("/" + name)
+        && slots.all().stream()
+            .filter(one -> stored.place().equals(one.device().address() + "/" + name))
+            .allMatch(one -> slots.isHere().test(one.server()));
   }
 
   private List<Stamp> missed() {
@@ -126,10 +152,12 @@ final class StampedDisk implements Continuity {
   }
 
   @Override
-  public Optional<String> keep() {
+  public Optional<String> keep(long changes) {
+    isStampOwed |= changes != changesKnown;
+    changesKnown = changes;
     boolean isDue = ++looks >= LOOKS_PER_STAMP || runsKnown != witness.runs();
     if (slot != null && isDue) {
-      slot = slots.withKey(slot.key()).filter(s -> s.device().device().equals(name)).orElse(null);
+      slot = asInRings(slot).orElse(null);
     }
     if (slot == null) {
       findSlot();
@@ -142,22 +170,39 @@ final class StampedDisk implements Continuity {
       return Optional.of("another server knows a later state of it");
     }
     if (isDue) {
-      stamp();
+      store();
     }
     return Optional.empty();
   }
 
-  /// A disk that fails is noticed by its service.
+  /// A slot stays while its machine moves to another address, unless another one takes its place.
+  private Optional<Slot> asInRings(Slot known) {
+    return candidates().stream()
+        .filter(one -> one.ring().equals(known.ring()))
+        .findFirst()
+        .or(() -> slots.withKey(known.key()))
+        .filter(now -> now.key().equals(known.key()) && now.device().device().equals(name));
+  }
+
   @Override
   public void stamp() {
+    isStampOwed = true;
+    store();
+  }
+
+  /// Writes only if there is news. Others' stamps cause no stamp here, or disks would keep each
+  /// other busy. A disk that fails is noticed by its service.
+  private void store() {
     if (slot == null || files == null) {
       return;
     }
     looks = 0;
     runsKnown = witness.runs();
-    History next = history.stamped(run);
-    Testimony content =
-        new Testimony(slot.place(), Map.of(slot.key(), next), witness.testimony().seen());
+    History next = isStampOwed ? history.stamped(run) : history;
+    Testimony content = new Testimony(slot.place(), own(slot, next), witness.testimony().seen());
+    if (!content.addsTo(stored)) {
+      return;
+    }
     try {
       files.write(content);
     } catch (IOException e) {
@@ -166,6 +211,17 @@ final class StampedDisk implements Continuity {
     }
     stored = content;
     history = next;
-    witness.stamped(slot.key(), next);
+    isStampOwed = false;
+    witness.stamped(name, slot.key(), next);
+  }
+
+  /// With the slot before this one: the disk may return there, but with nothing to show.
+  private Map<String, History> own(Slot now, History next) {
+    Map<String, History> own = new HashMap<>();
+    stored.own().keySet().stream()
+        .filter(key -> stored.servedAs(now.key()) || stored.servedAs(key))
+        .forEach(key -> own.put(key, History.NONE));
+    own.put(now.key(), next);
+    return own;
   }
 }

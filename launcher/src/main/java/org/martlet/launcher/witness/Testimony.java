@@ -26,6 +26,21 @@ record Testimony(String place, Map<String, History> own, Map<String, List<Stamp>
     seen = Map.copyOf(seen);
   }
 
+  /// Whether this is the slot in which a disk last served.
+  boolean servedAs(String slot) {
+    return own.getOrDefault(slot, History.NONE).newest().isPresent();
+  }
+
+  /// Whether a disk would know more with this than with what it has stored.
+  boolean addsTo(Testimony stored) {
+    return !place.equals(stored.place)
+        || !own.equals(stored.own)
+        || seen.keySet().stream()
+            .filter(slot -> !servedAs(slot))
+            .anyMatch(
+                slot -> !stored.seen.getOrDefault(slot, List.of()).containsAll(seen.get(slot)));
+  }
+
   byte[] json() {
     ObjectNode root = JsonMapper.shared().createObjectNode().put("place", place);
     ObjectNode histories = root.putObject("own");

@@ -1,5 +1,6 @@
 package org.martlet.launcher.witness;
 
+import com.google.common.collect.Maps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,9 +21,13 @@ final class Witness {
   private static final int STAMPS_OF_A_SLOT = 4;
 
   private final Slots slots;
-  private final Map<String, History> own = new HashMap<>();
+  private final Map<String, Serving> own = new HashMap<>();
   private final Map<String, List<Stamp>> seen = new HashMap<>();
   private long runs;
+  private volatile Map<String, Boolean> outdated = Map.of();
+
+  /// @param isStamped whether the disk has stored this history since it was opened
+  private record Serving(String slot, History history, boolean isStamped) {}
 
   Witness(Slots slots) {
     this.slots = slots;
@@ -31,6 +37,7 @@ final class Witness {
   synchronized void recall(Testimony stored) {
     stored.seen().forEach(this::add);
     stored.own().forEach((slot, history) -> add(slot, history.newest().stream().toList()));
+    judge();
   }
 
   /// Takes what another server says of its disks, and of ours.
@@ -40,15 +47,29 @@ final class Witness {
       add(slot.key(), told.seen().getOrDefault(slot.key(), List.of()));
     }
     forgetFormerSlots();
+    judge();
+  }
+
+  /// The disk with this name is going to serve in a slot.
+  synchronized void serves(String name, String slot, History history) {
+    own.put(name, new Serving(slot, history, false));
+    judge();
+  }
+
+  /// The disk with this name has no slot.
+  synchronized void servesNowhere(String name) {
+    own.remove(name);
+    judge();
   }
 
   /// A disk of this server has stored this history durably.
-  synchronized void stamped(String slot, History history) {
-    History before = own.put(slot, history);
-    if (before == null || !run(before).equals(run(history))) {
+  synchronized void stamped(String name, String slot, History history) {
+    Serving before = own.put(name, new Serving(slot, history, true));
+    if (before == null || !run(before.history()).equals(run(history))) {
       runs++;
     }
     accept(slot, history);
+    judge();
   }
 
   private static Optional<Long> run(History history) {
@@ -67,7 +88,27 @@ final class Witness {
 
   synchronized Testimony testimony() {
     forgetFormerSlots();
-    return new Testimony("", own, seen);
+    Map<String, History> histories = new HashMap<>();
+    own.values().stream()
+        .filter(Serving::isStamped)
+        .forEach(
+            disk ->
+                histories.merge(
+                    disk.slot(),
+                    disk.history(),
+                    BinaryOperator.maxBy(Comparator.comparingLong(History::top))));
+    return new Testimony("", histories, seen);
+  }
+
+  /// For the name of each disk that has a slot: whether it lacks a stamp. Takes no lock.
+  Map<String, Boolean> outdated() {
+    return outdated;
+  }
+
+  private void judge() {
+    outdated =
+        Map.copyOf(
+            Maps.transformValues(own, disk -> !missed(disk.slot(), disk.history()).isEmpty()));
   }
 
   private void accept(String slot, History history) {
@@ -90,7 +131,7 @@ final class Witness {
   /// A ring gives their numbers to new devices.
   private void forgetFormerSlots() {
     Set<String> present = slots.all().stream().map(Slot::key).collect(Collectors.toSet());
-    own.keySet().retainAll(present);
+    own.values().removeIf(disk -> !present.contains(disk.slot()));
     seen.keySet().retainAll(present);
   }
 }

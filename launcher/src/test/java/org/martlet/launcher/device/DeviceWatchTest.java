@@ -49,7 +49,7 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   public void stamp() {}
 
   @Override
-  public Optional<String> keep() {
+  public Optional<String> keep(long changes) {
     return outdated;
   }
 
@@ -88,6 +88,11 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   @Override
   public Optional<String> failure(String name) {
     return failure;
+  }
+
+  @Override
+  public long changes(String name) {
+    return 0;
   }
 
   @Override

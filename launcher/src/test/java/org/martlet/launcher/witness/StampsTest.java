@@ -28,6 +28,7 @@ class StampsTest {
 
   private final Random random = new Random(1);
   private final List<String> withdrawn = new ArrayList<>();
+  private long changes;
   private Ring ring = ring("a/d1", "a/d2", "b/d1");
 
   private static Ring ring(String... places) {
@@ -70,9 +71,29 @@ class StampsTest {
       witness.hear(Testimony.parse(other.witness.testimony().json()));
     }
 
+    /// Opens disks again if they ask for that.
+    Server follow(int seconds) throws IOException {
+      for (int second = 0; second < seconds; second++) {
+        for (StampedDisk disk : disks) {
+          if (disk.keep(++changes).isPresent()) {
+            disk.admit(ROOT);
+            disk.stamp();
+          }
+        }
+      }
+      return this;
+    }
+
+    Server idle(int seconds) {
+      for (int second = 0; second < seconds; second++) {
+        disks.forEach(disk -> assertThat(disk.keep(changes)).isEmpty());
+      }
+      return this;
+    }
+
     Server run(int seconds) {
       for (int second = 0; second < seconds; second++) {
-        disks.forEach(disk -> assertThat(disk.keep()).isEmpty());
+        disks.forEach(disk -> assertThat(disk.keep(++changes)).isEmpty());
       }
       return this;
     }
@@ -132,7 +153,7 @@ class StampsTest {
     Server restored = alone("b", snapshot).run(600);
     restored.meet(a);
     StampedDisk outdated = restored.disks.getFirst();
-    assertThat(outdated.keep()).isPresent();
+    assertThat(outdated.keep(++changes)).isPresent();
     outdated.admit(ROOT);
     restored.run(5).meet(a);
     restored.run(5);
@@ -154,6 +175,28 @@ class StampsTest {
 
     alone("a", replacement, old).run(10);
     assertThat(withdrawn).containsExactly("a/d2");
+  }
+
+  @Test
+  void idleDisksAreNotWrittenAndOneChangeIsStoredByAllWitnesses() throws IOException {
+    PowerSwitch power = new PowerSwitch();
+    CrashDisk ofA = new CrashDisk(power, ROOT);
+    CrashDisk ofB = new CrashDisk(power, ROOT);
+    Server a = alone("a", ofA, new CrashDisk(power, ROOT));
+    Server b = alone("b", ofB);
+    IntStream.range(0, 3).forEach(round -> a.idle(5).meet(b.idle(5)));
+    long calls = power.calls();
+    IntStream.range(0, 12).forEach(round -> a.idle(5).meet(b.idle(5)));
+    assertThat(power.calls()).isEqualTo(calls);
+
+    CrashDisk snapshot = image(ofB);
+    for (int second = 0; second < 5; second++) {
+      b.disks.getFirst().keep(1);
+    }
+    b.meet(a);
+    a.idle(5);
+    new Server("b", Optional.of(alone("a", image(ofA))), snapshot);
+    assertThat(withdrawn).containsExactly("b/d1");
   }
 
   @Test
@@ -188,6 +231,64 @@ class StampsTest {
     assertThat(moved.deservesAnotherTry()).isTrue();
     moved.admit(ROOT);
     assertThat(withdrawn).isEmpty();
+  }
+
+  @Test
+  void disksOpenWhereTheyAreThoughRingsThatAreBuiltAnewGiveThemOtherNumbers() throws IOException {
+    CrashDisk first = empty();
+    CrashDisk second = empty();
+    CrashDisk third = empty();
+    alone("a", first, second).run(10).meet(alone("b", third).run(10));
+
+    for (Ring anew : List.of(ring("a/d2", "a/d1", "b/d1"), ring("y/d1", "x/d2", "x/d1"))) {
+      ring = anew;
+      boolean isMoved = anew.devices().getFirst().ip().equals("y");
+      Server a = alone(isMoved ? "x" : "a", first, second);
+      assertAtRest(a, new Server(isMoved ? "y" : "b", Optional.of(a), third));
+    }
+  }
+
+  @Test
+  void runningDisksFollowRingsThatAreBuiltAnewAndTakenBack() throws IOException {
+    CrashDisk disk = empty();
+    Server a = alone("a", empty(), empty()).run(10);
+    Server b = alone("b", disk).run(10);
+    a.meet(b);
+    Ring before = ring;
+
+    ring = ring("b/d1", "a/d1", "a/d2");
+    assertAtRest(a, b);
+    assertThat(b.witness.testimony().own()).containsOnlyKeys("object/0");
+    assertThat(a.witness.testimony().own()).containsOnlyKeys("object/1", "object/2");
+
+    ring = before;
+    withdrawn.clear();
+    new Server("b", Optional.of(a), disk);
+    assertThat(withdrawn).containsExactly("b/d1");
+  }
+
+  @Test
+  void aDiskThatServedForAnotherWhileAddressesWereSwappedOpensAgain() throws IOException {
+    CrashDisk disk = empty();
+    Server b = alone("b", disk).run(10);
+    Server a = alone("a", empty());
+    a.meet(b);
+    ring = ring("b/d1", "b/d2", "a/d1");
+    b.follow(10);
+    assertThat(withdrawn).containsExactly("b/d1");
+
+    alone("a", disk).run(10);
+    assertThat(withdrawn).containsExactly("b/d1", "a/d1");
+  }
+
+  /// After a while, no disk loses its vote any more.
+  private void assertAtRest(Server a, Server b) throws IOException {
+    for (int round = 0; round < 3; round++) {
+      a.follow(5).meet(b.follow(5));
+    }
+    for (int round = 0; round < 3; round++) {
+      a.run(5).meet(b.run(5));
+    }
   }
 
   @Test

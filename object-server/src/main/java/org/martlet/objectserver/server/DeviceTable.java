@@ -104,6 +104,12 @@ public final class DeviceTable {
         : Optional.empty();
   }
 
+  /// The bytes that changes have written to a device since it was opened; never blocks.
+  public long changedBytes(String name) {
+    Device device = devices.get(name);
+    return device == null ? 0 : device.store().written().userBytes();
+  }
+
   /// Whether any device answers requests; never blocks.
   public boolean anyAnswers() {
     return devices.values().stream().anyMatch(device -> device.store().lastStatus().answers());
