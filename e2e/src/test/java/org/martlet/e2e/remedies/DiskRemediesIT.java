@@ -62,8 +62,9 @@ class DiskRemediesIT extends RemedyCase {
   @Test
   @Cures(DISK_EMPTY)
   void aDiskThatWasNotMountedIsMounted() {
-    machine.close(disk);
+    machine.stop();
     disk.image().unmount();
+    machine.start();
 
     site.await(DISK_EMPTY).says("if the disk is only not mounted, mount it");
     disk.image().mount();
