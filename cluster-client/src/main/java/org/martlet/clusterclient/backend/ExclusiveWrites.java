@@ -198,8 +198,6 @@ public final class ExclusiveWrites {
     List<BackendNode> nodes =
         members.stream().filter(node -> !refused.contains(node.key())).toList();
     Set<String> left = keys(answers, answer -> standing(answer) == Standing.LEFT);
-    int quorum = placement.replicas() / 2 + 1;
-    int servers = StorageCluster.hasTwoServers(placement.ring()) ? Math.min(2, quorum) : 1;
     Promises promises =
         new Promises(
             placement,
@@ -207,17 +205,23 @@ public final class ExclusiveWrites {
             nodes,
             promised.stream().flatMap(answer -> answer.node().stream()).toList(),
             newest.node().orElseThrow(),
-            new WriteRules(
-                new DurabilityRule(nodes.size(), quorum, servers),
-                new MajorityRule(electorate, left, Consistency.STRONG),
-                WriteRules.Conflicts.ANSWER,
-                WriteRules.Missing.ANSWER,
-                201,
-                1),
+            rules(placement, nodes, new MajorityRule(electorate, left, Consistency.STRONG)),
             promised.stream().map(BackendAnswer::headers).toList());
     boolean isSettled =
         isHeard(electorate, answers, answer -> promises(answer) && isSame(answer, newest));
     return new Answer.Promised(new Claim(at, seen(newest), newest.headers(), isSettled, promises));
+  }
+
+  static WriteRules rules(Placement placement, List<BackendNode> nodes, MajorityRule majority) {
+    int quorum = placement.replicas() / 2 + 1;
+    int servers = StorageCluster.hasTwoServers(placement.ring()) ? Math.min(2, quorum) : 1;
+    return new WriteRules(
+        new DurabilityRule(nodes.size(), quorum, servers),
+        majority,
+        WriteRules.Conflicts.ANSWER,
+        WriteRules.Missing.ANSWER,
+        201,
+        1);
   }
 
   /// Whether both show the same object, or both show none.
@@ -364,21 +368,44 @@ public final class ExclusiveWrites {
   public UploadFanout upload(
       Claim claim, BackendRequest request, UploadFanout.UploadLimits limits) {
     Promises promises = claim.promises;
-    BackendRequest sent = claimed(request);
-    Conversation talk =
-        new Conversation(
-            client,
-            () -> NodeIterator.forChange(promises.nodes, client.limiter()),
-            sent,
-            above -> sent.headers(),
-            promises.rules,
-            new CopyCount(
-                promises.placement.replicas(),
-                witness -> missed.missed(witness, policy(request), promises.placement.hash())),
-            new Conversation.Aftermath(() -> {}, confirmation.apply(promises.placement)));
+    Conversation talk = conversation(promises.placement, promises.nodes, request, promises.rules);
     UploadCompletion completion =
         new UploadCompletion(cluster, promises.placement, promises.rules.majority(), limits);
     return new UploadFanout(talk, promises.rules, limits, Optional.of(completion));
+  }
+
+  Conversation conversation(
+      Placement placement, List<BackendNode> nodes, BackendRequest request, WriteRules rules) {
+    BackendRequest sent = claimed(request);
+    return new Conversation(
+        client,
+        () -> NodeIterator.forChange(nodes, client.limiter()),
+        sent,
+        above -> sent.headers(),
+        rules,
+        new CopyCount(
+            placement.replicas(),
+            witness -> missed.missed(witness, policy(request), placement.hash())),
+        new Conversation.Aftermath(() -> {}, confirmation.apply(placement)));
+  }
+
+  /// Repeats a claim on the primaries that lack its change: they may have been away for it.
+  ///
+  /// @param request of the claim
+  /// @return the clocks of the states of those that promise only now
+  List<Timestamp> claimAgain(Placement placement, BackendRequest request, List<BackendNode> holders)
+      throws InterruptedException {
+    Set<String> has = Levelled.keys(holders);
+    List<BackendNode> others =
+        placement.members().stream().filter(node -> !has.contains(node.key())).toList();
+    Predicate<List<BackendAnswer>> enough =
+        heard ->
+            has.size() + keys(heard, answer -> promises(answer) || answer.status() == 409).size()
+                > placement.members().size() / 2;
+    return AllAnswers.of(client, others, request, until(enough)).stream()
+        .filter(ExclusiveWrites::promises)
+        .map(ExclusiveWrites::seen)
+        .toList();
   }
 
   /// Devices would take any other request without regard to their promises.

@@ -4,16 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.UploadFanout.UploadLimits;
 import org.martlet.clusterclient.quorum.MajorityRule;
+import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Selection;
@@ -26,8 +30,11 @@ import org.slf4j.LoggerFactory;
 /// a device that has stored it, and sends it to the others in a further pass.
 ///
 /// That pass has the same timestamp, so the write takes effect once. A majority has consented to
-/// that timestamp, or promised it. So it needs no condition any more, and a device that has it or a
-/// later one counts. It heeds promises, because a later claim may have missed the write.
+/// that timestamp, so a device that has it or a later one counts. It heeds promises, because a
+/// later claim may have missed the write.
+///
+/// An exclusive write keeps its guard instead: the removal of a version passes promises, and may
+/// have reached only the devices that were lost.
 ///
 /// - Source: `docs/adr/0040-uploads-are-completed.md`.
 /// - Threads: that of the upload, which is blocked.
@@ -42,7 +49,7 @@ record UploadCompletion(
   ///
   /// @param upload the request of the first pass
   boolean isPossible(BackendRequest upload) throws InterruptedException {
-    try (UploadFanout trial = pass(upload)) {
+    try (UploadFanout trial = pass(upload, List.of())) {
       return trial.open().isEmpty();
     }
   }
@@ -53,8 +60,11 @@ record UploadCompletion(
       throws InterruptedException {
     LOG.info("{} is on too few devices: completing it from these", upload.path());
     List<BackendNode> sources = new ArrayList<>(holders);
+    List<BackendNode> stored = new ArrayList<>(holders);
+    BackendRequest again = upload;
     for (int passes = 1; ; passes++) {
-      try (UploadFanout pass = pass(upload)) {
+      again = promisedAgain(again, stored);
+      try (UploadFanout pass = pass(again, stored)) {
         Optional<BackendAnswer> refusal = pass.open();
         if (refusal.isPresent()) {
           return failure(refusal.get());
@@ -68,6 +78,7 @@ record UploadCompletion(
           return failure(answer);
         }
         sources.addAll(pass.holders());
+        stored.addAll(pass.holders());
       }
     }
   }
@@ -77,8 +88,62 @@ record UploadCompletion(
     return BackendAnswer.withoutBody(ofPass.status() == 507 ? 507 : 503, null);
   }
 
-  private UploadFanout pass(BackendRequest upload) {
+  /// Without versions, a state never goes back. So a device that promises late may have any
+  /// earlier one than the claim has seen.
+  private BackendRequest promisedAgain(BackendRequest upload, List<BackendNode> holders)
+      throws InterruptedException {
+    DeviceChange change = CommandCodec.decode(upload.method(), upload.headers());
+    if (!change.isClaimed()) {
+      return upload;
+    }
+    DeviceChange claim = new DeviceCommand.Claim(Optional.empty(), true, false).at(change.at());
+    List<Timestamp> late =
+        cluster.exclusiveWrites().claimAgain(placement, request(claim, upload), holders);
+    if (hasVersions(change)) {
+      return upload;
+    }
+    Timestamp seen =
+        change.claimed().stream()
+            .filter(change.at()::isAfter)
+            .reduce(Timestamp.ZERO, Timestamp::max);
+    List<Timestamp> states =
+        Stream.concat(change.claimed().stream(), late.stream().filter(seen::isAfter))
+            .distinct()
+            .toList();
+    return request(change.withClaimed(states), upload);
+  }
+
+  private static boolean hasVersions(DeviceChange change) {
+    return ((Put) change.command()).versioning() != Versioning.NEVER;
+  }
+
+  private BackendRequest request(DeviceChange change, BackendRequest upload) {
+    return BackendRequest.of(change, upload.path(), cluster.policy(upload), upload.transactionId());
+  }
+
+  /// @param holders the devices that have stored the body in a pass
+  private UploadFanout pass(BackendRequest upload, List<BackendNode> holders) {
     DeviceChange first = CommandCodec.decode(upload.method(), upload.headers());
+    return first.isClaimed() ? guardedPass(upload, first, holders) : plainPass(upload, first);
+  }
+
+  /// With versions, a copy by replication does not count: it has passed no guard.
+  private UploadFanout guardedPass(
+      BackendRequest upload, DeviceChange change, List<BackendNode> holders) {
+    List<BackendNode> members = placement.members();
+    WriteRules rules = ExclusiveWrites.rules(placement, members, majority);
+    List<Vote.Voter> guarded = holders.stream().map(BackendNode::voter).toList();
+    return new UploadFanout(
+        cluster.exclusiveWrites().conversation(placement, members, upload, rules),
+        rules,
+        limits,
+        Optional.empty(),
+        refusal ->
+            change.at().equals(refusal.stored())
+                && (!hasVersions(change) || guarded.contains(refusal.voter())));
+  }
+
+  private UploadFanout plainPass(BackendRequest upload, DeviceChange first) {
     Put put = (Put) first.command();
     DeviceChange again =
         new Put(
@@ -92,8 +157,7 @@ record UploadCompletion(
             .withEvent(first.event())
             .withOpenExpired(first.opensExpired())
             .withHeedsPromises(true);
-    BackendRequest request =
-        BackendRequest.of(again, upload.path(), cluster.policy(upload), upload.transactionId());
+    BackendRequest request = request(again, upload);
     WriteRules rules =
         new WriteRules(
             cluster.durability(placement),

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Effect;
 import org.martlet.clusterclient.quorum.Slots;
@@ -49,6 +50,7 @@ public final class UploadFanout implements AutoCloseable {
   private final Conversation talk;
   private final UploadDecision decision;
   private final UploadLimits limits;
+  private final Predicate<Vote> hasIt;
   private final Optional<UploadCompletion> completion;
 
   /// Empty when the body may begin; the result if that comes first.
@@ -83,6 +85,17 @@ public final class UploadFanout implements AutoCloseable {
       WriteRules rules,
       UploadLimits limits,
       Optional<UploadCompletion> completion) {
+    this(talk, rules, limits, completion, refusal -> false);
+  }
+
+  /// @param hasIt whether a 409 is from a device that has this very change, and counts
+  UploadFanout(
+      Conversation talk,
+      WriteRules rules,
+      UploadLimits limits,
+      Optional<UploadCompletion> completion,
+      Predicate<Vote> hasIt) {
+    this.hasIt = hasIt;
     this.talk = talk;
     this.decision =
         completion.isPresent() ? UploadDecision.completable(rules) : new UploadDecision(rules);
@@ -367,7 +380,11 @@ public final class UploadFanout implements AutoCloseable {
       if (vote.status() == 201) {
         holders.add(replica.node());
       }
-      apply(decision.answered(round, slot, vote));
+      apply(
+          decision.answered(
+              round,
+              slot,
+              vote.status() == 409 && hasIt.test(vote) ? vote.with(Vote.Past.HELD) : vote));
     }
   }
 

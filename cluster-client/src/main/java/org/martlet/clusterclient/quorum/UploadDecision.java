@@ -243,7 +243,8 @@ public final class UploadDecision {
     if (vote.status() == 412) {
       return finish(new Outcome(412, vote, false), true);
     }
-    if (vote.status() == 409 && !vote.isPromised() && ballot.countsConflicts()) {
+    if (hasItAlready(vote)
+        || (vote.status() == 409 && !vote.isPromised() && ballot.countsConflicts())) {
       ballot.set(slot, Slot.DONE);
       agreed.put(slot, vote);
     } else {
@@ -252,6 +253,13 @@ public final class UploadDecision {
       ballot.add(vote);
     }
     return openOrWait();
+  }
+
+  /// Where other conflicts do not count, as for a claimed change, that with the change itself does.
+  private boolean hasItAlready(Vote vote) {
+    return rules.conflicts() == Conflicts.ANSWER
+        && vote.status() == 409
+        && vote.past() == Vote.Past.HELD;
   }
 
   private List<UploadEffect> openOrWait() {
@@ -317,7 +325,9 @@ public final class UploadDecision {
     boolean superseded =
         vote.status() == 409 && !vote.isPromised() && rules.conflicts() != Conflicts.ANSWER;
     boolean early = phase == Phase.SENDING && vote.statusClass() == 2;
-    if (early || !agreed.containsKey(slot) || !(vote.statusClass() == 2 || superseded)) {
+    if (early
+        || !agreed.containsKey(slot)
+        || !(vote.statusClass() == 2 || superseded || hasItAlready(vote))) {
       ballot.add(vote);
       return lose(slot);
     }

@@ -27,6 +27,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.DeviceChange;
 
 /// A device of an object server in memory that follows the backend protocol, and misbehaves as it
 /// is told.
@@ -68,7 +69,9 @@ public final class FakeDevice {
   private final Map<String, Kept> objects = new ConcurrentHashMap<>();
   private final Deque<Trick> tricks = new ConcurrentLinkedDeque<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private final Map<String, Timestamp> promises = new ConcurrentHashMap<>();
   private volatile Trick always;
+  private volatile boolean keepsPromises;
 
   FakeDevice(String name, FakeServers servers) {
     this.name = name;
@@ -87,6 +90,31 @@ public final class FakeDevice {
   /// Does this with every request from now on; null to work again.
   public void always(Trick trick) {
     always = trick;
+  }
+
+  /// From now on, it responds to claims, and guards the uploads that follow them.
+  public void keepPromises() {
+    keepsPromises = true;
+  }
+
+  private Timestamp current(String path) {
+    return kept(path).map(Kept::clock).orElse(Timestamp.ZERO);
+  }
+
+  private Response promise(Request request, String path) {
+    Timestamp before = promises.getOrDefault(path, Timestamp.ZERO);
+    if (!clock(request).isAfter(before)) {
+      return Response.empty(409, Headers.of(BackendHeaders.STORED_TIMESTAMP, before.internal()));
+    }
+    promises.put(path, clock(request));
+    return Response.empty(202, Headers.of(BackendHeaders.DATA_TIMESTAMP, current(path).internal()));
+  }
+
+  private boolean breaksGuard(Request request) {
+    DeviceChange change = CommandCodec.decode(request.method(), request.headers());
+    String path = objectPath(request);
+    return change.isClaimed()
+        && !(change.at().equals(promises.get(path)) && change.claimed().contains(current(path)));
   }
 
   public void full() {
@@ -171,6 +199,9 @@ public final class FakeDevice {
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    if (keepsPromises && breaksGuard(request)) {
+      return Response.empty(409);
+    }
     boolean trailing = request.headers().contains(BackendHeaders.COMMIT);
     Headers sums = trailing ? trailers : request.headers();
     String etag =
@@ -201,6 +232,9 @@ public final class FakeDevice {
     String path = objectPath(request);
     if (path.split("/").length == 3) {
       return servers.list(request, path);
+    }
+    if (keepsPromises && request.headers().contains(BackendHeaders.CLAIM)) {
+      return promise(request, path);
     }
     Kept kept = objects.get(path);
     return switch (request.method()) {
