@@ -111,7 +111,7 @@ public final class AgreedReads {
   }
 
   private Optional<Agreed> agreed(ObjectQuery query) throws InterruptedException {
-    MajorityRead read = new MajorityRead(client, order, writeBack, query, !isStrong(query));
+    MajorityRead read = new MajorityRead(client, order, writeBack, missed, query, !isStrong(query));
     Optional<Agreed> agreed = read.run();
     boolean isOutvoted = agreed.filter(Agreed::hasDissent).isPresent();
     if (isOutvoted || read.hasLookedAgain()) {

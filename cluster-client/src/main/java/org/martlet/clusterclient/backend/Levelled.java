@@ -10,14 +10,15 @@ import java.util.stream.Collectors;
 /// @param among the devices that took part
 /// @param complete those that now have all that any of them had. The others were full; after any
 ///     other failure, this is empty
-record Levelled(Set<String> among, Set<String> complete) {
+/// @param orphaned the devices with a record that another has refused, because its body is gone
+record Levelled(Set<String> among, Set<String> complete, Set<BackendNode> orphaned) {
   /// Where there was nothing to copy.
   static Levelled whole(List<BackendNode> nodes) {
-    return new Levelled(keys(nodes), keys(nodes));
+    return new Levelled(keys(nodes), keys(nodes), Set.of());
   }
 
   static Levelled failed(List<BackendNode> nodes) {
-    return new Levelled(keys(nodes), Set.of());
+    return new Levelled(keys(nodes), Set.of(), Set.of());
   }
 
   static Set<String> keys(List<BackendNode> nodes) {
@@ -31,6 +32,9 @@ record Levelled(Set<String> among, Set<String> complete) {
 
   /// With the result for another record, on the same devices.
   Levelled and(Levelled other) {
-    return new Levelled(among, Set.copyOf(Sets.intersection(complete, other.complete)));
+    return new Levelled(
+        among,
+        Set.copyOf(Sets.intersection(complete, other.complete)),
+        Set.copyOf(Sets.union(orphaned, other.orphaned)));
   }
 }

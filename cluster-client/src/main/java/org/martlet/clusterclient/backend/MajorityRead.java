@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ import org.martlet.common.protocol.ShownState;
 ///
 /// If the devices that lack something have no room for it, no state can get a majority. Then the
 /// response is that of a device which has all that a majority had: no acknowledged write is newer.
+///
+/// A record whose body is gone cannot be copied either. Its device is told to repair the name, by
+/// which it forgets that record, and the read waits for that.
 ///
 /// - Threads: one; blocks.
 final class MajorityRead {
@@ -42,6 +46,9 @@ final class MajorityRead {
 
   /// The read ends after so many write-backs that have changed nothing.
   private static final int MAX_IN_VAIN = 3;
+
+  /// A device looks for hints every second, and then has to search for the body.
+  private static final Duration ORPHAN_PATIENCE = Duration.ofSeconds(5);
 
   /// The response with the state of a majority.
   ///
@@ -63,6 +70,7 @@ final class MajorityRead {
   private final BackendClient client;
   private final ReadOrder order;
   private final WriteBack writeBack;
+  private final MissedCopies missed;
   private final ObjectQuery query;
   private final Map<String, BackendNode> members = new LinkedHashMap<>();
   private final Agreement agreement;
@@ -81,17 +89,22 @@ final class MajorityRead {
   private int looks;
   private int inVain;
 
+  /// Until when it waits for devices to forget their orphans; empty if it has met none.
+  private OptionalLong orphansGoBy = OptionalLong.empty();
+
   /// @param mayGoOnWithout whether the client gets an answer also without a majority: then slow
   ///     devices are not waited for until they time out
   MajorityRead(
       BackendClient client,
       ReadOrder order,
       WriteBack writeBack,
+      MissedCopies missed,
       ObjectQuery query,
       boolean mayGoOnWithout) {
     this.client = client;
     this.order = order;
     this.writeBack = writeBack;
+    this.missed = missed;
     this.query = query;
     this.mayGoOnWithout = mayGoOnWithout;
     List<String> best = new ArrayList<>();
@@ -218,7 +231,7 @@ final class MajorityRead {
       inVain++;
       agreement.askEverybody();
     }
-    if (copying == null) {
+    if (copying == null && !awaitsOrphans()) {
       looks++;
       if (inVain == MAX_IN_VAIN || looks == MAX_LOOKS) {
         return false;
@@ -242,15 +255,30 @@ final class MajorityRead {
 
   private void pause() throws InterruptedException {
     CompletableFuture<Levelled> running = copying == null ? new CompletableFuture<>() : copying;
-    pause = copying == null ? PAUSE : Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
+    pause =
+        copying == null && !awaitsOrphans()
+            ? PAUSE
+            : Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
     followsWriteBack = client.clock().await(running, pause);
     if (followsWriteBack) {
       copying = null;
       levelled = running.join();
       writeBacks++;
+      tellOfOrphans(levelled.orphaned());
     } else if (pause.equals(LONGEST_PAUSE)) {
       // A device that is back would spare the client the rest of a long copy.
       agreement.askEverybody();
     }
+  }
+
+  private void tellOfOrphans(Set<BackendNode> orphaned) {
+    if (!orphaned.isEmpty() && orphansGoBy.isEmpty()) {
+      orphaned.forEach(node -> missed.missed(node, query.policy(), query.placement().hash()));
+      orphansGoBy = OptionalLong.of(client.clock().nanos() + ORPHAN_PATIENCE.toNanos());
+    }
+  }
+
+  private boolean awaitsOrphans() {
+    return orphansGoBy.isPresent() && orphansGoBy.getAsLong() - client.clock().nanos() > 0;
   }
 }

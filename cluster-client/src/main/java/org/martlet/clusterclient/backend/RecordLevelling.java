@@ -35,6 +35,7 @@ final class RecordLevelling {
   /// The devices that may lack something which another one has.
   private final Set<BackendNode> behind = new HashSet<>();
 
+  private final Set<BackendNode> orphaned = new HashSet<>();
   private boolean hasFailed;
 
   RecordLevelling(ReplicaRecords records, RecordName name) {
@@ -84,7 +85,8 @@ final class RecordLevelling {
                   .filter(node -> !behind.contains(node) && !behind.contains(hub))
                   .map(BackendNode::key)
                   .collect(Collectors.toSet());
-          return new Levelled(Levelled.keys(nodes), hasFailed ? Set.of() : level);
+          return new Levelled(
+              Levelled.keys(nodes), hasFailed ? Set.of() : level, Set.copyOf(orphaned));
         });
   }
 
@@ -102,7 +104,7 @@ final class RecordLevelling {
         sparesBody
             ? records.copyState(name, from, to).thenCompose(result -> withBody(result, from, to))
             : records.copy(name, from, to);
-    return copied.handle((result, problem) -> ended(to, result, problem));
+    return copied.handle((result, problem) -> ended(from, to, result, problem));
   }
 
   private CompletableFuture<MergeResult> withBody(
@@ -112,13 +114,17 @@ final class RecordLevelling {
         : CompletableFuture.completedFuture(result);
   }
 
-  private boolean ended(BackendNode to, @Nullable MergeResult result, @Nullable Throwable problem) {
+  private boolean ended(
+      BackendNode from, BackendNode to, @Nullable MergeResult result, @Nullable Throwable problem) {
     if (result != null && result.outcome() == MergeResult.Outcome.MERGED && result.now() != null) {
       has.put(to, Objects.requireNonNull(result.now()));
       return true;
     }
     LOG.debug("{} was not copied to {}: {}", name, to.key(), result, problem);
     behind.add(to);
+    if (result != null && result.outcome() == MergeResult.Outcome.BODY_GONE && !from.handoff()) {
+      orphaned.add(from);
+    }
     hasFailed |= result == null || result.outcome() != MergeResult.Outcome.FULL;
     return false;
   }
