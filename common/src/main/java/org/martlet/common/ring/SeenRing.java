@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Finds the departures that rings do not name, as those of Swift's builder. It keeps a copy of the
 /// last ring with them, so it also notices a ring file that was replaced while the server was down.
@@ -52,10 +53,11 @@ final class SeenRing {
         RingFile.write(file, seen);
         isStored = true;
       } catch (IOException e) {
-        LOG.warn(
-            "cannot write {}, so a restart forgets which devices have left the ring: {}",
-            file,
-            e.toString());
+        LOG.atLevel(unnamed.isEmpty() ? Level.INFO : Level.WARN)
+            .log(
+                "cannot write {}, so a restart forgets which devices have left the ring: {}",
+                file,
+                e.toString());
       }
     }
     return unnamed;
