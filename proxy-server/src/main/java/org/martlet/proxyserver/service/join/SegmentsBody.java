@@ -93,13 +93,18 @@ public final class SegmentsBody implements Body {
           ? Body.empty()
           : new SegmentsBody(length, Opened.of(first.get()), source);
     } catch (HttpFault e) {
-      if (e.getCause() instanceof KeyFailure noKey) {
-        throw noKey;
-      }
-      boolean later =
-          e.getCause() instanceof Failure failure && failure.kind() == Failure.Kind.UNAVAILABLE;
-      throw later ? new Failure(Failure.Kind.UNAVAILABLE) : new SegmentFailure();
+      throw unopened(e);
     }
+  }
+
+  /// What a fault means to a client whose response has not begun.
+  public static Failure unopened(HttpFault fault) {
+    if (fault.getCause() instanceof KeyFailure noKey) {
+      return noKey;
+    }
+    boolean later =
+        fault.getCause() instanceof Failure failure && failure.kind() == Failure.Kind.UNAVAILABLE;
+    return later ? new Failure(Failure.Kind.UNAVAILABLE) : new SegmentFailure();
   }
 
   @Override

@@ -1,9 +1,13 @@
 package org.martlet.proxyserver.service.large;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
@@ -51,6 +55,9 @@ public final class StaticLargeObjects extends ObjectLayer {
   /// The size of a manifest's piece while many others are read. With small pieces servers are asked
   /// more often, and replacing the object breaks off its readers sooner.
   private static final int SMALL_PIECE = 32 << 10;
+
+  /// What a download may keep of a manifest without a share of the memory.
+  private static final int UNCOUNTED = 2 * SMALL_PIECE;
 
   /// Memory for manifests; each usually needs two pieces.
   private final SharedMemory memory;
@@ -146,7 +153,7 @@ public final class StaticLargeObjects extends ObjectLayer {
       boolean isRoom = part.resize(Math.min(length, 2 * StoredManifest.PIECE));
       int piece = isRoom ? StoredManifest.PIECE : SMALL_PIECE;
       StoredManifest entries = StoredManifest.of(below, onward, found, piece);
-      Whole whole = new Whole(onward, found, attributes, entries, depth);
+      Whole whole = new Whole(onward, found, attributes, entries, depth, new Room(part, isRoom));
       Found selected = how.part() == 0 ? whole.selected(caller, how) : whole.part(how);
       return selected.during(part);
     } catch (RuntimeException | InterruptedException e) {
@@ -209,16 +216,35 @@ public final class StaticLargeObjects extends ObjectLayer {
         .set("Content-Length", stored.getOr(Attributes.SLO_SIZE, "0"));
   }
 
+  /// The memory of one download.
+  ///
+  /// @param hasPieces whether it is enough for two pieces of the usual size, and so for all parts
+  private record Room(SharedMemory.Part part, boolean hasPieces) {
+    boolean fits(long bytes) {
+      return hasPieces || bytes <= UNCOUNTED || part.resize(bytes);
+    }
+  }
+
   /// A large object with its manifest.
   private final class Whole implements PieceReader.Segments {
     private final Caller caller;
     private final Found manifest;
     private final Headers attributes;
-    private final StoredManifest entries;
     private final int depth;
+    private final Room room;
     private final long size;
 
-    Whole(Caller caller, Found manifest, Headers attributes, StoredManifest entries, int depth) {
+    /// Null once the download has its parts.
+    private @Nullable StoredManifest entries;
+
+    Whole(
+        Caller caller,
+        Found manifest,
+        Headers attributes,
+        StoredManifest entries,
+        int depth,
+        Room room) {
+      this.room = room;
       this.caller = caller;
       this.manifest = manifest;
       this.attributes = attributes;
@@ -243,9 +269,7 @@ public final class StaticLargeObjects extends ObjectLayer {
                   client.at().getEpochSecond());
       return switch (RangeRequest.select(isAllowed ? how.range() : Optional.empty(), size)) {
         case RangeSelection.Whole all ->
-            found(
-                Found.Result.WHOLE,
-                size == 0 ? Body.empty() : SegmentsBody.open(size, source(0, size)));
+            found(Found.Result.WHOLE, size == 0 ? Body.empty() : open(new ByteRange(0, size)));
         case RangeSelection.Unsatisfiable none -> beyond();
         case RangeSelection.Parts parts ->
             parts.ranges().size() == 1
@@ -261,11 +285,11 @@ public final class StaticLargeObjects extends ObjectLayer {
 
     private Found range(ByteRange part, boolean withBody) throws InterruptedException {
       attributes.set("Content-Range", part.contentRange(size)).set("Content-Length", part.length());
-      Body body =
-          withBody
-              ? SegmentsBody.open(part.length(), source(part.start(), part.end()))
-              : Body.empty();
-      return found(Found.Result.PART, body);
+      return found(Found.Result.PART, withBody ? open(part) : Body.empty());
+    }
+
+    private Body open(ByteRange part) throws InterruptedException {
+      return SegmentsBody.open(part.length(), sources(part).apply(part));
     }
 
     /// Answers with several ranges. The boundary contains the transaction's id, so that nobody can
@@ -273,10 +297,12 @@ public final class StaticLargeObjects extends ObjectLayer {
     private Found ranges(List<ByteRange> parts, Caller client) throws InterruptedException {
       String salt = client.transactionId() + attributes.getOr("ETag", "");
       String boundary = Md5.hex(salt.getBytes(StandardCharsets.ISO_8859_1));
+      long start = parts.stream().mapToLong(ByteRange::start).min().orElseThrow();
+      long end = parts.stream().mapToLong(ByteRange::end).max().orElseThrow();
       RangesSource source =
           new RangesSource(
               parts,
-              part -> source(part.start(), part.end()),
+              sources(new ByteRange(start, end)),
               boundary,
               attributes.getOr("Content-Type", "application/octet-stream"),
               size);
@@ -298,7 +324,7 @@ public final class StaticLargeObjects extends ObjectLayer {
       Optional<ByteRange> part = Optional.empty();
       int count = 0;
       long position = 0;
-      StoredManifest.Entries all = entries.entries();
+      StoredManifest.Entries all = requireNonNull(entries).entries();
       try {
         for (var entry = all.next(); entry.isPresent(); entry = all.next()) {
           long end = position + entry.get().length();
@@ -323,9 +349,41 @@ public final class StaticLargeObjects extends ObjectLayer {
           result, attributes, upload == null ? body : holding.during(upload, body));
     }
 
-    private SegmentsBody.Source source(long start, long end) {
-      StoredManifest.Entries all = entries.entries();
-      return new PieceReader(this, () -> all.next().map(this::piece), new ByteRange(start, end));
+    /// The sources of ranges within a span; call it once. A hold keeps the parts of an upload, but
+    /// not their manifest. So what the span needs of that is read before the response begins.
+    private Function<ByteRange, SegmentsBody.Source> sources(ByteRange span)
+        throws InterruptedException {
+      StoredManifest stored = requireNonNull(entries);
+      Optional<PackedParts> packed =
+          isOfParts(manifest) && !stored.isWhole() ? packed(stored, span) : Optional.empty();
+      if (packed.isEmpty()) {
+        return range -> new PieceReader(this, pieces(stored), range);
+      }
+      PackedParts parts = packed.get();
+      entries = null;
+      room.part.resize(parts.size());
+      long start = parts.start();
+      return range ->
+          new PieceReader(
+              this, parts.pieces(), new ByteRange(range.start() - start, range.end() - start));
+    }
+
+    private Optional<PackedParts> packed(StoredManifest stored, ByteRange span)
+        throws InterruptedException {
+      try {
+        Optional<PackedParts> parts = PackedParts.of(account(), pieces(stored), span, room::fits);
+        if (parts.isEmpty() && !room.hasPieces) {
+          room.part.close();
+        }
+        return parts;
+      } catch (HttpFault e) {
+        throw SegmentsBody.unopened(e);
+      }
+    }
+
+    private Pieces pieces(StoredManifest stored) {
+      StoredManifest.Entries all = stored.entries();
+      return () -> all.next().map(this::piece);
     }
 
     /// The account with the segments.

@@ -92,6 +92,11 @@ final class StoredManifest {
     return bytes;
   }
 
+  /// Whether all of it is in memory.
+  boolean isWhole() {
+    return first.length >= length;
+  }
+
   /// All entries. Nothing is read before the first one is requested.
   Entries entries() {
     return new Entries();
