@@ -324,7 +324,7 @@ class PartRemovalProbeIT {
       s3.abortMultipartUpload(of -> of.bucket("kills").key(open.key()).uploadId(open.uploadId()));
     }
     awaitRemovers();
-    // What a killed proxy was writing is left to the scan.
+    // A manifest that a killed proxy had entered and not yet sent is left to the scan.
     Waiting.await(
         "the command to free the rest",
         PATIENCE,

@@ -33,8 +33,8 @@ import org.martlet.common.protocol.VersionId;
 /// - Source: `docs/internals/part-removal.md`.
 /// - Threads: any; blocks.
 final class PartRelease {
-  /// A writer that has not ended after this time is taken for dead, and is not waited for. It keeps
-  /// its parts all the same.
+  /// A manifest that has not arrived after this time is not waited for. It keeps its parts all the
+  /// same.
   private static final Duration LONGEST_WRITE = Duration.ofHours(1);
 
   private final Ledgers ledgers;
@@ -51,8 +51,8 @@ final class PartRelease {
   ///
   /// @param fixed the ledger that justifies a removal; empty if there is nothing to remove
   /// @param bytes of the parts that go, if all do
-  /// @param awaitsWriter whether to judge again later: a manifest may be gone by the time that its
-  ///     writer tells its clock, and then no further note comes
+  /// @param awaitsWriter whether to judge again later: a manifest has yet to arrive. If a later
+  ///     record comes first, no device writes a note
   record Verdict(Optional<Ledger> fixed, long bytes, boolean awaitsWriter) {
     static final Verdict NOTHING = new Verdict(Optional.empty(), 0, false);
   }
@@ -61,22 +61,29 @@ final class PartRelease {
   Verdict judge(LedgerMark mark) throws ReplicaFault {
     Ledger seen = MajorityCall.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
     if (seen == Ledger.Final.CLOSED) {
-      return store.list(mark, "").isEmpty() ? Verdict.NOTHING : verdict(mark, fix(mark, it -> it));
+      return store.list(mark, "").isEmpty()
+          ? Verdict.NOTHING
+          : verdict(mark, fix(mark, it -> it), List.of());
     }
     if (!(seen instanceof Open open)) {
       return Verdict.NOTHING;
     }
     boolean hasEnded = open.upload().isEmpty() || isDeleted(open.upload().get());
     List<Holder> gone = new ArrayList<>();
+    List<Holder> arrived = new ArrayList<>();
     for (Holder holder : open.holders()) {
-      if (isGone(mark, holder)) {
+      Timestamp at = holder.written().at();
+      PartStore.Shown shown = store.show(holder.name(), holder.written().version());
+      if (shown.written().isAfter(at) && !shown.upload().equals(Optional.of(mark.upload()))) {
         gone.add(holder);
+      } else if (!at.isAfter(shown.written())) {
+        arrived.add(holder);
       }
     }
     if (open.without(gone, hasEnded).equals(open) && !hasLeftovers(mark, open)) {
-      return new Verdict(Optional.empty(), 0, awaitsWriter(open));
+      return new Verdict(Optional.empty(), 0, awaitsWriter(open, arrived));
     }
-    return verdict(mark, fix(mark, ledger -> ledger.without(gone, hasEnded)));
+    return verdict(mark, fix(mark, ledger -> ledger.without(gone, hasEnded)), arrived);
   }
 
   private Ledger fix(LedgerMark mark, UnaryOperator<Ledger> change) throws ReplicaFault {
@@ -84,10 +91,12 @@ final class PartRelease {
         LedgerMark.ledgerOf(mark.upload()), () -> ledgers.change(mark, change));
   }
 
-  private Verdict verdict(LedgerMark mark, Ledger fixed) throws ReplicaFault {
+  private Verdict verdict(LedgerMark mark, Ledger fixed, List<Holder> arrived) throws ReplicaFault {
     if (fixed instanceof Open open) {
       return new Verdict(
-          hasLeftovers(mark, open) ? Optional.of(fixed) : Optional.empty(), 0, awaitsWriter(open));
+          hasLeftovers(mark, open) ? Optional.of(fixed) : Optional.empty(),
+          0,
+          awaitsWriter(open, arrived));
     }
     return fixed == Ledger.Final.CLOSED
         ? new Verdict(Optional.of(fixed), count(mark).bytes, false)
@@ -99,20 +108,10 @@ final class PartRelease {
     return !shown.isLive() && shown.written().isAfter(Timestamp.ZERO);
   }
 
-  private boolean isGone(LedgerMark mark, Holder holder) throws ReplicaFault {
-    if (holder.written().isEmpty()) {
-      return false;
-    }
-    Ledger.Written written = holder.written().get();
-    PartStore.Shown shown = store.show(holder.name(), written.version());
-    return shown.written().isAfter(written.at())
-        && !shown.upload().equals(Optional.of(mark.upload()));
-  }
-
-  private boolean awaitsWriter(Open ledger) {
+  private boolean awaitsWriter(Open ledger, List<Holder> arrived) {
     return ledger.upload().isEmpty()
         && ledger.holders().stream()
-            .filter(holder -> holder.written().isEmpty())
+            .filter(holder -> !arrived.contains(holder))
             .map(holder -> Duration.between(holder.entered().toInstant(), clock.instant()).abs())
             .anyMatch(age -> age.compareTo(LONGEST_WRITE) < 0);
   }
@@ -174,11 +173,9 @@ final class PartRelease {
   private Predicate<Part> needed(LedgerMark mark, Open ledger) throws ReplicaFault {
     if (hasSpareAttempts(count(mark), ledger)) {
       for (Holder holder : ledger.holders()) {
-        if (holder.written().isPresent()) {
-          Set<String> named = store.named(holder.name(), holder.written().get());
-          if (PartList.of(named).equals(ledger.list())) {
-            return part -> named.contains(part.name());
-          }
+        Set<String> named = store.named(holder.name(), holder.written());
+        if (PartList.of(named).equals(ledger.list())) {
+          return part -> named.contains(part.name());
         }
       }
     }

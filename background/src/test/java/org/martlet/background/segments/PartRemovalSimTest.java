@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Workers;
@@ -72,8 +72,7 @@ class PartRemovalSimTest {
     for (int device = 0; device < PartsWorld.DEVICES; device++) {
       Story story = new Story(device, 0);
       LedgerMark mark = story.uploads.getFirst();
-      story.world.start(() -> story.complete(mark, 0, story.name(0), false));
-      story.world.run();
+      story.completeOnce(mark, false, Death.NEVER);
       story.remove(device, Duration.ofMinutes(6));
       assertThat(story.partsOf(mark)).containsExactlyElementsOf(Story.list(mark, 0));
       story.world.start(() -> story.delete(new Key(story.name(0), VersionId.NULL)));
@@ -84,11 +83,54 @@ class PartRemovalSimTest {
     }
   }
 
+  /// When the proxy of a completion dies.
+  enum Death {
+    NEVER,
+    BEFORE_SENDING,
+    AFTER_SENDING
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AFTER_SENDING, false, false",
+    "AFTER_SENDING, false, true",
+    "AFTER_SENDING, true, false",
+    "AFTER_SENDING, true, true",
+    "BEFORE_SENDING, false, true"
+  })
+  void aDeadProxyKeepsNoPartsOfAnObjectThatIsDeleted(
+      Death death, boolean isVersioned, boolean isRepeated) {
+    Story story = new Story(1, 0);
+    LedgerMark mark = story.uploads.getFirst();
+    story.completeOnce(mark, isVersioned, death);
+    if (isRepeated) {
+      story.completeOnce(mark, isVersioned, Death.NEVER);
+    }
+    story.deleteAll();
+    assertThat(story.world.parts).isEmpty();
+    assertThat(story.world.notes).allMatch(Map::isEmpty);
+  }
+
+  /// Nobody can tell such a proxy from one that stands still.
+  @Test
+  void aManifestThatIsNowhereKeepsThePartsUntilItsNameHasALaterRecord() {
+    Story story = new Story(1, 0);
+    LedgerMark mark = story.uploads.getFirst();
+    story.completeOnce(mark, false, Death.BEFORE_SENDING);
+    story.deleteAll();
+    assertThat(story.partsOf(mark)).containsAll(Story.list(mark, 0));
+    story.world.start(() -> story.overwrite(story.name(0)));
+    story.world.run();
+    story.remove(0, Duration.ofMinutes(6));
+    assertThat(story.partsOf(mark)).isEmpty();
+  }
+
   private static final class Story {
     private final PartsWorld world;
     private final Random random;
     private final List<LedgerMark> uploads = new ArrayList<>();
     private final int faultEvery;
+    private Death death = Death.NEVER;
 
     Story(long seed, int faultEvery) {
       this.world = new PartsWorld(seed);
@@ -241,6 +283,25 @@ class PartRemovalSimTest {
       }
     }
 
+    /// Repeats a completion until it has come as far as to send its manifest.
+    void completeOnce(LedgerMark mark, boolean isVersioned, Death when) {
+      death = when;
+      world.start(
+          () -> {
+            while (world.records.get(PartsWorld.recordOf(mark)).isLive()) {
+              complete(mark, 0, name(0), isVersioned);
+            }
+          });
+      world.run();
+      death = Death.NEVER;
+    }
+
+    private void mayDie(Death now) {
+      if (death == now) {
+        throw new PartsWorld.Crash();
+      }
+    }
+
     /// A rename, or a copy to an archive that the overwrite may never follow.
     private void copy(Key from, State source, Name to, boolean isVersioned) throws Exception {
       if (write(source.mark(), source.parts(), to, isVersioned) && random.nextInt(4) > 0) {
@@ -250,23 +311,31 @@ class PartRemovalSimTest {
 
     private boolean write(LedgerMark mark, List<String> parts, Name name, boolean isVersioned)
         throws Exception {
-      Ledger.Holder holder = new Ledger.Holder(world.timestamps.next(), name, Optional.empty());
-      world.mayStall();
-      Optional<ManifestWrite> write =
-          ManifestWrite.begin(world, mark, holder, PartList.of(parts), isVersioned);
-      if (write.isEmpty()) {
-        return false;
-      }
-      world.mayStall();
+      ManifestWrite write =
+          new ManifestWrite(
+              world,
+              mark,
+              new ManifestWrite.Manifest(
+                  world.timestamps.next(), name, PartList.of(parts), isVersioned));
       boolean isStored = false;
       // Without any round, its condition has failed.
       for (int rounds = random.nextInt(6); rounds > 0 && !isStored; rounds--) {
         Timestamp at = world.timestamps.next();
-        write.get().sent(at);
+        world.mayStall();
+        if (!write.announce(at)) {
+          break;
+        }
+        world.mayStall();
         Key key = new Key(name, isVersioned ? new VersionId(at) : VersionId.NULL);
-        isStored = world.send(key, new State(at, true, mark, parts));
+        mayDie(Death.BEFORE_SENDING);
+        if (death == Death.NEVER && random.nextInt(8) == 0) {
+          write.refused(at);
+        } else {
+          isStored = world.send(key, new State(at, true, mark, parts));
+          mayDie(Death.AFTER_SENDING);
+        }
       }
-      write.get().end();
+      write.end();
       return isStored;
     }
 

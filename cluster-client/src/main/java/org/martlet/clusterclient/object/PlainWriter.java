@@ -60,7 +60,15 @@ public final class PlainWriter {
   /// @throws Refusal `UNAVAILABLE` if no majority answers, and the policy needs one
   public Write begin(Target target, DeviceCommand command, Optional<String> event)
       throws InterruptedException, Refusal {
-    Write write = new Write(target, command, event);
+    return begin(target, command, event, Optional.empty());
+  }
+
+  /// The same for a change whose clocks may have a herald. That blocks, so no round can follow
+  /// another within a request: the change asks for the clocks first.
+  public Write begin(
+      Target target, DeviceCommand command, Optional<String> event, Optional<Herald> herald)
+      throws InterruptedException, Refusal {
+    Write write = new Write(target, command, event, herald);
     if (!write.needsClocks()) {
       return write;
     }
@@ -79,7 +87,7 @@ public final class PlainWriter {
   ///
   /// @param latest the latest clock of that
   public Write above(Timestamp latest, Target target, DeviceCommand command) {
-    Write write = new Write(target, command, Optional.empty());
+    Write write = new Write(target, command, Optional.empty(), Optional.empty());
     write.raise(latest);
     return write;
   }
@@ -88,9 +96,12 @@ public final class PlainWriter {
   public final class Write {
     private final Target target;
     private final Placement placement;
+    private final Optional<Herald> herald;
     private volatile DeviceChange change;
 
-    private Write(Target target, DeviceCommand command, Optional<String> event) {
+    private Write(
+        Target target, DeviceCommand command, Optional<String> event, Optional<Herald> herald) {
+      this.herald = herald;
       this.target = target;
       this.placement = cluster.place(target.path(), target.policy());
       Timestamp now = timestamps.next();
@@ -125,20 +136,32 @@ public final class PlainWriter {
 
     private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier)
         throws InterruptedException {
+      announce();
       return cluster.attempt(
           placement, target.request(change).withBody(body), rules(), this::outbid, earlier);
     }
 
     /// Prepares to send its body piece by piece. The caller must close the result.
-    public UploadFanout upload(UploadFanout.UploadLimits limits) {
+    public UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException {
+      announce();
       return cluster.uploadToCompletion(
           placement, target.request(change), rules(), this::outbid, limits);
+    }
+
+    private void announce() throws InterruptedException {
+      if (herald.isPresent()) {
+        herald.get().announce(at());
+      }
+    }
+
+    private int rounds() {
+      return herald.isPresent() ? 1 : rounds;
     }
 
     /// The clock of a version is its name, so a first attempt that one replica has taken would
     /// stay as a version of its own. An upload learns the clocks while devices consent to it.
     private boolean needsClocks() {
-      if (rounds == 1) {
+      if (rounds() == 1) {
         return true;
       }
       if (change.command() instanceof DeviceCommand.Put put && put.transfer().hasTrailers()) {
@@ -188,7 +211,7 @@ public final class PlainWriter {
             default -> Missing.COUNTS_AS_DONE;
           },
           done(),
-          rounds);
+          rounds());
     }
 
     /// Completes a change that a promise has kept from a majority, while a client may yet read it.

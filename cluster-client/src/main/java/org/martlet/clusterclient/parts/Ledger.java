@@ -26,13 +26,12 @@ public sealed interface Ledger {
   /// @param policy the storage policy's index
   record Name(ObjectPath path, int policy) {}
 
-  /// A manifest that was written, or is being written.
+  /// A manifest with one clock, which was sent or may yet be.
   ///
-  /// @param entered when its writer has begun; no other holder of the ledger has this clock
-  /// @param written empty as long as its writer may send it again
-  record Holder(Timestamp entered, Name name, Optional<Written> written) {}
+  /// @param entered when its writer has begun; no other writer has this clock
+  record Holder(Timestamp entered, Name name, Written written) {}
 
-  /// @param at the latest clock with which a manifest was sent
+  /// @param at the clock of a manifest
   /// @param isVersion whether it is the version of that name, and not the version `null`
   record Written(Timestamp at, boolean isVersion) {
     public VersionId version() {
@@ -46,10 +45,6 @@ public sealed interface Ledger {
   record Open(Optional<Name> upload, PartList list, List<Holder> holders) implements Ledger {
     public Open {
       holders = List.copyOf(holders);
-    }
-
-    private Open with(Stream<Holder> others) {
-      return new Open(upload, list, others.toList());
     }
   }
 
@@ -74,19 +69,6 @@ public sealed interface Ledger {
   /// Whether the holder's manifest may be written.
   default boolean admits(Holder holder) {
     return this == Final.ABANDONED || (this instanceof Open open && open.holders.contains(holder));
-  }
-
-  /// Notes that the writer of a holder has ended.
-  ///
-  /// @param written empty if no device has the manifest, and none will
-  default Ledger settling(Holder holder, Optional<Written> written) {
-    if (!(this instanceof Open open) || !open.holders.contains(holder)) {
-      return this;
-    }
-    return open.with(
-        Stream.concat(
-            open.holders.stream().filter(other -> !other.equals(holder)),
-            written.map(any -> new Holder(holder.entered, holder.name, written)).stream()));
   }
 
   /// Forgets what is gone for good, and closes the ledger if nothing is left.

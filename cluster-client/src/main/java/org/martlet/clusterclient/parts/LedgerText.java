@@ -35,10 +35,7 @@ final class LedgerText {
     text.add(open.upload().map(LedgerText::write).orElse(ABSENT)).add(open.list().text());
     for (Holder holder : open.holders()) {
       String written =
-          holder
-              .written()
-              .map(it -> (it.isVersion() ? "v" : "n") + it.at().internal())
-              .orElse(ABSENT);
+          (holder.written().isVersion() ? "v" : "n") + holder.written().at().internal();
       text.add(holder.entered().internal() + "," + write(holder.name()) + "," + written);
     }
     return text.toString();
@@ -70,14 +67,11 @@ final class LedgerText {
     return new Holder(Timestamp.parse(fields[0]), name(fields[1]), written(fields[2]));
   }
 
-  private static Optional<Written> written(String text) {
-    if (text.equals(ABSENT)) {
-      return Optional.empty();
-    }
+  private static Written written(String text) {
     if (!text.startsWith("v") && !text.startsWith("n")) {
       throw new IllegalArgumentException("not the clock of a manifest");
     }
-    return Optional.of(new Written(Timestamp.parse(text.substring(1)), text.startsWith("v")));
+    return new Written(Timestamp.parse(text.substring(1)), text.startsWith("v"));
   }
 
   private static Name name(String text) {

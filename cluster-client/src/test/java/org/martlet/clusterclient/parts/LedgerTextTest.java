@@ -25,13 +25,11 @@ class LedgerTextTest {
           Optional.of(UPLOAD),
           PartList.of(List.of("b", "a")),
           List.of(
-              new Holder(AT, OBJECT, Optional.empty()),
-              new Holder(AT, OBJECT, Optional.of(new Written(AT, true))),
-              new Holder(AT, OBJECT, Optional.of(new Written(AT, false)))));
+              new Holder(AT, OBJECT, new Written(AT, true)),
+              new Holder(AT, OBJECT, new Written(AT, false))));
   private static final String STORED =
       "1 1:Ly51cGxvYWRzX2EvY351cGxvYWRzL2s"
           + " 2-7e18f737311b2dc3b2f269dd78396b0351f14fb66efa879f768cb23181883c78"
-          + " 0000000001.00000_0000000000000007,0:L2EvYy_DvCAvLDo,-"
           + " 0000000001.00000_0000000000000007,0:L2EvYy_DvCAvLDo,v0000000001.00000_0000000000000007"
           + " 0000000001.00000_0000000000000007,0:L2EvYy_DvCAvLDo,n0000000001.00000_0000000000000007";
   private static final LedgerMark MARK =
@@ -45,7 +43,14 @@ class LedgerTextTest {
 
   @Test
   void whatIsNotUnderstoodFreesNothing() {
-    assertThat(List.of("", "abandoned", "2 - none", "1 - some", "1 - none x"))
+    assertThat(
+            List.of(
+                "",
+                "abandoned",
+                "2 - none",
+                "1 - some",
+                "1 - none x",
+                "1 - none 0000000001.00000,0:L2EvYy_DvCAvLDo,-"))
         .map(LedgerText::read)
         .containsOnly(Ledger.Final.ABANDONED);
   }
@@ -53,7 +58,7 @@ class LedgerTextTest {
   @Test
   void threeOfTheLongestNamesFit() {
     Name name = new Name(ObjectPath.object("a".repeat(256), "c".repeat(256), "o".repeat(1024)), 0);
-    Holder holder = new Holder(AT, name, Optional.of(new Written(AT, true)));
+    Holder holder = new Holder(AT, name, new Written(AT, true));
     Ledger ledger = new Ledger.Open(Optional.of(name), PartList.MIXED, List.of(holder, holder));
     assertThat(LedgerText.read(LedgerText.write(ledger))).isEqualTo(ledger);
   }

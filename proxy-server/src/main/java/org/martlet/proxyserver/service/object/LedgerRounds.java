@@ -2,6 +2,7 @@ package org.martlet.proxyserver.service.object;
 
 import java.util.Optional;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
+import org.martlet.clusterclient.object.Herald;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
@@ -83,20 +84,18 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
       Optional<WriteCondition> condition,
       Round.Delivery delivery)
       throws InterruptedException {
-    Ledger.Holder holder =
-        new Ledger.Holder(target.unique(timestamps.next()), name(target), Optional.empty());
-    ManifestWrite write;
-    try {
-      write =
-          ManifestWrite.begin(
-                  ledgers, mark, holder, PartList.in(put.attributes()), put.addsVersion())
-              .orElseThrow(EndedUploadFailure::new);
-    } catch (Refusal refusal) {
-      throw Failure.of(refusal);
-    }
+    ManifestWrite write =
+        new ManifestWrite(
+            ledgers,
+            mark,
+            new ManifestWrite.Manifest(
+                target.unique(timestamps.next()),
+                name(target),
+                PartList.in(put.attributes()),
+                put.addsVersion()));
     Timestamp at;
     try {
-      at = below.run(target, marked(put, mark, target), condition, noted(delivery, write));
+      at = below.run(target, marked(put, mark, target), condition, new Announced(delivery, write));
     } catch (Failure failure) {
       end(write, target);
       throw failure;
@@ -105,26 +104,40 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
     return at;
   }
 
-  /// A plain round raises its clock by itself if a device has a later one.
-  private static Round.Delivery noted(Round.Delivery delivery, ManifestWrite write) {
-    return round -> {
-      Timestamp first = round.at();
-      Outcome outcome = Outcome.UNKNOWN;
+  /// Sends a manifest only with clocks that its ledger has.
+  private record Announced(Round.Delivery delivery, ManifestWrite write)
+      implements Round.Delivery, Herald {
+    @Override
+    public Optional<Herald> herald() {
+      return Optional.of(this);
+    }
+
+    @Override
+    public void announce(Timestamp at) throws InterruptedException {
       try {
-        outcome = delivery.in(round);
-        return outcome;
-      } finally {
-        if (outcome != Outcome.REFUSED) {
-          write.sent(first);
-          write.sent(round.at());
+        if (!write.announce(at)) {
+          throw write.mayBeStored()
+              ? new Failure(Failure.Kind.UNAVAILABLE)
+              : new EndedUploadFailure();
         }
+      } catch (Refusal refusal) {
+        throw write.mayBeStored() ? new Failure(Failure.Kind.UNAVAILABLE) : Failure.of(refusal);
       }
-    };
+    }
+
+    @Override
+    public Outcome in(Round round) throws InterruptedException {
+      Outcome outcome = delivery.in(round);
+      if (outcome == Outcome.REFUSED) {
+        write.refused(round.at());
+      }
+      return outcome;
+    }
   }
 
   private static void end(ManifestWrite write, ObjectTarget target) throws InterruptedException {
     if (!write.end()) {
-      LOG.warn("the ledger of {} does not answer: only a scan will free its parts", target.path());
+      LOG.warn("the ledger of {} does not answer: its parts may wait for a scan", target.path());
     }
   }
 

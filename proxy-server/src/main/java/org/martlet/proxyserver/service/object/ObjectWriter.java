@@ -10,6 +10,7 @@ import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
+import org.martlet.clusterclient.object.Herald;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
@@ -66,8 +67,14 @@ public final class ObjectWriter {
 
   private Write begin(ObjectTarget target, DeviceCommand command, Optional<String> event)
       throws InterruptedException {
+    return begin(target, command, event, Optional.empty());
+  }
+
+  private Write begin(
+      ObjectTarget target, DeviceCommand command, Optional<String> event, Optional<Herald> herald)
+      throws InterruptedException {
     try {
-      return plain.begin(target, command, event);
+      return plain.begin(target, command, event, herald);
     } catch (Refusal refusal) {
       throw Failure.of(refusal);
     }
@@ -89,6 +96,9 @@ public final class ObjectWriter {
           !isStreamed,
           claim -> {
             BackendRequest request = claimed(target, claim, condition.get(), put);
+            if (body.herald().isPresent()) {
+              body.herald().get().announce(claim.at());
+            }
             Round round = new Round.Claimed(cluster.exclusiveWrites(), claim, request);
             return new Sent<>(claim.at(), body.in(round));
           });
@@ -97,7 +107,7 @@ public final class ObjectWriter {
       // Devices would report this only after they have received the whole body.
       requireFormat2(target);
     }
-    Write write = begin(target, put, target.creationEvent());
+    Write write = begin(target, put, target.creationEvent(), body.herald());
     body.in(new Round.Plain(write));
     return write.at();
   }

@@ -1,10 +1,12 @@
 package org.martlet.proxyserver.service.object;
 
+import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.UploadFanout;
+import org.martlet.clusterclient.object.Herald;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.common.http.Body;
 import org.martlet.common.model.Timestamp;
@@ -17,6 +19,11 @@ interface Round {
   @FunctionalInterface
   interface Delivery {
     Outcome in(Round round) throws InterruptedException;
+
+    /// Who must know each clock before it is sent.
+    default Optional<Herald> herald() {
+      return Optional.empty();
+    }
   }
 
   /// The clock with which it is sent, or was last sent.
@@ -26,7 +33,7 @@ interface Round {
   Outcome send(byte[] body) throws InterruptedException;
 
   /// Prepares to send a body piece by piece. The caller must close the result.
-  UploadFanout upload(UploadFanout.UploadLimits limits);
+  UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException;
 
   /// What the response to an upload means.
   Outcome count(BackendAnswer answer);
@@ -44,7 +51,7 @@ interface Round {
     }
 
     @Override
-    public UploadFanout upload(UploadFanout.UploadLimits limits) {
+    public UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException {
       return write.upload(limits);
     }
 
