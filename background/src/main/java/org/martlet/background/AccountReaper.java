@@ -16,6 +16,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
 import org.slf4j.Logger;
@@ -152,17 +153,9 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
   /// @return whether nothing is left
   private boolean reapContainer(ObjectPath path) throws ReplicaFault {
     Place place = backends.place(path);
-    boolean complete = true;
-    for (RingDevice device : place.primaries()) {
-      for (int policy : backends.policies()) {
-        try {
-          complete &= reapObjects(device, place, policy);
-        } catch (ReplicaFault e) {
-          progress().failed(path.toString(), e);
-          complete = false;
-        }
-      }
-    }
+    boolean complete = reapContent(place);
+    // Without their records, open multipart uploads are aborted, and lose their parts.
+    complete &= reapContent(backends.place(UploadNames.uploads(path)));
     if (complete) {
       Timestamp now = Timestamp.of(clock().instant());
       Deletion.Result result = deletion.send(place, now);
@@ -172,6 +165,21 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
       progress().done();
     } else {
       progress().left();
+    }
+    return complete;
+  }
+
+  private boolean reapContent(Place place) throws ReplicaFault {
+    boolean complete = true;
+    for (RingDevice device : place.primaries()) {
+      for (int policy : backends.policies()) {
+        try {
+          complete &= reapObjects(device, place, policy);
+        } catch (ReplicaFault e) {
+          progress().failed(place.path().toString(), e);
+          complete = false;
+        }
+      }
     }
     return complete;
   }

@@ -86,6 +86,15 @@ class AccountReaperTest {
   }
 
   @Test
+  void abortsOpenUploadsSoThatTheirPartsGo() {
+    ObjectPath record = ObjectPath.object(".uploads_" + ACCOUNT, "a~uploads", "key");
+    listings.containers.put(record.account(), new TreeSet<>(List.of("a~uploads")));
+    cluster.put(PRIMARIES, 0, record, seconds(1_000), 0);
+    on(0).pass();
+    assertThat(PRIMARIES).noneMatch(device -> cluster.isLive(device, 0, record));
+  }
+
+  @Test
   void deletesAllVersionsToo() {
     for (int second = 1_000; second < 1_005; second++) {
       Timestamp at = seconds(second);
