@@ -60,13 +60,17 @@ final class PartsSurvey {
     try {
       Map<String, AccountSurvey.Account> accounts =
           new AccountSurvey(nodes.cluster(), InstantSource.system()).stored(nodes, asked, end);
-      for (AccountSurvey.Account owner : accounts.values()) {
-        if (accounts.containsKey(UploadNames.account(owner.account()))) {
-          List<ObjectPath> containers = containers(UploadNames.account(owner.account()));
+      for (String account : accounts.keySet()) {
+        Optional<String> name = UploadNames.ownerOf(account);
+        if (name.isPresent()) {
+          List<ObjectPath> containers = containers(account);
           long parts = storedParts(containers);
           long ofUploads = parts == 0 ? 0 : ofUploads(containers);
           open += ofUploads;
-          unneeded += parts <= ofUploads ? 0 : Math.max(0, parts - ofUploads - ofObjects(owner));
+          // A deleted account needs no parts.
+          AccountSurvey.Account owner = accounts.get(name.get());
+          long ofObjects = parts <= ofUploads || owner == null ? 0 : ofObjects(owner);
+          unneeded += Math.max(0, parts - ofUploads - ofObjects);
         }
       }
       return Optional.of(new Bytes(open, unneeded));

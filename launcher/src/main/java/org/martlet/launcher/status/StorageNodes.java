@@ -156,6 +156,14 @@ final class StorageNodes implements AutoCloseable {
     return answers;
   }
 
+  /// The body of a successful answer that is not JSON; otherwise empty.
+  byte[] bytes(Question question) {
+    HttpClient.Call call = client.send(question.server(), "GET", question.target());
+    NodeClient.Reply reply =
+        NodeClient.reply(call, System.nanoTime() + patience.toNanos(), MAX_ANSWER);
+    return reply.fault() == null ? reply.body() : new byte[0];
+  }
+
   /// A part of the listing of an account or a container, from the first primary that has it. The
   /// status is 404 if one has none, otherwise 503.
   Response list(ObjectPath path, ListingPart part) {

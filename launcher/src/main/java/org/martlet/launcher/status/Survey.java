@@ -134,7 +134,22 @@ final class Survey {
             .sum();
     Optional<PartsSurvey.Bytes> listed =
         countsParts ? new PartsSurvey(nodes, this::hasListings).take() : Optional.empty();
-    return capacity.with(UsedSpace.of(capacity, UsedSpace.OnDevices.of(devices), listed, released));
+    UsedSpace.OnDevices held = UsedSpace.OnDevices.of(devices);
+    boolean hasFragments = capacity.policies().stream().anyMatch(policy -> policy.codedBytes() > 0);
+    long replaced =
+        countsParts && hasFragments ? ReplacedBodies.bytes(onlineDevices(), nodes::bytes) : 0;
+    return capacity.with(UsedSpace.of(capacity, held, listed, released).withDead(replaced));
+  }
+
+  private List<ReplacedBodies.Device> onlineDevices() {
+    return nodes.objectServers().stream()
+        .filter(processes::containsKey)
+        .flatMap(
+            server ->
+                reply(server, DEVICES).list("devices").stream()
+                    .filter(device -> device.text("state").equals("online"))
+                    .map(device -> new ReplacedBodies.Device(server, device.text("device"))))
+        .toList();
   }
 
   private ConsistencyReading consistency(List<ProxyReading> proxies) {

@@ -12,7 +12,7 @@ import org.martlet.launcher.terminal.Words;
 /// @param openUploadsBytes parts of uploads that are neither completed nor aborted; null if they
 ///     were not counted, and are among the objects
 /// @param waitingPartsBytes parts that nothing needs, and that wait for their removal
-/// @param deadBytes records in volumes that compaction will drop
+/// @param deadBytes what compaction and the sweeper will drop
 /// @param otherBytes indexes, listings, metadata, quarantine, reserved blocks, and others' files
 record UsedSpace(
     long objectsBytes,
@@ -61,6 +61,13 @@ record UsedSpace(
         waiting,
         devices.dead,
         Math.max(0, capacity.usedBytes() - devices.bodies - devices.dead));
+  }
+
+  /// The same, where so many bytes of the objects are fragments that no record names any more.
+  UsedSpace withDead(long fragments) {
+    long dead = Math.min(fragments, objectsBytes);
+    return new UsedSpace(
+        objectsBytes - dead, openUploadsBytes, waitingPartsBytes, deadBytes + dead, otherBytes);
   }
 
   /// For people.
