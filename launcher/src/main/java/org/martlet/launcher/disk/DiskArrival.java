@@ -52,6 +52,7 @@ record DiskArrival(Home home, Cluster cluster, NodeClient client, PrintWriter ou
     } else if (begun.isEmpty()) {
       return;
     }
+    home.ownDisk(directory);
     home.change(
         now -> now.moving(new MachineDisk(move.newName(), directory, record.disk().device())));
     out.printf(

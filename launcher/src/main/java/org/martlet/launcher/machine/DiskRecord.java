@@ -66,6 +66,11 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
     return machine.network().storage(RingKind.OBJECT);
   }
 
+  /// Those of its machine.
+  public OwnDevices devices() throws IOException {
+    return OwnDevices.of(on(disk.path()));
+  }
+
   /// For messages.
   public String inWords() {
     return "the disk %s of %s".formatted(disk.name(), server());

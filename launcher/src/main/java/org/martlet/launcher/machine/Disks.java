@@ -58,7 +58,8 @@ public final class Disks {
     } catch (DeviceRefused e) {
       throw new UserMistake(
           e.getMessage()
-              + ". Martlet keeps objects in a format of its own, and needs an empty directory",
+              + ". Martlet keeps objects in a format of its own, and needs an empty directory: name another one."
+              + " If this was a disk of Martlet that has lost its device.json, keep its files",
           e);
     }
   }
@@ -89,6 +90,7 @@ public final class Disks {
       DeviceIdentity.create(FILES, path, machine.cluster(), UUID.randomUUID(), format);
     }
     UUID device = DeviceIdentity.read(FILES, path, machine.cluster()).device();
+    home.ownDisk(path);
     home.own(path.resolve("device.json"));
     home.own(path.toRealPath());
     return device;

@@ -326,6 +326,15 @@ public final class Home {
     }
   }
 
+  /// See [#ownDisk]; for those of a machine that are there.
+  public void ownDisks(Machine machine) throws IOException {
+    for (MachineDisk disk : machine.disks()) {
+      if (Disks.whyMissing(machine, disk).isEmpty()) {
+        ownDisk(disk.path());
+      }
+    }
+  }
+
   /// Gives a disk to the owner of the home, who may have had another number on the system before.
   /// Its identity comes last, so this can be repeated.
   public void ownDisk(Path disk) throws IOException {

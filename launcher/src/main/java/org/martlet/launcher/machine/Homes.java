@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +44,9 @@ record Homes(Optional<Path> named, Path system) {
   ///
   /// @param disks at least one
   Home of(List<Path> disks) throws IOException {
+    if (named.isEmpty() && Home.isRoot() && Files.notExists(installed().root())) {
+      makeInstalled();
+    }
     Home home = choose(disks);
     Optional<Home> copy = HomeCopies.newest(disks);
     if (!home.exists() && copy.isPresent()) {
@@ -50,6 +56,35 @@ record Homes(Optional<Path> named, Path system) {
       HomeCopies.restore(copy.get(), home);
     }
     return home;
+  }
+
+  /// The package has made this directory for the user of its unit. If it was lost, the secrets
+  /// would else go to a data disk, where only root could read them.
+  private void makeInstalled() throws IOException {
+    Optional<UserPrincipal> user = userOfService();
+    if (user.isPresent()) {
+      Path root = Files.createDirectories(installed().root());
+      Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+      Files.setOwner(root, user.get());
+    }
+  }
+
+  private Optional<UserPrincipal> userOfService() throws IOException {
+    for (Path unit : UNITS.reversed().stream().map(system::resolve).toList()) {
+      for (String line : Files.isRegularFile(unit) ? Files.readAllLines(unit) : List.<String>of()) {
+        if (line.startsWith("User=")) {
+          try {
+            return Optional.of(
+                unit.getFileSystem()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName(line.substring("User=".length()).strip()));
+          } catch (UserPrincipalNotFoundException e) {
+            return Optional.empty();
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /// The same, but nothing is restored.

@@ -50,6 +50,7 @@ public final class OldHome {
           newest.layout().revision(),
           newest.disk().path());
       newest.giveRingsTo(home);
+      home.ownAll();
       home.change(machine -> machine);
     }
   }

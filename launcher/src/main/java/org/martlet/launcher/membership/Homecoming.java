@@ -179,11 +179,13 @@ final class Homecoming {
     if (!records.isEmpty() && records.getFirst().layout().revision() == newest.revision()) {
       records.getFirst().giveRingsTo(home);
     }
-    for (MachineDisk disk : machine.disks()) {
-      if (Disks.whyMissing(machine, disk).isEmpty()) {
-        home.ownDisk(disk.path());
+    for (DiskRecord record : records) {
+      if (record.machine().id().equals(former.id())) {
+        record.devices().noteIn(home);
+        break;
       }
     }
+    home.ownDisks(machine);
     Files.deleteIfExists(home.firstKeyDue());
     home.ownAll();
     home.save(machine);

@@ -9,7 +9,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
@@ -25,6 +24,7 @@ import org.martlet.launcher.layout.Member;
 import org.martlet.launcher.layout.Readdressing;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.Network;
+import org.martlet.launcher.machine.OwnDevices;
 import org.martlet.launcher.machine.RingKind;
 import org.martlet.launcher.terminal.UserMistake;
 
@@ -85,9 +85,25 @@ record Relocation(Home home, Readdressing moves, boolean force) {
 
   /// @return the record afterwards
   Layout run() throws IOException {
+    try {
+      return move();
+    } finally {
+      home.ownAll();
+    }
+  }
+
+  private Layout move() throws IOException {
     Cluster cluster = ServerFiles.cluster(home.clusterFile());
     Layout known =
         cluster.layout().orElseThrow(() -> new UserMistake(home.rings() + " has no record"));
+    String target = moves.after(own()).host();
+    if (moves.overlaps(known) && Addresses.isOwn(own().host()) && !Addresses.isOwn(target)) {
+      throw new UserMistake(
+          "%s is not an address of this machine. If it has moved to %s already, nothing is left to do here"
+              .formatted(target, own().host()));
+    }
+    OwnDevices devices = OwnDevices.of(home);
+    devices.noteIn(home);
     Layout after;
     try (NodeClient client = new NodeClient(cluster, ANSWER)) {
       List<Endpoint> servers =
@@ -95,7 +111,7 @@ record Relocation(Home home, Readdressing moves, boolean force) {
               .map(Member::endpoint)
               .flatMap(one -> Stream.of(moves.after(one), one))
               .toList();
-      after = change(known, new LayoutRescue(cluster, client, servers));
+      after = change(devices, new LayoutRescue(cluster, client, servers));
     }
     if (after.member(moves.after(own())).isEmpty()) {
       throw new UserMistake(
@@ -110,17 +126,12 @@ record Relocation(Home home, Readdressing moves, boolean force) {
         new MachineCertificate(home, InstantSource.system()).renew();
       }
     }
-    home.ownAll();
     return after;
   }
 
-  private Layout change(Layout known, LayoutRescue rescue) throws IOException {
-    Layout newest = rescue.newest();
-    if (moves.overlaps(newest) && isTaken(known, newest)) {
-      return newest;
-    }
+  private Layout change(OwnDevices devices, LayoutRescue rescue) throws IOException {
     return rescue.change(
-        layout -> moves.overlaps(layout) && isTaken(known, layout) ? layout : moves.applyTo(layout),
+        layout -> isTaken(devices, layout) ? layout : moves.applyTo(layout),
         member ->
             force
                 || member.endpoint().equals(own())
@@ -130,19 +141,10 @@ record Relocation(Home home, Readdressing moves, boolean force) {
             + " Otherwise start the machines that are down; if you cannot, add --force");
   }
 
-  /// Whether a record has a swap already: this machine's devices show it.
-  private boolean isTaken(Layout known, Layout layout) {
-    Optional<Member> before = known.member(own());
-    Optional<Member> there = layout.member(moves.after(own()));
-    if (there.isPresent() && isOwn() && !there.equals(layout.member(own()))) {
-      return before.isPresent()
-          && devices(known, before.get()).equals(devices(layout, there.get()));
-    }
-    return false;
-  }
-
-  private static List<Integer> devices(Layout layout, Member member) {
-    return layout.objects().devicesOf(member).stream().map(one -> one.id().value()).toList();
+  /// Whether a swap must not be applied to a record: it has this machine's devices at their new
+  /// address already. A machine that stays cannot tell, and leaves the swap to those that move.
+  private boolean isTaken(OwnDevices devices, Layout layout) {
+    return moves.overlaps(layout) && (!isOwn() || devices.areAt(layout, moves.after(own())));
   }
 
   /// Majorities by the previous rings are needed as long as data moves.

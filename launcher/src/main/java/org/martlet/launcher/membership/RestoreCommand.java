@@ -104,6 +104,8 @@ public final class RestoreCommand extends MemberCommand {
         DiskRecord.readAll(home.machine().paths(), backup.cluster()).stream()
             .anyMatch(record -> record.machine().network().https() != Network.Https.OFF));
     member.catchUp();
+    home.ownAll();
+    home.ownDisks(home.machine());
   }
 
   private static void authorize(NewMember member, boolean isNeeded) throws IOException {

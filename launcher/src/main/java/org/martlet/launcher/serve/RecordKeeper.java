@@ -17,6 +17,7 @@ import org.martlet.launcher.machine.Disks;
 import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.launcher.machine.OwnDevices;
 import org.martlet.launcher.terminal.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,12 +69,23 @@ final class RecordKeeper implements AutoCloseable {
       List<FileTime> now =
           List.of(Files.getLastModifiedTime(home.root()), Files.getLastModifiedTime(home.rings()));
       if (!now.equals(seen) || looks % LOOKS_PER_RETRY == 0) {
+        if (!now.equals(seen)) {
+          noteOwnDevices();
+        }
         seen = now;
         Machine machine = home.machine();
         machine.disks().forEach(disk -> begin(machine, disk, now));
       }
     } catch (IOException | UserMistake e) {
       LOG.debug("the home cannot be read now", e);
+    }
+  }
+
+  private void noteOwnDevices() {
+    try {
+      OwnDevices.of(home).noteIn(home);
+    } catch (IOException e) {
+      LOG.debug("the home cannot note its devices now", e);
     }
   }
 

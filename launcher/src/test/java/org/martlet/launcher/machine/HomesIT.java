@@ -2,6 +2,7 @@ package org.martlet.launcher.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,19 @@ class HomesIT {
   private void install() throws IOException {
     Path units = Files.createDirectories(system.resolve("usr/lib/systemd/system"));
     Files.createFile(units.resolve("martlet.service"));
+  }
+
+  @Test
+  void rootMakesAnInstalledHomeThatWasRemovedForTheUserOfTheService() throws IOException {
+    assumeTrue(Home.isRoot(), "only root can give a file away");
+    install();
+    Files.writeString(system.resolve("usr/lib/systemd/system/martlet.service"), "User=nobody\n");
+    Path installed = system.resolve("var/lib/martlet");
+    Files.delete(installed);
+
+    assertThat(found().root()).isEqualTo(installed);
+    assertThat(Files.getOwner(installed.resolve("machine.json")).getName()).isEqualTo("nobody");
+    assertThat(Files.getPosixFilePermissions(installed)).hasSize(3);
   }
 
   @Test

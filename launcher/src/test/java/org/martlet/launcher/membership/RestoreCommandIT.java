@@ -1,6 +1,7 @@
 package org.martlet.launcher.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,6 +9,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.stream.Stream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +35,7 @@ import org.martlet.launcher.machine.Home;
 import org.martlet.launcher.machine.Machine;
 import org.martlet.launcher.machine.Network;
 import org.martlet.launcher.machine.OldHome;
+import org.martlet.launcher.machine.OwnDevices;
 import org.martlet.launcher.machine.RingKind;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.launcher.terminal.UserMistake;
@@ -206,6 +210,83 @@ class RestoreCommandIT {
     assertThat(b.machine().id()).isEqualTo(first.id());
     assertThat(b.machine().network().address()).isEqualTo(B);
     assertThat(LayoutFormat.same(record(a), record(b))).isTrue();
+  }
+
+  @Test
+  void aSwapOfAddressesStaysThoughTheOtherMachineHasHeardOfItBefore() throws IOException {
+    String[] swap = {A + "=" + B, B + "=" + A};
+    assertThat(run(new ReaddressCommand(), a, swap)).doesNotContain("mistake");
+    hearOf(a, b);
+
+    assertThat(run(new ReaddressCommand(), b, swap)).doesNotContain("mistake");
+    assertThat(b.machine().network().address()).isEqualTo(A);
+    assertThat(record(b).revision()).isEqualTo(10);
+
+    for (Home home : List.of(b, a)) {
+      run(new ReaddressCommand(), home, swap);
+      assertThat(record(home).members()).as("swapped back").isEqualTo(grown.members());
+      hearOf(home, a);
+    }
+    assertThat(a.machine().network().address()).isEqualTo(A);
+  }
+
+  @Test
+  void aSwapStaysThoughAMachineIsRestoredFromABackupThatHasIt() throws IOException {
+    run(new ReaddressCommand(), a, A + "=" + B, B + "=" + A);
+    run(new BackupCommand(), a, backup);
+    away(b.root());
+
+    assertThat(run(new RestoreCommand(), b, backup, A + "=" + B, B + "=" + A))
+        .contains("is restored");
+    assertThat(b.machine().network().address()).isEqualTo(A);
+    assertThat(LayoutFormat.same(record(a), record(b))).isTrue();
+  }
+
+  /// What a running server does with a newer record.
+  private static void hearOf(Home other, Home home) throws IOException {
+    OwnDevices.of(home).noteIn(home);
+    new LayoutFile(home.rings()).install(record(other));
+    OwnDevices.of(home).noteIn(home);
+  }
+
+  @Test
+  void whatRootWritesBelongsToTheUserOfTheService() throws IOException {
+    assumeTrue(Home.isRoot(), "only root can give a file away");
+    UserPrincipal service =
+        work.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+    away(b.root());
+    Files.setOwner(Files.createDirectory(b.root()), service);
+    assertThat(run(new RestoreCommand(), b, backup)).contains("is restored");
+    assertOwner(service);
+
+    assertThat(run(new BackupCommand(), b, backup + ".new")).contains("has the secrets");
+    assertOwner(service);
+
+    // The disks know more than the home, and then the command fails.
+    new LayoutFile(b.rings()).install(grown.withRevision(8));
+    Files.delete(b.ring(RingKind.OBJECT));
+    b.ownAll();
+    assertThat(run(new ReaddressCommand(), b, "--address=127.0.2.42")).contains("no answer");
+    assertOwner(service);
+    run(new ReaddressCommand(), b, A + "=127.0.2.41", B + "=127.0.2.42");
+    assertOwner(service);
+
+    // A copy of the home was put back, on a system where the user has another number.
+    Files.setOwner(disks(b).getFirst().resolve("volumes"), Files.getOwner(work));
+    Files.setOwner(disks(b).getFirst().resolve(DeviceIdentity.FILE), Files.getOwner(work));
+    assertThat(run(new RestoreCommand(), b, backup)).contains("is restored");
+    assertOwner(service);
+  }
+
+  private void assertOwner(UserPrincipal owner) throws IOException {
+    try (Stream<Path> all = Files.walk(b.root().getParent())) {
+      for (Path path : all.skip(1).filter(one -> !Files.isSymbolicLink(one)).toList()) {
+        assertThat(Files.getOwner(path)).as("%s", path).isEqualTo(owner);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+            .as("%s", path)
+            .matches("rw..-..-.");
+      }
+    }
   }
 
   @Test
