@@ -46,7 +46,7 @@ record DiskSurvey(Map<String, Long> data, List<String> offline) {
         boolean answers = report != null && report.has("devices");
         if (needed && hasObjects && answers && online(reports, member, disk).isEmpty()) {
           offline.add(
-              "the disk %2$s of %1$s is not online: see martlet status. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
+              "the disk %2$s of %1$s is not online: see martlet status. If it is sound, mount it in any machine, and run martlet disk add DIR there. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
                   .formatted(member.name(), disk.name()));
         }
       }

@@ -122,7 +122,7 @@ final class Rollout {
         .filter(member -> layout.serversOf(member).anyMatch(server::equals))
         .map(
             member ->
-                "%1$s does not answer: start it. If it is gone for good: martlet cluster remove %1$s --dead"
+                "%1$s does not answer: start it, or bring it back from its disks with martlet cluster restore. If it is gone for good, with its disks: martlet cluster remove %1$s --dead"
                     .formatted(member.name()))
         .findFirst()
         .orElse("the proxy " + server + ": " + why + ". Start it, or take it out of cluster.toml");
@@ -230,7 +230,7 @@ final class Rollout {
         out.println(
             member.name()
                 + (member.presence() == Presence.LOST
-                    ? " is out of the cluster. Empty its disks and its home before it joins again."
+                    ? " is out of the cluster. Keep its disks until martlet status is healthy: they may have the last replicas. It can join again with other disks and a new home."
                     : " has no data any more. Send it no clients, and switch it off."));
       }
     }

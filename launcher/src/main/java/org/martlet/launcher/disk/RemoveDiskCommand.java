@@ -77,8 +77,8 @@ final class RemoveDiskCommand extends DiskCommand {
     }
     if (!dead && inRings && state instanceof LocalServers.State.NotServed offline) {
       throw new UserMistake(
-          "%s cannot hand over its data: %s. If it is gone for good, add --dead"
-              .formatted(bay.name(), offline.reason()));
+          "%s cannot hand over its data: %s. If it is sound, mount it, and run martlet disk add %s first. If it is gone for good, add --dead"
+              .formatted(bay.name(), offline.reason(), bay.directory()));
     }
     if (!yes && Optional.ofNullable(System.console()).filter(Console::isTerminal).isEmpty()) {
       throw new UserMistake("nothing was changed: without a terminal, add --yes");
