@@ -12,14 +12,19 @@ public enum SpaceUse {
   /// halfway between the reserve and the hard reserve.
   METADATA,
 
-  /// Keys, policies, and steps that a deletion or a read needs. They go three quarters of that way.
+  /// Keys, policies, and steps that a read needs. They go three quarters of that way.
   SERVICE,
+
+  /// Revocations, and the steps before parts or a lockable version are deleted. They go seven
+  /// eighths of that way. Tenants can repeat them, but each repetition replaces a record, so
+  /// compaction gets that space back.
+  CLEANUP,
 
   /// Deletions of something that is there, and compaction. They stop at the hard reserve.
   DELETION,
 
-  /// The cluster's record, users and revocations. They may take half of
-  /// the hard reserve.
+  /// The cluster's record and users, which only operators write. They may take half of the hard
+  /// reserve.
   CLUSTER;
 
   /// The one of both that may take more.
@@ -33,6 +38,7 @@ public enum SpaceUse {
       case DATA -> reserve;
       case METADATA -> hard + (reserve - hard) / 2;
       case SERVICE -> hard + (reserve - hard) / 4;
+      case CLEANUP -> hard + (reserve - hard) / 8;
       case DELETION -> hard;
       case CLUSTER -> hard / 2;
     };

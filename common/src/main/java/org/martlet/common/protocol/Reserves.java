@@ -1,6 +1,5 @@
 package org.martlet.common.protocol;
 
-import java.util.Set;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
@@ -13,19 +12,18 @@ public final class Reserves {
   private static final String USERS = ".users";
   private static final String ENCRYPTION = ".encryption";
 
-  /// The containers of [#USERS] that must take writes whatever else has been written.
-  private static final Set<String> OF_OPERATORS = Set.of("cluster", "users", "revocations");
-
   private Reserves() {}
 
   /// What every write to an account, container or object counts as at least.
   public static SpaceUse useOf(ObjectPath path) {
-    String container = path.container();
     return switch (path.account()) {
       case USERS ->
-          container == null || OF_OPERATORS.contains(container)
-              ? SpaceUse.CLUSTER
-              : SpaceUse.SERVICE;
+          switch (path.container()) {
+            case null -> SpaceUse.CLUSTER;
+            case "cluster", "users" -> SpaceUse.CLUSTER;
+            case "revocations" -> SpaceUse.CLEANUP;
+            default -> SpaceUse.SERVICE;
+          };
       case ENCRYPTION -> SpaceUse.SERVICE;
       default -> UploadNames.isOfTenant(path.account()) ? SpaceUse.DATA : SpaceUse.METADATA;
     };

@@ -73,7 +73,7 @@ final class ClaimHandler {
     Guard asSeen = new Guard(Optional.empty(), Set.of(data));
     // The deletion of a lockable version begins with a claim, as does that of parts.
     boolean mayFree = lockable.isPresent() || LedgerMark.isLedger(call.path());
-    SpaceUse use = mayFree && there.isPresent() ? SpaceUse.SERVICE : SpaceUse.METADATA;
+    SpaceUse use = mayFree && there.isPresent() ? SpaceUse.CLEANUP : SpaceUse.METADATA;
     return call.device()
         .store()
         .submit(new Mutation.Attended(promise(call, timestamp), asSeen, Optional.empty()), use)

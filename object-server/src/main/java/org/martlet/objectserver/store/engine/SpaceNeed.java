@@ -35,7 +35,7 @@ record SpaceNeed(SpaceUse use, long bytes) {
         boolean removes = !set.values().getOrDefault(Registers.DECISION, "").isEmpty();
         yield amending(
             there,
-            removes ? SpaceUse.SERVICE : SpaceUse.METADATA,
+            removes ? SpaceUse.CLEANUP : SpaceUse.METADATA,
             set.over(Registers.NONE).encodedLength());
       }
     };
@@ -53,7 +53,7 @@ record SpaceNeed(SpaceUse use, long bytes) {
     return switch (use) {
       case DATA -> new SpaceNeed(use, inline);
       case DELETION -> new SpaceNeed(use, 0);
-      case METADATA, SERVICE, CLUSTER ->
+      case METADATA, SERVICE, CLEANUP, CLUSTER ->
           new SpaceNeed(use, OVERHEAD + Envelope.sizeOf(record) + inline);
     };
   }
@@ -66,7 +66,7 @@ record SpaceNeed(SpaceUse use, long bytes) {
     if (record.state().isLive()) {
       if (old != null && LedgerMark.isLedger(record.path())) {
         // Parts are removed only after their ledger is closed.
-        return SpaceUse.SERVICE;
+        return SpaceUse.CLEANUP;
       }
       boolean hasBytes = body != null && !(body instanceof FragmentedBody) && body.size() > 0;
       return hasBytes ? SpaceUse.DATA : SpaceUse.METADATA;

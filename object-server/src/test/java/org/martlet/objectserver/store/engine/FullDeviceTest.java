@@ -35,6 +35,16 @@ class FullDeviceTest {
 
   @BeforeEach
   void open() throws IOException {
+    open(15);
+  }
+
+  /// So that the marks lie further apart than the zeros ahead of a volume's end reach.
+  private void reopenWithALargeReserve() throws IOException {
+    store.close();
+    open(40);
+  }
+
+  private void open(int reservePercent) throws IOException {
     DeviceStoreConfig usual = Machine.config();
     machine.disk.capacity(CAPACITY);
     store =
@@ -43,7 +53,7 @@ class FullDeviceTest {
                 usual.root(),
                 usual.inlineLimit(),
                 usual.volumeLimit(),
-                SpaceMarks.ofPercent(15, 0.5),
+                SpaceMarks.ofPercent(reservePercent, 0.5),
                 usual.queue(),
                 usual.background(),
                 usual.leafBits()));
@@ -79,8 +89,12 @@ class FullDeviceTest {
   }
 
   private static Mutation own(int n, String account, String container) {
+    return own(n, 10, account, container);
+  }
+
+  private static Mutation own(int n, int at, String account, String container) {
     byte[] body = Samples.body(n, 500);
-    ObjectRecord usual = Samples.record(n, 10, body);
+    ObjectRecord usual = Samples.record(n, at, body);
     return new Mutation.Put(
         new ObjectRecord(usual.key(), ObjectPath.object(account, container, "x"), usual.state()),
         Samples.inline(body),
@@ -101,7 +115,8 @@ class FullDeviceTest {
   }
 
   @Test
-  void noFloodOfSmallWritesShutsOutDeletionsKeysOrTheRecord() {
+  void noFloodOfSmallWritesShutsOutDeletionsKeysOrTheRecord() throws IOException {
+    reopenWithALargeReserve();
     stores(Samples.marker(8_000, 20));
     fill();
 
@@ -115,6 +130,28 @@ class FullDeviceTest {
     stores(Samples.removal(8_000, 20, 30));
     stores(own(9_001, ".users", "revocations"));
     stores(own(9_002, ".users", "cluster"));
+  }
+
+  @Test
+  void noFloodOfRevocationsShutsOutDeletionsUsersOrTheRecord() throws IOException {
+    reopenWithALargeReserve();
+    fill();
+    assertThat(flood(n -> own(20_000 + n, ".users", "revocations"))).isPositive();
+
+    stores(Samples.delete(2, 20));
+    stores(own(9_001, ".users", "users"));
+    stores(own(9_002, ".users", "cluster"));
+  }
+
+  @Test
+  void noFloodOfKeysKeepsALedgerFromBeingChanged() throws IOException {
+    reopenWithALargeReserve();
+    stores(own(9_000, 10, ".ledgers", "uploads"));
+    fill();
+    flood(n -> own(20_000 + n, ".users", "keys"));
+
+    stores(own(9_000, 20, ".ledgers", "uploads"));
+    assertThat(submit(own(9_001, ".ledgers", "uploads"))).as("a new one").isEqualTo(FULL);
   }
 
   @Test
