@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.proxyserver.auth.TempAuthPrincipals;
@@ -46,9 +47,9 @@ public final class IdentityRequests implements Filter.Next {
         default -> throw new ApiException(404);
       };
     } catch (Failure failure) {
-      throw new ApiException(
-          failure.kind() == Failure.Kind.FULL ? 507 : 503,
-          "Users cannot be reached now: try again.");
+      throw failure.kind() == Failure.Kind.FULL
+          ? new ApiException(507, failure.text(), new Headers())
+          : new ApiException(503, "Users cannot be reached now: try again.");
     }
   }
 

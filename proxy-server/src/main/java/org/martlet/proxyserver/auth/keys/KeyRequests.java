@@ -56,9 +56,9 @@ public final class KeyRequests implements Filter.Next {
       if (failure.kind() == Failure.Kind.OLD_FORMAT) {
         throw new ApiException(501, failure.text(), new Headers());
       }
-      throw new ApiException(
-          failure.kind() == Failure.Kind.FULL ? 507 : 503,
-          "The access keys cannot be reached now: try again.");
+      throw failure.kind() == Failure.Kind.FULL
+          ? new ApiException(507, failure.text(), new Headers())
+          : new ApiException(503, "The access keys cannot be reached now: try again.");
     }
   }
 

@@ -86,10 +86,8 @@ public final class PolicyRequests implements Filter.Next {
         case MISSING, GONE ->
             new ApiException(404, "There is no account " + call.account + ": create it first.");
         case OLD_FORMAT -> new ApiException(501, failure.text(), new Headers());
-        default ->
-            new ApiException(
-                failure.kind() == Failure.Kind.FULL ? 507 : 503,
-                "The policies cannot be reached now: try again.");
+        case FULL -> new ApiException(507, failure.text(), new Headers());
+        default -> new ApiException(503, "The policies cannot be reached now: try again.");
       };
     }
   }
