@@ -43,10 +43,25 @@ public final class AgreedReads {
   public Optional<BackendAnswer> read(ObjectQuery query, boolean newest)
       throws InterruptedException {
     Optional<Agreed> first = agreed(query);
+    return first.isEmpty() ? withoutMajority(query) : withHandoffs(query, first.get(), newest);
+  }
+
+  /// The newest state, for a reader who builds on it: 507 if full devices keep it from a majority,
+  /// since the next read may then return an older one.
+  public Optional<BackendAnswer> readLasting(ObjectQuery query) throws InterruptedException {
+    Optional<Agreed> first = agreed(query);
     if (first.isEmpty()) {
       return withoutMajority(query);
     }
-    Agreed agreed = first.get();
+    if (!first.get().isSettled()) {
+      first.get().answer().discard();
+      return Optional.of(BackendAnswer.withoutBody(507, null));
+    }
+    return withHandoffs(query, first.get(), true);
+  }
+
+  private Optional<BackendAnswer> withHandoffs(ObjectQuery query, Agreed agreed, boolean newest)
+      throws InterruptedException {
     if (isStrong(query) || !(newest || agreed.state().isBlank())) {
       return Optional.of(agreed.answer());
     }

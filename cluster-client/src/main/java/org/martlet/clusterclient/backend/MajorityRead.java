@@ -78,6 +78,7 @@ final class MajorityRead {
 
   private long slowAt;
   private boolean hasSlow;
+  private OptionalLong patientUntil = OptionalLong.empty();
   private @Nullable CompletableFuture<Levelled> copying;
 
   /// How many write-backs have ended, and the last of them.
@@ -148,10 +149,11 @@ final class MajorityRead {
           case Agreement.AwaitSlow slow -> goesOn = awaitSlow(inquiry);
           case Agreement.Differ differ -> {
             OptionalInt complete = besideFullDevices();
-            if (complete.isPresent()) {
+            if (complete.isEmpty()) {
+              goesOn = lookAgain(inquiry, differ.isLasting());
+            } else if (!hearsSlow(inquiry)) {
               return Optional.of(agreed(inquiry.take(complete.getAsInt()), false));
             }
-            goesOn = lookAgain(inquiry, differ.isLasting());
           }
           case Agreement.NoMajority none -> goesOn = false;
         }
@@ -171,6 +173,16 @@ final class MajorityRead {
             && last.among().containsAll(agreement.shown().keySet())
         ? agreement.answeredBy(last.complete())
         : OptionalInt.empty();
+  }
+
+  /// A slow device may make a majority with one of the others, which needs no write-back.
+  ///
+  /// @return whether one has replied
+  private boolean hearsSlow(Inquiry inquiry) throws InterruptedException {
+    if (patientUntil.isEmpty()) {
+      patientUntil = OptionalLong.of(inquiry.after(client.config().postQuorumTimeout()));
+    }
+    return inquiry.expectsReply(node -> true) && hear(inquiry.await(1, patientUntil.getAsLong()));
   }
 
   private Agreed agreed(BackendAnswer answer, boolean isSettled) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ticker;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -66,6 +67,7 @@ class FullDevicesTest {
   private final Set<Integer> full = new HashSet<>();
   private final Set<Integer> busy = new HashSet<>();
   private final Set<Integer> away = new HashSet<>();
+  private final Set<Integer> slow = new HashSet<>();
   private final TimestampSource timestamps = new TimestampSource(CLOCK);
 
   private static RegisterDevice blank() {
@@ -78,7 +80,11 @@ class FullDevicesTest {
       return CompletableFuture.failedFuture(new HttpFault(HttpFault.Kind.CONNECT, "away"));
     }
     boolean writes = !List.of("GET", "HEAD").contains(request.method());
-    return Bodies.readAll(request.body(), 1 << 20)
+    CompletableFuture<Void> turn =
+        slow.contains(number)
+            ? fake.waits.after(Duration.ofMillis(300))
+            : CompletableFuture.completedFuture(null);
+    return turn.thenCompose(now -> Bodies.readAll(request.body(), 1 << 20))
         .thenApply(
             bytes ->
                 writes && (full.contains(number) || busy.contains(number))
@@ -104,10 +110,19 @@ class FullDevicesTest {
 
   /// The content, or else the status.
   private String read() throws InterruptedException {
+    return content(cluster.agreedReads().read(query(), false).orElseThrow());
+  }
+
+  private String readLasting() throws InterruptedException {
+    return content(cluster.agreedReads().readLasting(query()).orElseThrow());
+  }
+
+  private ObjectQuery query() {
     BackendRequest request = BackendRequest.read(false, new Headers(), PATH, 0, "tx");
-    ObjectQuery query =
-        new ObjectQuery(cluster.place(PATH, 0), 0, request, cluster.listingHedging());
-    BackendAnswer answer = cluster.agreedReads().read(query, false).orElseThrow();
+    return new ObjectQuery(cluster.place(PATH, 0), 0, request, cluster.listingHedging());
+  }
+
+  private static String content(BackendAnswer answer) {
     return answer.headers().getOr("ETag", Integer.toString(answer.status()));
   }
 
@@ -154,6 +169,31 @@ class FullDevicesTest {
     full.clear();
     assertThat(heads.read(name, VersionId.NULL, timestamps.next()).data())
         .isEqualTo(Timestamp.ofTicks(2));
+  }
+
+  @Test
+  void aSlowDeviceIsHeardBeforeAReadDoesWithoutAMajority() throws Exception {
+    keep(0, 1, "old");
+    keep(1, 2, "failed");
+    keep(2, 1, "old");
+    full.addAll(Set.of(0, 2));
+    slow.add(2);
+
+    assertThat(List.of(read(), read(), read())).containsOnly("old");
+  }
+
+  @Test
+  void aReaderWhoBuildsOnAStateGetsOnlyOneThatAMajorityHas() throws Exception {
+    keep(0, 1, "old");
+    keep(1, 2, "failed");
+    keep(2, 1, "old");
+    full.add(0);
+    away.add(2);
+    assertThat(read()).isEqualTo("failed");
+    assertThat(readLasting()).isEqualTo("507");
+
+    full.clear();
+    assertThat(readLasting()).isEqualTo("failed");
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
 import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.http.Chunk;
 import org.martlet.common.protocol.ErasureTimes;
 
 class FragmentUploadTest {
@@ -216,5 +217,23 @@ class FragmentUploadTest {
           devices.rings.settled(devices.rings.previous());
         });
     devices.run(() -> assertThat(devices.write(BYTES).isPresent()).isEqualTo(succeeds));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS", "STALLS"})
+  void aFurtherPassThatFindsNoRoomNamesSpace(Fault fault) throws Exception {
+    devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+    devices.run(
+        () -> {
+          devices.all.forEach(one -> one.room = 1);
+          devices.get(0).dies(fault, 100_000);
+          try (FragmentUpload upload = devices.prepare(BYTES.length)) {
+            assertThat(SimulatedDevices.open(upload)).isTrue();
+            assertThat(upload.write(Chunk.of(BYTES))).isTrue();
+            assertThat(upload.lacksSpace()).isFalse();
+            assertThat(upload.finish(devices.reader)).isEmpty();
+            assertThat(upload.lacksSpace()).isTrue();
+          }
+        });
   }
 }

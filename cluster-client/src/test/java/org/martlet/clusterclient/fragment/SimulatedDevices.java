@@ -53,6 +53,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.protocol.ErasureTimes;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -348,7 +349,7 @@ final class SimulatedDevices implements HttpClient {
           } else if (device.fragments.size() < device.room) {
             consent.complete(true);
           } else {
-            respond(Response.empty(507));
+            respond(Response.empty(507, Reserves.markFull(new Headers())));
           }
         }
       }

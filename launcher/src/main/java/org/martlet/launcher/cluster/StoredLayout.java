@@ -22,7 +22,7 @@ final class StoredLayout {
   /// The newest record. A copy that is newer than the object replaces it: that is the first record
   /// of a cluster, or one that was changed while the cluster could not store it.
   Optional<Layout> read(Optional<Layout> copy) throws InterruptedException {
-    Optional<byte[]> content = objects.read(NAME);
+    Optional<byte[]> content = objects.readLasting(NAME);
     Optional<Layout> stored = content.map(LayoutFormat::read);
     if (copy.isEmpty() || copy.get().revision() <= revision(stored)) {
       return stored;
@@ -37,7 +37,7 @@ final class StoredLayout {
   ///
   /// @return false if the cluster has another one
   boolean replace(Layout next) throws InterruptedException {
-    Optional<byte[]> content = objects.read(NAME);
+    Optional<byte[]> content = objects.readLasting(NAME);
     return revision(content.map(LayoutFormat::read)) == next.revision() - 1
         && objects.replace(NAME, content, LayoutFormat.write(next), Optional.empty());
   }

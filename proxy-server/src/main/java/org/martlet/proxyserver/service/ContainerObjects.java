@@ -101,9 +101,19 @@ public final class ContainerObjects implements SmallObjects {
 
   @Override
   public Optional<byte[]> read(String name) throws InterruptedException {
+    return read(name, Reading.Consistency.NEWEST);
+  }
+
+  @Override
+  public Optional<byte[]> readLasting(String name) throws InterruptedException {
+    return read(name, Reading.Consistency.LASTING);
+  }
+
+  private Optional<byte[]> read(String name, Reading.Consistency consistency)
+      throws InterruptedException {
     Found found;
     try {
-      found = objects.read(itself(), path(name), Reading.content().newest());
+      found = objects.read(itself(), path(name), Reading.content().with(consistency));
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Optional.empty();

@@ -20,8 +20,14 @@ public interface SmallObjects extends ChangeMarks {
   /// call, through any proxy.
   Optional<byte[]> read(String name) throws InterruptedException;
 
-  /// The same, also while one of two replicas is away. The content may then be that of a write that
-  /// has failed.
+  /// The same for a caller who builds on the content. Beside full disks, [#read] can return a write
+  /// that has failed, and then the earlier content again. This fails instead.
+  default Optional<byte[]> readLasting(String name) throws InterruptedException {
+    return read(name);
+  }
+
+  /// As [#read], also while one of two replicas is away. The content may then be that of a
+  /// write that has failed.
   default Optional<byte[]> readFromEither(String name) throws InterruptedException {
     return read(name);
   }

@@ -19,6 +19,9 @@ public final class MemorySmallObjects implements SmallObjects {
   /// Names whose rows the listing has lost.
   public final Set<String> unlisted = new ConcurrentSkipListSet<>();
 
+  /// Names whose content full disks keep from a majority.
+  public final Set<String> unsettled = new ConcurrentSkipListSet<>();
+
   /// Whether nobody answers.
   public volatile boolean isDown;
 
@@ -53,6 +56,14 @@ public final class MemorySmallObjects implements SmallObjects {
     reads++;
     check();
     return Optional.ofNullable(all.get(name));
+  }
+
+  @Override
+  public Optional<byte[]> readLasting(String name) {
+    if (unsettled.contains(name)) {
+      throw Failure.full();
+    }
+    return read(name);
   }
 
   @Override

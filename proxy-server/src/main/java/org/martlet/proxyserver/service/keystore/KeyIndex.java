@@ -24,7 +24,7 @@ record KeyIndex(SmallObjects state) {
   void add(ScopeKeyId id) throws InterruptedException {
     String name = nameOf(id.text().charAt(0));
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<byte[]> stored = state.read(name);
+      Optional<byte[]> stored = state.readLasting(name);
       NavigableSet<String> ids = parse(name, stored);
       if (!ids.add(id.text())) {
         return;

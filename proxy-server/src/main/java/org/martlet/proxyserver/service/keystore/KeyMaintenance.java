@@ -213,7 +213,10 @@ public final class KeyMaintenance {
           id,
           before,
           false,
-          Optional.of("too few storage servers confirm it: see 'martlet status'"));
+          Optional.of(
+              failure.kind() == Failure.Kind.FULL
+                  ? "its disks are full: see 'martlet status'"
+                  : "too few storage servers confirm it: see 'martlet status'"));
     }
   }
 

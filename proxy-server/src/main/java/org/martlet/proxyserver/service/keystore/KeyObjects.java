@@ -31,7 +31,7 @@ record KeyObjects(SmallObjects strict, SmallObjects lenient, KeyIndex index) {
   /// The state that a majority has.
   Slot read(ScopeKeyId id) throws InterruptedException {
     reopen();
-    return new Slot(id, strict.read(id.text()));
+    return new Slot(id, strict.readLasting(id.text()));
   }
 
   /// If all replicas of a container are lost, its objects are there, but seem to be missing.

@@ -65,7 +65,7 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
   /// Call this between storing a new key and using it. A rewrap changes witnesses before it lists
   /// keys: so either it finds the key, or this refuses it.
   void confirm(Wrapped wrapped) throws InterruptedException {
-    Optional<Witness> witness = objects.read(nameOf(wrapped.master())).map(Witness::parse);
+    Optional<Witness> witness = objects.readLasting(nameOf(wrapped.master())).map(Witness::parse);
     if (witness.isEmpty() || !witness.get().vouchesFor(wrapped)) {
       throw changed(wrapped.master());
     }
@@ -83,7 +83,7 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
   /// @return a sample of that version
   Wrapped advance(Scope payer, MasterKeyName master) throws InterruptedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<byte[]> stored = objects.read(nameOf(master));
+      Optional<byte[]> stored = objects.readLasting(nameOf(master));
       Optional<Witness> known = stored.map(Witness::parse);
       Wrapped sample = sample(payer, master, known);
       if ((known.isPresent() && known.get().vouchesFor(sample))
@@ -117,7 +117,7 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
     for (List<String> names = objects.list(PREFIX, "", PAGE);
         !names.isEmpty();
         names = objects.list(PREFIX, names.getLast(), PAGE)) {
-      FewAtOnce.each(names, 8, name -> retireUnless(wanted, objects.read(name)));
+      FewAtOnce.each(names, 8, name -> retireUnless(wanted, objects.readLasting(name)));
     }
   }
 

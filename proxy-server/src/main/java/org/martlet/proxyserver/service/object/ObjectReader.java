@@ -32,11 +32,12 @@ public final class ObjectReader {
   BackendAnswer read(ObjectTarget target, Reading how, Timestamp now) throws InterruptedException {
     BackendRequest request = target.request(how.withBody(), how.selection(), now);
     Placement placement = cluster.place(target.path(), target.policy());
-    boolean newest = how.consistency() == Reading.Consistency.NEWEST;
+    ObjectQuery query = new ObjectQuery(placement, target.policy(), request, hedging);
+    boolean newest = how.consistency() != Reading.Consistency.MAJORITY;
     Optional<BackendAnswer> agreed =
-        cluster
-            .agreedReads()
-            .read(new ObjectQuery(placement, target.policy(), request, hedging), newest);
+        how.consistency() == Reading.Consistency.LASTING
+            ? cluster.agreedReads().readLasting(query)
+            : cluster.agreedReads().read(query, newest);
     BackendAnswer answer;
     if (agreed.isPresent()) {
       answer = agreed.get();

@@ -32,7 +32,9 @@ public record Reading(
     /// A majority of the primaries: it has every write that a majority has acknowledged.
     MAJORITY,
     /// Also the handoffs, if the storage policy lets them acknowledge writes (`X-Newest`).
-    NEWEST
+    NEWEST,
+    /// The same, but never a state that full devices keep from a majority.
+    LASTING
   }
 
   /// An object that stands for others.

@@ -41,6 +41,17 @@ class KeyMaintenanceTest extends KeyCase {
   }
 
   @Test
+  void aRewrapDoesNotCountAKeyThatFullDisksKeepFromAMajority() throws Exception {
+    a.one.has(V1 + V2);
+    assertThat(a.rewrap()).isEmpty();
+    keys.unsettled.add(ann.id().text());
+
+    assertThat(a.rewrap()).singleElement().asString().contains("full");
+    b.one.has(V2);
+    b.reads(ann);
+  }
+
+  @Test
   void aRewrapFindsKeysWhoseRowsAreLost() throws Exception {
     List<ScopeKey> all = new ArrayList<>(List.of(ann, bob));
     for (int i = 0; i < 2 * KeyMaintenance.PAGE; i++) {
