@@ -48,6 +48,9 @@ public final class FakeListings implements Transport {
   /// What all replicas of containers say besides, by the containers' names.
   public final Map<String, Headers> attributes = new HashMap<>();
 
+  /// What devices that are not just online report.
+  public final Map<Integer, String> states = new HashMap<>();
+
   /// Rows that have not come to a device yet.
   public final Map<Integer, Set<ObjectPath>> late = new HashMap<>();
 
@@ -59,6 +62,12 @@ public final class FakeListings implements Transport {
 
   @Override
   public Response send(RingDevice device, Request request) throws ReplicaFault {
+    if (request.rawPath().equals("/recon/martlet/devices")) {
+      String state = states.getOrDefault(device.id().value(), "online");
+      Object told = List.of(Map.of("device", device.device(), "state", state));
+      return new Response(
+          200, new Headers(), Body.of(json.writeValueAsBytes(Map.of("devices", told))));
+    }
     String[] parts = request.rawPath().split("/", 6);
     if (parts.length == 6) {
       return cluster.send(device, request);

@@ -198,6 +198,12 @@ public final class Backends {
     return whole(device, usable(device, transport.send(device, request)));
   }
 
+  /// Gets a report from the server of a device.
+  public Reply askServer(RingDevice device, String path) throws ReplicaFault {
+    Request request = new Request("GET", path, new Headers(), Body.empty());
+    return whole(device, usable(device, transport.send(device, request)));
+  }
+
   /// Merges rows into a listing on a device.
   ///
   /// @return the status of each update of the batch, 201 for stored

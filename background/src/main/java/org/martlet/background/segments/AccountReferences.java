@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,6 +50,9 @@ final class AccountReferences {
   private final NameFilter named;
 
   private final boolean goesByUpload;
+
+  /// Whether a row may be that of a write which has failed.
+  private boolean doubtsRows;
 
   /// @param containers of one account, at least one
   AccountReferences(Backends backends, List<SegmentContainer> containers, Workers workers) {
@@ -96,6 +100,17 @@ final class AccountReferences {
     }
   }
 
+  /// Adds the references of objects that failed writes have replaced in listings, but not on most
+  /// of their primaries. It asks every primary about every object.
+  void readBehindFailedWrites(Instant young) throws ReplicaFault {
+    doubtsRows = true;
+    try {
+      read(Instant.MIN, young, row -> true);
+    } finally {
+      doubtsRows = false;
+    }
+  }
+
   private void readUploads(Instant since, Instant young) throws ReplicaFault {
     Set<ObjectPath> there = new HashSet<>();
     for (ObjectPath container : uploadedTo) {
@@ -105,7 +120,7 @@ final class AccountReferences {
       }
     }
     ObjectPath owner = ObjectPath.account(uploadedTo.iterator().next().account());
-    there.removeAll(readAccount(owner, since, young, ListedObject::isManifest));
+    there.removeAll(readAccount(owner, since, young, row -> doubtsRows || row.isManifest()));
     if (!there.isEmpty()) {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNAVAILABLE,
@@ -180,10 +195,7 @@ final class AccountReferences {
   private void read(ObjectPath container, int policy, ListedObject row) throws ReplicaFault {
     String own = nameOf(container);
     ObjectPath path = ObjectPath.object(container.account(), own, row.name());
-    reader.read(
-        path,
-        policy,
-        row,
+    Consumer<ReferenceReader.Reference> keep =
         found -> {
           if (containers.containsKey(own)) {
             named.addName(own + '/' + row.name());
@@ -198,6 +210,11 @@ final class AccountReferences {
               named.addName(name);
             }
           }
-        });
+        };
+    if (doubtsRows) {
+      reader.readEachState(path, policy, row, keep);
+    } else {
+      reader.read(path, policy, row, keep);
+    }
   }
 }

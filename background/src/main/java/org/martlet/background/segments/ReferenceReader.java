@@ -2,8 +2,10 @@ package org.martlet.background.segments;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
@@ -13,6 +15,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ManifestAppendix;
@@ -75,6 +78,21 @@ final class ReferenceReader {
     // All devices have answered, but none has the listed state. So clients see the older one.
     if (older != null) {
       tell(place, older, to);
+    }
+  }
+
+  /// Reports the references of every state that a primary has, whatever the row says.
+  ///
+  /// @throws ReplicaFault if a primary cannot be read
+  void readEachState(ObjectPath path, int policy, ListedObject listed, Consumer<Reference> to)
+      throws ReplicaFault {
+    Place place = backends.place(path, policy).of(listed.version());
+    Set<Timestamp> seen = new HashSet<>();
+    for (RingDevice device : place.primaries()) {
+      Copy copy = new Copy(device, backends.head(device, place));
+      if (seen.add(copy.head.stored())) {
+        tell(place, copy, to);
+      }
     }
   }
 

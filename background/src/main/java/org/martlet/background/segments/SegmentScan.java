@@ -132,6 +132,15 @@ public final class SegmentScan {
       // because it costs most.
       references.read(Instant.MIN, before, row -> !row.isManifest());
     }
+    switch (Crowding.of(backends)) {
+      case NONE -> {}
+      case OVERWRITES -> references.readBehindFailedWrites(before);
+      case DELETIONS ->
+          throw new ReplicaFault(
+              ReplicaFault.Kind.FULL,
+              "several disks are too full even for deletions, so listings may lack large objects"
+                  + " that still exist: make room on the disks that martlet status names");
+    }
     isComplete = true;
     for (SegmentContainer container : containers) {
       Unreferenced found = new Unreferenced(container);

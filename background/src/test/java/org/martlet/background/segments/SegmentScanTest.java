@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +109,25 @@ class SegmentScanTest {
     put(film("link"), WRITTEN);
     attribute(film("link"), "X-Object-Sysmeta-Symlink-Target", "parts/b/1");
     assertThat(found(scan())).containsExactly("a/3", "b/2", "b/3");
+  }
+
+  @Test
+  void anOverwriteThatFullDevicesHaveRefusedFreesNoSegments() throws Exception {
+    manifest(film("static"), WRITTEN, "a/1", "a/2", "a/3");
+    cluster.put(List.of(0), 0, film("static"), seconds(WRITTEN + 1), 0);
+    assertThat(found(scan())).as("with room, replication completes it").contains("a/1");
+
+    listings.states.putAll(Map.of(1, "low_space", 2, "full"));
+    assertThat(found(scan())).containsExactly("b/1", "b/2", "b/3", "ü/1", "ü/2", "ü/3");
+  }
+
+  @Test
+  void aDeletionThatFullDevicesHaveRefusedFreesNoSegments() {
+    manifest(film("static"), WRITTEN, "a/1", "a/2", "a/3");
+    cluster.delete(List.of(0), 0, film("static"), seconds(WRITTEN + 1));
+    listings.states.putAll(Map.of(1, "full", 2, "full"));
+
+    assertThatThrownBy(() -> found(scan())).hasMessageContaining("too full");
   }
 
   @Test

@@ -1,0 +1,70 @@
+package org.martlet.background.segments;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Place;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.RingDevice;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Which writes full devices can keep from a majority. Such a write has failed, and reads still
+/// return the object before it, for as long as the devices are full. But listings show its row.
+///
+/// - Source: `docs/adr/0037-full-is-an-ordinary-state.md`.
+enum Crowding {
+  NONE,
+  OVERWRITES,
+  DELETIONS;
+
+  /// Asks each object server. One that does not tell counts as having room.
+  static Crowding of(Backends backends) throws ReplicaFault {
+    Map<String, Map<String, String>> servers = new HashMap<>();
+    Crowding worst = NONE;
+    for (int policy : backends.policies()) {
+      Place any = backends.place(ObjectPath.object("a", "c", "o"), policy);
+      List<String> states = new ArrayList<>();
+      for (RingDevice device : any.placement().ring().devices()) {
+        Map<String, String> told = servers.get(device.address());
+        if (told == null) {
+          told = states(backends, device);
+          servers.put(device.address(), told);
+        }
+        states.add(told.getOrDefault(device.device(), ""));
+      }
+      int spare = any.primaries().size() - any.majority();
+      long full = states.stream().filter("full"::equals).count();
+      if (full > spare) {
+        return DELETIONS;
+      }
+      if (full + states.stream().filter("low_space"::equals).count() > spare) {
+        worst = OVERWRITES;
+      }
+    }
+    return worst;
+  }
+
+  /// Of the devices of one server, by name.
+  private static Map<String, String> states(Backends backends, RingDevice at) throws ReplicaFault {
+    Map<String, String> states = new HashMap<>();
+    try {
+      byte[] report = backends.askServer(at, "/recon/martlet/devices").body();
+      for (JsonNode device : JsonMapper.shared().readTree(report).path("devices")) {
+        states.put(device.path("device").asString(""), device.path("state").asString(""));
+      }
+      return states;
+    } catch (ReplicaFault e) {
+      if (e.kind() == ReplicaFault.Kind.STOPPED) {
+        throw e;
+      }
+      return Map.of();
+    } catch (JacksonException e) {
+      return Map.of();
+    }
+  }
+}
