@@ -13,7 +13,9 @@ import org.martlet.common.http.HttpDate;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.ring.RingDevice;
 
 /// The answers of a container's replicas to a question about it. Those that answer share the work
@@ -27,20 +29,26 @@ public final class ContainerReplicas {
     this.answers = answers;
   }
 
-  /// Asks all replicas.
+  /// Asks all replicas. Full ones may lack settings and rows for weeks, so they count as away if
+  /// the others are a majority.
   ///
   /// @throws ReplicaFault if too few answer
   public static ContainerReplicas ask(Backends backends, ObjectPath container) throws ReplicaFault {
     Place place = backends.place(container);
     Map<RingDevice, Headers> answers = new LinkedHashMap<>();
+    Headers question = Headers.of(BackendHeaders.TELL_FULL, "true");
     for (RingDevice device : place.primaries()) {
       try {
-        answers.put(device, backends.ask(device, place, "HEAD", new Headers()).headers());
+        answers.put(device, backends.ask(device, place, "HEAD", question).headers());
       } catch (ReplicaFault e) {
         if (e.kind() == ReplicaFault.Kind.STOPPED) {
           throw e;
         }
       }
+    }
+    if (answers.values().stream().filter(told -> !Reserves.isFull(told)).count()
+        >= place.majority()) {
+      answers.values().removeIf(Reserves::isFull);
     }
     ContainerReplicas replicas = new ContainerReplicas(place, answers);
     if (answers.size() < place.majority()) {

@@ -55,6 +55,19 @@ class LifecycleExpirerTest {
   }
 
   @Test
+  void oneFullReplicaThatLacksTheRulesHoldsNothingUpButTwoDo() {
+    IntStream.range(0, 30).forEach(i -> world.put("tmp/" + i, LifecycleWorld.PRIMARIES));
+    world.now = world.now.plus(Duration.ofDays(3));
+    world.full.addAll(List.of(0, 1));
+    passOnAll();
+    assertThat(deletions()).isZero();
+
+    world.full.remove(0);
+    passOnAll();
+    assertThat(IntStream.range(0, 30)).noneMatch(i -> world.isThere("tmp/" + i));
+  }
+
+  @Test
   void aClockThatIsAloneCountsForNothing() {
     world.put("tmp/1", LifecycleWorld.PRIMARIES);
     world.ahead.put(1, Duration.ofDays(1000));

@@ -26,8 +26,10 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.ring.RingDevice;
 
 /// A cluster of machines with clocks of their own, one container with rules, and time that a test
@@ -54,6 +56,9 @@ final class LifecycleWorld implements Transport {
   final List<String> moved = new ArrayList<>();
 
   boolean refusesMoves;
+
+  /// The replicas of the container that had no room for its rules.
+  final Set<Integer> full = new HashSet<>();
 
   /// What devices were asked for.
   final List<AgedSource.Wanted> asked = new ArrayList<>();
@@ -178,6 +183,12 @@ final class LifecycleWorld implements Transport {
             : versions.isRefused(device, request)
                 ? Response.empty(409)
                 : listings.send(device, versions.ofCurrent(device, request));
+    if (full.contains(device.id().value())) {
+      response.headers().remove(ListingAttributes.LIFECYCLE);
+      if (request.headers().contains(BackendHeaders.TELL_FULL)) {
+        Reserves.markFull(response.headers());
+      }
+    }
     Instant there = now.plus(ahead.getOrDefault(device.id().value(), Duration.ZERO));
     response.headers().set("Date", HttpDate.format(there.getEpochSecond()));
     return response;

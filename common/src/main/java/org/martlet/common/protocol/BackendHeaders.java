@@ -156,6 +156,9 @@ public final class BackendHeaders {
   /// `true` in a response: something was refused for lack of space, see [Reserves].
   public static final String FULL = "X-Backend-Full";
 
+  /// In the HEAD of a container: the response has [#FULL] if the device takes no new rows.
+  public static final String TELL_FULL = "X-Backend-Tell-Full";
+
   /// `true` in a PUT: a deletion needs this copy of an object, so it may use the reserve.
   public static final String FOR_DELETION = "X-Backend-For-Deletion";
 

@@ -19,6 +19,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.UpdateBatch;
@@ -94,7 +95,7 @@ final class ContainerVerbs implements Verbs {
       case "PUT" -> put(call, id);
       case "POST" -> post(call, id);
       case "DELETE" -> delete(call, id);
-      case "HEAD" -> CompletableFuture.completedFuture(head(call, id));
+      case "HEAD" -> CompletableFuture.completedFuture(headWithSpace(call, id));
       default -> CompletableFuture.completedFuture(get(call, id));
     };
   }
@@ -204,6 +205,20 @@ final class ContainerVerbs implements Verbs {
 
   private static IllegalStateException unexpected(ListingOutcome outcome) {
     return new IllegalStateException("not a refusal: " + outcome);
+  }
+
+  private Response headWithSpace(Call call, ListingId id) throws ListingFault {
+    if (call.fields().get(BackendHeaders.TELL_FULL) == null || call.device().takesRows()) {
+      return head(call, id);
+    }
+    Response response;
+    try {
+      response = head(call, id);
+    } catch (Refused missing) {
+      response = missing.response();
+    }
+    Reserves.markFull(response.headers());
+    return response;
   }
 
   private Response head(Call call, ListingId id) throws ListingFault {

@@ -247,6 +247,12 @@ public final class ListingDevice {
     return space.lastSpace().isPresent() && space.lastLevel() == SpaceGauge.Level.AMPLE;
   }
 
+  /// Whether there is room for the rows of a large batch, so that its listings keep up.
+  public boolean takesRows() {
+    measureSpace();
+    return space.hasRoom(SpaceUse.METADATA, 256L * ROW_BYTES);
+  }
+
   /// Whether there is room for a change that is stored next.
   ///
   /// @param use what it counts as, unless its listing is one of the cluster's own
