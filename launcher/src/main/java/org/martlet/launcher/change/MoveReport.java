@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.martlet.common.http.Endpoint;
 import org.martlet.launcher.cluster.LayoutCopies;
 import org.martlet.launcher.cluster.NodeClient;
@@ -44,6 +45,7 @@ final class MoveReport {
   private int taken;
   private long next = System.nanoTime();
   private String told = "";
+  private List<String> waitsFor = List.of();
 
   /// @param by the operator
   MoveReport(NodeClient client, LayoutCopies copies, PrintWriter out, Plan plan, String by) {
@@ -103,18 +105,24 @@ final class MoveReport {
     hindrances.clear();
     look.silent().keySet().forEach(server -> reasons.add(server + " does not answer"));
     partitions = count(look, reasons);
-    announce(layout, Progress.State.RUNNING, reasons.stream().limit(REASONS).toList());
+    waitsFor = reasons.stream().limit(REASONS).toList();
+    announce(layout, Progress.State.RUNNING, waitsFor);
     long expected = plan.forecast().bytes();
     List<String> parts = new ArrayList<>();
     parts.add(
         Words.size(copied) + (expected > copied ? " of " + Words.size(expected) : "") + " copied");
     parts.add(Words.count(partitions) + " partitions to go through");
-    reasons.stream().limit(REASONS).map(Sheet::shown).forEach(parts::add);
+    waitsFor.stream().map(Sheet::shown).forEach(parts::add);
     String line = "  " + String.join("; ", parts);
     if (!first && !line.equals(told)) {
       out.println(line);
       told = line;
     }
+  }
+
+  /// What held the data up at the last line, as sentences that follow another; empty if nothing.
+  String waitsFor() {
+    return waitsFor.stream().map(why -> ". " + Sheet.shown(why)).collect(Collectors.joining());
   }
 
   /// Adds up what was copied since the last time, and collects what holds the servers up.

@@ -217,7 +217,8 @@ final class Rollout {
         copies.spread(layout).forEach(report::refused);
       }
       pause(
-          "data still moves; the servers go on with this step, and martlet cluster apply with the next");
+          "data still moves; the servers go on with this step, and martlet cluster apply with the next"
+              + report.waitsFor());
     }
   }
 

@@ -24,6 +24,8 @@ import org.martlet.replicator.run.PeerHealth;
 /// gives it. So two devices with different rings cannot each rely on the other. A fragment that
 /// a primary has already counts only when it was read: it may have rotted there.
 ///
+/// If the primary is full, and the fragment cannot wait here, one of the [StandIns] gets it.
+///
 /// - Threads: any that may block.
 final class Handover {
   /// A primary that takes nothing may still have some fragments, which can then be dropped. After
@@ -58,12 +60,11 @@ final class Handover {
   boolean isParked(PartitionId partition, int index) {
     Homes homes = peers.homes(partition);
     List<RingDevice> wanted = homes.of(index);
-    if (wanted.size() != 1 || !full.contains(wanted.getFirst())) {
-      return false;
-    }
-    boolean mayStay = peers.mayStandIn(partition, wanted.getFirst());
+    List<RingDevice> awaited = wanted.stream().filter(full::contains).toList();
+    boolean mayStay =
+        wanted.size() == 1 && !awaited.isEmpty() && peers.mayStandIn(partition, awaited.getFirst());
     if (!mayStay) {
-      site.progress().awaitsRoom(PeerHealth.label(wanted.getFirst()));
+      awaited.forEach(home -> site.progress().awaitsRoom(PeerHealth.label(home)));
     }
     return mayStay;
   }
@@ -92,7 +93,7 @@ final class Handover {
     }
     boolean everywhere = true;
     for (RingDevice home : homes.of(name.index())) {
-      everywhere &= bring(name, described, home);
+      everywhere &= bring(name, described, home) || bringToStandIn(name, described, home);
     }
     if (!everywhere
         || peers
@@ -125,6 +126,43 @@ final class Handover {
     }
     inVain.add(new Target(partitionOf(name), home));
     return false;
+  }
+
+  private boolean bringToStandIn(FragmentName name, Described described, RingDevice home)
+      throws LocalFault {
+    PartitionId partition = partitionOf(name);
+    if (!full.contains(home)
+        || described.body().scheme().isCopies()
+        || peers.mayStandIn(partition, home)) {
+      return false;
+    }
+    StandIns standIns = new StandIns(peers, name, home);
+    for (RingDevice standIn : standIns.candidates()) {
+      // Another device may choose the same place for its fragment at the same time.
+      if (!refusing.contains(standIn)
+          && standIns.fitsNow(standIn)
+          && leave(name, described, standIn)
+          && standIns.fitsNow(standIn)) {
+        inVain.remove(new Target(partition, home));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean leave(FragmentName name, Described described, RingDevice standIn)
+      throws LocalFault {
+    if (has(standIn, name).orElse(false)
+        && peers.mayRelyOn(standIn)
+        && isSound(name, described, standIn)) {
+      return true;
+    }
+    return !has(standIn, name).orElse(true) && push(name, described, standIn);
+  }
+
+  /// Empty if the device does not answer.
+  private Optional<Boolean> has(RingDevice device, FragmentName name) throws LocalFault {
+    return peers.look(device, name.body()).map(there -> there.indexes().contains(name.index()));
   }
 
   private static boolean isAtHome(FragmentName name, FragmentsHere there) {

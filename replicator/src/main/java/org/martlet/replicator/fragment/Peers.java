@@ -127,9 +127,25 @@ final class Peers {
     boolean isFound =
         homes.primaries().contains(local)
             || Iterables.contains(Iterables.limit(ring.handoffs(partition), ring.rows()), local);
-    long beside = homes.primaries().stream().filter(one -> one.ip().equals(local.ip())).count();
-    return isFound
-        && (previous.isEmpty() || local.ip().equals(home.ip()) || beside < homes.scheme().parity());
+    return isFound && (previous.isEmpty() || suits(local, partition, home));
+  }
+
+  /// Whether a device's machine can have a primary's fragments, too, and still be lost.
+  boolean suits(RingDevice device, PartitionId partition, RingDevice home) {
+    Homes homes = homes(partition);
+    long beside = homes.primaries().stream().filter(one -> one.ip().equals(device.ip())).count();
+    return device.ip().equals(home.ip()) || beside < homes.scheme().parity();
+  }
+
+  /// Whether the local device may rely on a fragment that a handoff has had before. Only a device
+  /// that is drained does, and not on one that an earlier ring has drained. Otherwise two devices
+  /// with different rings could each rely on the other.
+  boolean mayRelyOn(RingDevice handoff) {
+    String label = PeerHealth.label(handoff);
+    return self.filter(device -> device.weight() > 0).isEmpty()
+        && previous.stream()
+            .flatMap(before -> before.devices().stream())
+            .noneMatch(device -> device.weight() == 0 && PeerHealth.label(device).equals(label));
   }
 
   boolean isLocal(RingDevice device) {

@@ -29,6 +29,10 @@ import org.martlet.replicator.run.ReplicationStatus.RingState;
 /// - Bound: faults for each device of the ring, from zero in each pass.
 /// - Threads: any; nothing blocks.
 public final class Progress implements DevicePass.Report {
+  private static final String NO_ROOM =
+      " is full, and no other disk can stand in: make room on it, by deleting objects or foreign"
+          + " files, or with a larger file system";
+
   private record Faults(long count, String last) {}
 
   private final Space space;
@@ -255,7 +259,7 @@ public final class Progress implements DevicePass.Report {
       reasons.add("this device: " + localFault);
     }
     down.forEach(peer -> reasons.add(peer.reason()));
-    awaitedRoom.forEach(peer -> reasons.add(peer + " is full, and no other disk can stand in"));
+    awaitedRoom.forEach(peer -> reasons.add(peer + NO_ROOM));
     otherRings.forEach(peer -> reasons.add(peer + " had another ring in this pass"));
     return reasons;
   }

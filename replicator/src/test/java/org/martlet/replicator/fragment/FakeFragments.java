@@ -57,6 +57,10 @@ final class FakeFragments implements DeviceFragments {
 
   final List<FragmentName> written = new ArrayList<>();
   boolean full;
+
+  /// An older server does not say that it is full.
+  ReplicaFault.Kind refusal = ReplicaFault.Kind.FULL;
+
   int openReads;
   long listed;
 
@@ -180,7 +184,7 @@ final class FakeFragments implements DeviceFragments {
   public boolean write(ObjectPath owner, CodedBody body, int index, Body content)
       throws ReplicaFault {
     if (full) {
-      throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "full");
+      throw new ReplicaFault(refusal, "full");
     }
     byte[] bytes;
     try {

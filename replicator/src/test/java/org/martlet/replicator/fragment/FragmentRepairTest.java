@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.run.FragmentStatus;
@@ -216,6 +217,7 @@ class FragmentRepairTest {
     Ring before = cluster.bodyRing;
     ring(0, 1, 3);
     node(3).fragments.full = true;
+    node(3).fragments.refusal = ReplicaFault.Kind.UNAVAILABLE;
     cluster.run(5);
     assertThat(node(3).ringState().complete()).isFalse();
     node(3).fragments.full = false;
@@ -418,5 +420,88 @@ class FragmentRepairTest {
     copies.write(1, node(1).fragments);
     cluster.run(INTERVAL);
     assertThat(node(1).fragments.stored).containsOnlyKeys(copies.inRow(1));
+  }
+
+  /// Only a device with partitions is a handoff. So one has the last, which gets no bodies.
+  private void ringWithHandoff(int handoff, int... rows) {
+    cluster.bodyRing =
+        cluster.ring(
+            partition ->
+                Arrays.stream(rows)
+                    .mapToObj(id -> node(id == 0 && partition.value() == 3 ? handoff : id))
+                    .toList());
+    cluster.nodes.forEach(SimNode::learnRings);
+    cluster.run(2 * INTERVAL);
+  }
+
+  private void storeBeforeTheLastPartition(int count) throws ReplicaFault {
+    for (int n = 0; bodies.size() < count; n++) {
+      SimBody body =
+          SimBody.of("o" + n, cluster.scheme, 5, cluster.clock.instant(), cluster.random);
+      if (cluster.bodyRing.partition(body.name().hash()).value() < 3) {
+        commit(upload("o" + n, 5));
+      }
+    }
+  }
+
+  /// Node 2 is drained, and its fragments belong on node 3, which is full.
+  private void drainToAFullNode(int handoff) {
+    node(3).fragments.full = true;
+    cluster.drained.add(node(2));
+    ringWithHandoff(handoff, 0, 1, 3);
+  }
+
+  @Test
+  void aDrainEndsBesideAFullPrimaryIfAHandoffCanStandIn() throws Exception {
+    start(new Scheme(2, 1));
+    storeBeforeTheLastPartition(5);
+    drainToAFullNode(4);
+
+    assertThat(node(2).fragments.stored).isEmpty();
+    assertThat(node(4).fragments.stored).hasSize(5);
+    assertThat(cluster.nodes).allMatch(node -> node.ringState().settled());
+
+    node(3).fragments.full = false;
+    cluster.run(4 * INTERVAL);
+    cluster.assertHasExactly(bodies);
+  }
+
+  @Test
+  void aDrainThatWasCutOffGoesOnWithTheCopyOnTheHandoff() throws Exception {
+    start(new Scheme(2, 1));
+    storeBeforeTheLastPartition(7);
+    bodies.get(0).write(2, node(4).fragments);
+    bodies.get(1).write(2, node(4).fragments);
+    node(4).fragments.rotten.add(bodies.get(1).inRow(2));
+    drainToAFullNode(4);
+
+    assertThat(node(2).fragments.stored).isEmpty();
+    assertThat(node(4).fragments.stored).hasSize(7);
+    assertThat(node(4).fragments.rotten).isEmpty();
+  }
+
+  @Test
+  void aDrainGivesNoMachineMoreFragmentsThanTheRingDoesAndNamesTheFullDisk() throws Exception {
+    start(new Scheme(2, 1), 4);
+    storeBeforeTheLastPartition(5);
+    drainToAFullNode(0);
+
+    assertThat(node(2).fragments.stored).hasSize(5);
+    assertThat(node(2).ringState().settled()).isFalse();
+    assertThat(node(2).repair.passes(Budget.Waiting.NOT).toString())
+        .contains("192.0.2.3:6200/d3 is full", "make room");
+  }
+
+  @Test
+  void aHandoffStandsInForOneFragmentOfABody() throws Exception {
+    start(new Scheme(2, 2), 7);
+    storeBeforeTheLastPartition(5);
+    node(4).fragments.full = true;
+    node(5).fragments.full = true;
+    cluster.drained.addAll(List.of(node(1), node(2)));
+    ringWithHandoff(6, 0, 4, 5, 3);
+
+    assertThat(node(6).fragments.stored).hasSize(5);
+    assertThat(node(1).fragments.stored.size() + node(2).fragments.stored.size()).isEqualTo(5);
   }
 }

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -46,6 +48,9 @@ final class SimCluster {
   final List<SimNode> nodes;
   Ring recordRing;
   Ring bodyRing;
+
+  /// They have no weight in further rings.
+  final Set<SimNode> drained = new HashSet<>();
 
   /// The chance that a request or a response is lost.
   double loss;
@@ -84,8 +89,15 @@ final class SimCluster {
         IntStream.range(0, 1 << PART_POWER).mapToObj(PartitionId::new).map(primaries).toList();
     int[][] rows = new int[all.getFirst().size()][];
     Arrays.setAll(rows, row -> all.stream().mapToInt(of -> nodes.indexOf(of.get(row))).toArray());
-    return Ring.of(
-        PART_POWER, nodes.stream().map(node -> node.device).toList(), rows, ++ringVersion);
+    List<RingDevice> devices =
+        nodes.stream()
+            .map(node -> drained.contains(node) ? withoutWeight(node.device) : node.device)
+            .toList();
+    return Ring.of(PART_POWER, devices, rows, ++ringVersion);
+  }
+
+  private static RingDevice withoutWeight(RingDevice of) {
+    return RingDevice.of(of.id(), of.region(), of.zone(), of.ip(), of.port(), of.device(), 0);
   }
 
   /// In each partition, any device takes one row. If it had another, the two devices swap.

@@ -108,7 +108,10 @@ final class SimNode {
     repair =
         new FragmentRepair(
             new RepairedDevice(
-                device.device(), device::equals, toFragments.apply(device), () -> marks++),
+                device.device(),
+                other -> other.id().equals(device.id()),
+                toFragments.apply(device),
+                () -> marks++),
             List.of(
                 new BodyRing(
                     SimCluster.POLICY,
