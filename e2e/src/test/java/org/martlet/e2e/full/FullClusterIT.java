@@ -7,21 +7,27 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.Ext4Image;
+import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -31,7 +37,14 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 class FullClusterIT {
   private static final byte[] LARGE = body(1_500_000);
   private static final byte[] SMALL = body(20_000);
+  private static final byte[] PART = body(6_000_000);
+  private static final byte[] IN_A_VOLUME = body(200_000);
+
+  /// The percentages that stay free: too little for bodies, for keys, and for anything.
   private static final double FULL = 0.8;
+
+  private static final double FLOODED = 0.3;
+  private static final double EXHAUSTED = 0.04;
 
   @TempDir private Path root;
   private final List<SmallMachine> machines = new ArrayList<>();
@@ -40,6 +53,8 @@ class FullClusterIT {
   private S3Client s3;
   private SwiftClient swift;
   private String version;
+  private String openUpload;
+  private final List<ObjectIdentifier> versions = new ArrayList<>();
 
   private static byte[] body(int size) {
     byte[] bytes = new byte[size];
@@ -55,6 +70,17 @@ class FullClusterIT {
     allDisksAreFull();
     ownersMakeRoom();
     theClusterGrows();
+  }
+
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void aFullClusterGetsItsSpaceBackAndDrainsADisk() throws Exception {
+    assumeTrue(Ext4Image.missing().isEmpty(), () -> Ext4Image.missing().orElse(""));
+    makeCluster();
+    storeWhatWillGo();
+    deletionsGiveSpaceBack();
+    aDiskIsDrainedBesideAFullOne();
+    commandsNameTheLackOfSpace();
   }
 
   private SmallMachine newMachine() {
@@ -84,6 +110,43 @@ class FullClusterIT {
         s3.putObject(put -> put.bucket("locked").key("o"), RequestBody.fromBytes(SMALL))
             .versionId();
     store("before");
+  }
+
+  private void storeWhatWillGo() throws IOException {
+    for (String bucket : List.of("ruled", "versions", "parts")) {
+      swift.createContainer(bucket);
+    }
+    s3.putObject(put -> put.bucket("ruled").key("due"), RequestBody.fromBytes(PART));
+    s3.putBucketVersioning(
+        put -> put.bucket("versions").versioningConfiguration(to -> to.status("Enabled")));
+    for (int n = 0; n < 40; n++) {
+      String key = "small" + n / 2;
+      String id =
+          s3.putObject(put -> put.bucket("versions").key(key), RequestBody.fromBytes(IN_A_VOLUME))
+              .versionId();
+      versions.add(ObjectIdentifier.builder().key(key).versionId(id).build());
+    }
+    openUpload = s3.createMultipartUpload(begin -> begin.bucket("parts").key("open")).uploadId();
+    uploadPart("open", openUpload);
+    String id = s3.createMultipartUpload(begin -> begin.bucket("parts").key("whole")).uploadId();
+    CompletedPart part = uploadPart("whole", id);
+    s3.completeMultipartUpload(
+        end -> end.bucket("parts").key("whole").uploadId(id).multipartUpload(of -> of.parts(part)));
+  }
+
+  private CompletedPart uploadPart(String key, String upload) {
+    String etag =
+        s3.uploadPart(
+                part -> part.bucket("parts").key(key).uploadId(upload).partNumber(1),
+                RequestBody.fromBytes(PART))
+            .eTag();
+    return CompletedPart.builder().partNumber(1).eTag(etag).build();
+  }
+
+  private void fillAll(double percent) throws IOException {
+    for (SmallMachine machine : machines) {
+      machine.fill(percent);
+    }
   }
 
   private void put(String key, byte[] body) {
@@ -128,10 +191,7 @@ class FullClusterIT {
   }
 
   private void allDisksAreFull() throws IOException {
-    for (SmallMachine machine : machines) {
-      machine.fill(0, FULL);
-      machine.fill(1, FULL);
-    }
+    fillAll(FULL);
     awaitStatus("all uploads fail");
     lacksSpace(() -> put("small", SMALL));
     lacksSpace(() -> put("coded", LARGE));
@@ -168,11 +228,91 @@ class FullClusterIT {
         .isEmpty();
   }
 
+  private void deletionsGiveSpaceBack() throws IOException {
+    LifecycleRule rule =
+        LifecycleRule.builder()
+            .status("Enabled")
+            .filter(all -> all.prefix(""))
+            .expiration(end -> end.date(Instant.parse("2020-01-01T00:00:00Z")))
+            .build();
+    frees(
+        "a lifecycle rule",
+        FULL,
+        () ->
+            s3.putBucketLifecycleConfiguration(
+                put -> put.bucket("ruled").lifecycleConfiguration(all -> all.rules(rule))));
+    frees(
+        "an abort",
+        FLOODED,
+        () -> s3.abortMultipartUpload(end -> end.bucket("parts").key("open").uploadId(openUpload)));
+    frees(
+        "the deletion of a multipart object",
+        FLOODED,
+        () -> s3.deleteObject(delete -> delete.bucket("parts").key("whole")));
+    frees(
+        "compaction after a bulk deletion of versions",
+        FLOODED,
+        () ->
+            assertThat(
+                    s3.deleteObjects(
+                            bulk -> bulk.bucket("versions").delete(all -> all.objects(versions)))
+                        .errors())
+                .isEmpty());
+    for (String bucket : List.of("ruled", "versions", "parts")) {
+      assertThat(swift.list(bucket)).isEmpty();
+    }
+  }
+
+  /// Fills all disks, and expects a deletion to free more than the size of a part.
+  private void frees(String what, double percent, Runnable deletion) throws IOException {
+    fillAll(percent);
+    // Devices measure their free space once a second.
+    Waiting.pause(Duration.ofMillis(1100));
+    long before = free();
+    deletion.run();
+    Waiting.await("space from " + what, () -> free() > before + PART.length * 5L / 4);
+  }
+
+  private long free() {
+    return machines.stream().mapToLong(SmallMachine::free).sum();
+  }
+
   /// The foreign files stay, and one disk lacks what was written beside it.
   private void theClusterGrows() throws IOException {
     first.must("disk add " + first.newDisk());
     newMachine().join(first);
     first.must("cluster apply --yes --timeout 240");
+    everythingIsThere();
+  }
+
+  private void aDiskIsDrainedBesideAFullOne() throws IOException {
+    for (SmallMachine machine : machines) {
+      machine.clear();
+    }
+    newMachine().join(first);
+    first.must("cluster apply --yes --timeout 240");
+    Waiting.await("room", () -> !first.run("status").output().contains("accepts no more objects"));
+    for (String prefix : List.of("a", "b", "c", "d", "e", "f")) {
+      store(prefix);
+    }
+    machines.getLast().fill(0, FULL);
+    first.must("cluster remove 127.0.47.4 --disk d2");
+    first.must("cluster apply --yes --timeout 180");
+    everythingIsThere();
+  }
+
+  private void commandsNameTheLackOfSpace() throws IOException {
+    fillAll(EXHAUSTED);
+    awaitStatus("not even deletes");
+    for (String command :
+        List.of(
+            "users create photos:bob --owner",
+            "keys create main:admin",
+            "cluster remove 127.0.47.1 --disk d2")) {
+      Finished refused = first.run(command);
+      assertThat(refused.exitCode()).as(command).isNotZero();
+      assertThat(refused.output()).as(command).contains("full").doesNotContain("--dead");
+    }
     everythingIsThere();
   }
 

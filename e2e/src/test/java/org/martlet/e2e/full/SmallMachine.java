@@ -3,6 +3,7 @@ package org.martlet.e2e.full;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,10 @@ final class SmallMachine implements AutoCloseable {
     variables.put("MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_HARD_PERCENT", "0.1");
     variables.put("MARTLET_REPLICATOR__REPLICATION__REQUESTS_PER_SECOND", "0");
     variables.put("MARTLET_REPLICATOR__REPLICATION__PERCENT_BESIDE_CLIENTS", "100");
+    variables.put("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "2 s");
+    variables.put("MARTLET_OBJECT_SERVER__STORE__COMPACTION_INTERVAL", "2 s");
+    variables.put("MARTLET_CLUSTER__ERASURE__GRACE", "3 s");
+    variables.put("MARTLET_CLUSTER__ERASURE__COMMIT_WINDOW", "20 s");
     variables.put("MARTLET_ACCESS_KEY", ACCESS_KEY);
     variables.put("MARTLET_SECRET_KEY", SECRET_KEY);
     String line =
@@ -77,6 +82,29 @@ final class SmallMachine implements AutoCloseable {
       Path filler = Files.createTempFile(directory, "filler", "");
       MartletProcess.run(List.of("fallocate", "-l", "" + bytes, filler.toString()), null);
     }
+  }
+
+  /// The same on all its disks.
+  void fill(double percent) throws IOException {
+    for (int disk = 0; disk < disks.size(); disk++) {
+      fill(disk, percent);
+    }
+  }
+
+  /// Removes the foreign files.
+  void clear() throws IOException {
+    for (Ext4Image disk : disks) {
+      try (DirectoryStream<Path> fillers = Files.newDirectoryStream(disk.mountPoint(), "filler*")) {
+        for (Path filler : fillers) {
+          Files.delete(filler);
+        }
+      }
+    }
+  }
+
+  /// The free bytes of all its disks.
+  long free() {
+    return disks.stream().mapToLong(disk -> disk.mountPoint().toFile().getUsableSpace()).sum();
   }
 
   Finished run(String command) {
