@@ -54,13 +54,13 @@ final class Tally {
     return IntStream.range(0, AWAY.size())
         .mapToObj(
             i -> "%d of %d with %s".formatted(all.get(i).failed, all.get(i).sent, AWAY.get(i)))
-        .collect(Collectors.joining(", ", "503 so far: ", ""));
+        .collect(Collectors.joining(", ", "5xx so far: ", ""));
   }
 
   synchronized String table() {
     List<String> lines = new ArrayList<>();
     lines.add(line("", AWAY));
-    lines.add(line("", Collections.nCopies(AWAY.size(), "requests   503   cut")));
+    lines.add(line("", Collections.nCopies(AWAY.size(), "requests   5xx   cut")));
     kinds.forEach((kind, cells) -> lines.add(line(kind, cells)));
     lines.add(line(ALL, all));
     return String.join("\n", lines);
