@@ -22,7 +22,7 @@ enum Crowding {
   OVERWRITES,
   DELETIONS;
 
-  /// Asks each object server. One that does not tell counts as having room.
+  /// Asks each object server. A device that is not told of counts as full as the fullest other.
   static Crowding of(Backends backends) throws ReplicaFault {
     Map<String, Map<String, String>> servers = new HashMap<>();
     Crowding worst = NONE;
@@ -38,11 +38,13 @@ enum Crowding {
         states.add(told.getOrDefault(device.device(), ""));
       }
       int spare = any.primaries().size() - any.majority();
+      long untold = states.stream().filter(String::isEmpty).count();
       long full = states.stream().filter("full"::equals).count();
-      if (full > spare) {
+      long tight = full + states.stream().filter("low_space"::equals).count();
+      if (full > 0 && full + untold > spare) {
         return DELETIONS;
       }
-      if (full + states.stream().filter("low_space"::equals).count() > spare) {
+      if (tight > 0 && tight + untold > spare) {
         worst = OVERWRITES;
       }
     }

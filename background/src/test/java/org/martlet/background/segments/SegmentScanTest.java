@@ -122,6 +122,15 @@ class SegmentScanTest {
   }
 
   @Test
+  void aDeviceThatDoesNotTellMayBeAsFullAsAnother() throws Exception {
+    manifest(film("static"), WRITTEN, "a/1", "a/2", "a/3");
+    cluster.put(List.of(0), 0, film("static"), seconds(WRITTEN + 1), 0);
+    listings.states.putAll(Map.of(1, "low_space", 2, ""));
+
+    assertThat(found(scan())).containsExactly("b/1", "b/2", "b/3", "ü/1", "ü/2", "ü/3");
+  }
+
+  @Test
   void aDeletionThatFullDevicesHaveRefusedFreesNoSegments() {
     manifest(film("static"), WRITTEN, "a/1", "a/2", "a/3");
     cluster.delete(List.of(0), 0, film("static"), seconds(WRITTEN + 1));
