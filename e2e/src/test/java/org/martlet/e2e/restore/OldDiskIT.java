@@ -6,12 +6,10 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
 
 /// Two machines acknowledge writes. One of them goes back in time, and then meets only the third.
@@ -62,19 +60,6 @@ class OldDiskIT {
     return client;
   }
 
-  /// On a busy machine, the command's new JVM may need all of its patience for the first
-  /// connection. No vote comes back meanwhile: a machine is down.
-  private static String status(Host host) {
-    String[] output = {""};
-    Waiting.until(
-        Duration.ofMinutes(2),
-        () -> {
-          output[0] = host.attempt("status").output();
-          return !output[0].contains("no complete answer in time");
-        });
-    return output[0];
-  }
-
   private static void assertNoStaleReadAndRecovery(ThreeMachines cluster, SwiftClient client)
       throws IOException {
     for (String name : cluster.ledger.keySet()) {
@@ -84,7 +69,7 @@ class OldDiskIT {
         assertThat(response.body()).as(name).isEqualTo(cluster.ledger.get(name));
       }
     }
-    assertThat(status(cluster.b)).containsPattern("d2.*no vote");
+    assertThat(cluster.b.attempt("status").output()).containsPattern("d2.*no vote");
     assertThat(cluster.b.log()).contains("d2 was replaced, or is an old image of itself");
     assertThat(cluster.c.log()).doesNotContain("old image");
 

@@ -67,11 +67,7 @@ final class Survey {
     SortedMap<Endpoint, Set<String>> services = nodes.services();
     // Read once: a machine may join meanwhile.
     List<Endpoint> known = cluster.proxies();
-    asked = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    who = nodes.ask(services.keySet(), "GET", NODE);
-    if (who.values().stream().allMatch(reply -> reply.json() == null)) {
-      throw nobody();
-    }
+    askWho(services.keySet());
     groupByProcess();
     askTheRest(services, known);
     List<ClusterStatus.Node> found = nodes(services);
@@ -114,6 +110,18 @@ final class Survey {
             erasure);
     return new Warnings(status, new ClueReading(this, cluster).clues(), cluster.health(), asked)
         .added();
+  }
+
+  /// On a busy machine, a new JVM can use up the first wait for its own first connection.
+  private void askWho(Set<Endpoint> servers) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      asked = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+      who = nodes.ask(servers, "GET", NODE);
+      if (who.values().stream().anyMatch(reply -> reply.json() != null)) {
+        return;
+      }
+    }
+    throw nobody();
   }
 
   /// The same survey, which also reads listings to tell the parts of uploads from objects.

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,6 +156,22 @@ class HostileAnswersIT {
     String shown = new StatusSheet(status, null, new Paint(false)).all();
     assertThat(shown).startsWith("The cluster is NOT healthy").doesNotContain("\u001b");
     assertThat(shown.length()).isLessThan(20_000);
+  }
+
+  @Test
+  @Tag("operations")
+  void theFirstWaitOfACommandDoesNotMakeAllServersSilent() throws Exception {
+    CompletableFuture<Response> never = new CompletableFuture<>();
+    AtomicBoolean isWarm = new AtomicBoolean();
+    HttpHandler good = answering(GOOD.formatted("one"));
+    int port = listen(server -> isWarm.getAndSet(true) ? good.handle(server) : never);
+    try (StorageNodes nodes = new StorageNodes(cluster(List.of(port)), Duration.ofSeconds(4))) {
+      assertThat(new Survey(nodes, InstantSource.system()).take().nodes())
+          .extracting(ClusterStatus.Node::reachable)
+          .containsExactly(true);
+    } finally {
+      never.complete(Response.text(200, "late"));
+    }
   }
 
   @Test
