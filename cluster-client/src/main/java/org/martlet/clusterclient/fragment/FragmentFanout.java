@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -70,20 +71,28 @@ final class FragmentFanout {
   /// @return false if too few devices consent
   boolean open(List<Holder> first, Function<UploadPlan, Optional<Holder>> next)
       throws InterruptedException {
-    return open(first, next, stall);
+    return open(
+        first,
+        next,
+        (plan, waited) ->
+            plan.begins(waited < MOMENT || (waited < stall && planWithoutAbsent().isPossible())));
   }
 
-  /// Begins a further pass, in which devices that have failed get another chance.
+  /// Begins a further pass, in which devices that have failed get another chance. Nothing else can
+  /// store the body now, so it waits for every device that may still consent.
   boolean reopen(List<Holder> first, Function<UploadPlan, Optional<Holder>> next)
       throws InterruptedException {
     giveUp(state -> true);
     hadFullDevice = metFullDevice();
     sinks.removeIf(sink -> sink.state() != State.STORED);
-    return open(first, next, STUCK * stall);
+    return open(first, next, (plan, waited) -> plan.resumes(waited < STUCK * stall));
   }
 
+  /// @param judge gets the nanoseconds since the pass began
   private boolean open(
-      List<Holder> first, Function<UploadPlan, Optional<Holder>> next, long patience)
+      List<Holder> first,
+      Function<UploadPlan, Optional<Holder>> next,
+      BiFunction<UploadPlan, Long, Verdict> judge)
       throws InterruptedException {
     openedAt = clock.nanos();
     first.stream().filter(holder -> devices.hasRoom(holder.node())).forEach(this::ask);
@@ -100,10 +109,7 @@ final class FragmentFanout {
         ask(further.get());
         continue;
       }
-      boolean hasTime =
-          now - openedAt < MOMENT
-              || (now - openedAt < patience && planWithoutAbsent().isPossible());
-      Verdict verdict = plan.begins(hasTime);
+      Verdict verdict = judge.apply(plan, now - openedAt);
       if (verdict != Verdict.WAIT) {
         return verdict == Verdict.YES;
       }
@@ -112,7 +118,7 @@ final class FragmentFanout {
   }
 
   private UploadPlan planWithoutAbsent() {
-    return plan(sink -> sink.state() == State.STORED || !isAway(sink.node()));
+    return plan(sink -> !isAway(sink.node()));
   }
 
   private void ask(Holder holder) {

@@ -49,6 +49,13 @@ record UploadPlan(FragmentQuorum quorum, List<Device> devices) {
     return hasTime && isPossible() ? Verdict.WAIT : Verdict.NO;
   }
 
+  /// Whether a further pass may begin. A device that consents late can be asked for more
+  /// fragments, so the requests so far do not show what is possible.
+  Verdict resumes(boolean hasTime) {
+    Verdict verdict = begins(hasTime);
+    return verdict == Verdict.NO && hasTime && has(State.OVERDUE) ? Verdict.WAIT : verdict;
+  }
+
   boolean isDurable() {
     return holds(state -> state == State.STORED);
   }

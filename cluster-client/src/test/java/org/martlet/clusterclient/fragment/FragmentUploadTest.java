@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,30 @@ class FragmentUploadTest {
           assertThat(devices.all).allMatch(one -> one.fragments.size() <= 2);
           assertThat(devices.counts.of(Event.WRITE_FAILED)).isZero();
         });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS", "STALLS"})
+  void aFurtherPassWaitsForBusyMachines(Fault fault) throws Exception {
+    for (int sending : List.of(0, 60, 150, 600)) {
+      for (int consenting : List.of(0, 150, 700, 3000)) {
+        devices = new SimulatedDevices(SCHEME, 6, 3, 1);
+        devices.run(
+            () -> {
+              devices.get(0).dies(fault, 100_000);
+              devices.get(3).dies(fault, 100_000);
+              try (FragmentUpload upload = devices.prepare(BYTES.length)) {
+                assertThat(SimulatedDevices.open(upload)).isTrue();
+                assertThat(upload.write(Chunk.of(BYTES))).isTrue();
+                devices.sending = Duration.ofMillis(sending);
+                devices.consenting = Duration.ofMillis(consenting);
+                assertThat(upload.finish(devices.reader))
+                    .as("%d ms to send, %d ms to consent", sending, consenting)
+                    .isPresent();
+              }
+            });
+      }
+    }
   }
 
   @Test

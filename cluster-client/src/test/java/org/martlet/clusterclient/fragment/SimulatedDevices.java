@@ -128,6 +128,11 @@ final class SimulatedDevices implements HttpClient {
   int buffers;
   boolean hasMemory = true;
   boolean areLocal = true;
+
+  /// What the proxy needs to send the head of an upload, and a device to consent to it.
+  Duration sending = Duration.ZERO;
+
+  Duration consenting = Duration.ZERO;
   private final Scheme scheme;
   private final int machines;
   private final Random random;
@@ -309,7 +314,11 @@ final class SimulatedDevices implements HttpClient {
   @Override
   public Upload open(Endpoint to, Request request, Timeouts timeouts) {
     var exchange = new Exchange(request);
-    time.after(LATENCY, exchange::serve);
+    boolean isUpload = exchange.kind.equals("PUT fragment");
+    if (isUpload && sending.isPositive()) {
+      time.sleep(sending);
+    }
+    time.after(isUpload ? LATENCY.plus(consenting) : LATENCY, exchange::serve);
     return exchange;
   }
 
