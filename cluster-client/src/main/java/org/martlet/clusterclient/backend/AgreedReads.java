@@ -96,7 +96,9 @@ public final class AgreedReads {
   /// @param read the response of a majority
   public void level(ObjectQuery query, BackendAnswer read) throws InterruptedException {
     List<BackendNode> nodes =
-        query.placement().members().stream().filter(client::isPunctual).toList();
+        query.placement().members().stream()
+            .filter(node -> client.isPunctual(node) && !client.hasFailed(node))
+            .toList();
     if (nodes.isEmpty()) {
       return;
     }

@@ -193,6 +193,10 @@ public final class ObjectWriter {
     for (int again = 0; again < AMENDS_AGAIN && answer.status() == 503; again++) {
       BackendAnswer found = read(target, version);
       if (found.isSuccess()) {
+        if (cluster.place(target.path(), target.policy()).isMoving()) {
+          // A read leaves out a former primary without the body, but the change needs its vote.
+          reader.level(target, Reading.head().withVersion(version), found, timestamps.next());
+        }
         BackendAnswer next = write.send(Body::empty);
         // A 404 says nothing about the attempts before, which a client may have read.
         answer = next.status() == 404 ? answer : next;
