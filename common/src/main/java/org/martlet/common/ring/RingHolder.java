@@ -95,6 +95,9 @@ public final class RingHolder {
     unnamed = List.copyOf(noticed);
     State old = state;
     noteServers(old.current);
+    if (ring.placesAs(old.current)) {
+      forgetMoved(old.current, ring);
+    }
     if (rested) {
       departures(ring).stream()
           .filter(left -> wereDrained(left, old.current))
@@ -102,6 +105,14 @@ public final class RingHolder {
     }
     rested &= ring.placesAs(old.current);
     state = new State(ring, old.previousOf(ring), nanos.getAsLong());
+  }
+
+  /// A server whose devices only get another address has not left: nobody answers at the old one.
+  private void forgetMoved(Ring before, Ring after) {
+    before.devices().forEach(device -> servers.remove(device.replicationAddress()));
+    before.devices().stream()
+        .filter(device -> after.device(device.id()) == null)
+        .forEach(device -> servers.put(device.replicationAddress(), device));
   }
 
   private static boolean wereDrained(Departure left, Ring before) {

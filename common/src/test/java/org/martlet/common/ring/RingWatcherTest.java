@@ -140,6 +140,17 @@ class RingWatcherTest {
     return watcher;
   }
 
+  @Test
+  void aServerThatOnlyGetsAnotherAddressIsNoFormerOne() {
+    RingHolder holder = new RingHolder(onServers(1, 6200));
+    RingDevice moved = RingDevice.of(new DeviceId(6200), 1, 1, "127.0.0.2", 6200, "d", 1);
+    holder.replace(Ring.of(1, List.of(moved), new int[][] {{6200, 6200}}, 2));
+    assertThat(holder.formerServers()).isEmpty();
+
+    holder.replace(onServers(3, 6210));
+    assertThat(holder.formerServers()).containsExactly(moved);
+  }
+
   private static Ring onServers(long version, int... ports) {
     return Ring.of(
         1,
