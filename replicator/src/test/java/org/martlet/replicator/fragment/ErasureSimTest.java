@@ -19,8 +19,11 @@ class ErasureSimTest {
   private static final List<Scheme> SCHEMES =
       List.of(new Scheme(2, 1), new Scheme(2, 2), new Scheme(4, 2), Scheme.copies(3));
 
-  /// About one story in three has a record that returns without its body. The first two must.
   private static final long FIRST_SEED = 10;
+
+  /// About one story in three has a record that returns without its body. A run goes on with
+  /// further seeds until it has met one.
+  private static final int FURTHER_SEEDS = 12;
 
   @Test
   void noBodyIsLostAndNoneIsLeftBehind() {
@@ -29,7 +32,9 @@ class ErasureSimTest {
     long orphans = 0;
     long rebuilt = 0;
     long handedOver = 0;
-    for (long seed : seeds) {
+    int most = seeds.length > 1 ? seeds.length + FURTHER_SEEDS : 1;
+    for (int i = 0; i < seeds.length || (orphans == 0 && i < most); i++) {
+      long seed = i < seeds.length ? seeds[i] : seeds[0] + i;
       Scheme scheme = SCHEMES.get(Math.floorMod(seed, SCHEMES.size()));
       SimCluster cluster = new SimCluster(scheme, scheme.fragments() + 2, seed);
       SimStory story = new SimStory(cluster);
