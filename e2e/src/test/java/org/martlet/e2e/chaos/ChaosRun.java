@@ -35,7 +35,7 @@ final class ChaosRun {
   private final List<String> anomalies = new ArrayList<>();
   private final List<String> unserved = new ArrayList<>();
   private final Map<Timeline.Excuse, Integer> excuses = new TreeMap<>();
-  private final Timeline timeline = new Timeline(InstantSource.system());
+  private final Timeline timeline;
   private final long began = System.nanoTime();
   private int rounds;
   private long slowestConvergence;
@@ -47,6 +47,7 @@ final class ChaosRun {
   ChaosRun(ChaosOptions options, PrintStream out) {
     this.options = options;
     this.out = out;
+    this.timeline = new Timeline(InstantSource.system(), options.beat().multipliedBy(2));
   }
 
   /// What was found; empty if every promise held.

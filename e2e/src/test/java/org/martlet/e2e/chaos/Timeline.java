@@ -1,5 +1,6 @@
 package org.martlet.e2e.chaos;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,11 +44,14 @@ final class Timeline {
   }
 
   private final InstantSource clock;
+  private final long noticing;
   private final List<Span> spans = new ArrayList<>();
   private final Set<Quorum> quorums = new HashSet<>();
 
-  Timeline(InstantSource clock) {
+  /// @param noticing how long after a fault the requests begin by which proxies learn of it
+  Timeline(InstantSource clock, Duration noticing) {
     this.clock = clock;
+    this.noticing = noticing.toMillis();
   }
 
   /// Adds the partitions of rings. While data moves, requests need those of earlier rings, too.
@@ -122,7 +126,7 @@ final class Timeline {
           case NONE -> false;
           case PLAIN ->
               met.stream()
-                  .anyMatch(span -> span.damage.machine() > 0 && failure.began() <= span.struck);
+                  .anyMatch(span -> span.damage.machine() > 0 && failure.began() - noticing <= span.struck);
           case CONDITIONAL -> true;
         };
     return raced && failure.status() == 503 ? Optional.of(Excuse.RACE) : Optional.empty();

@@ -1,5 +1,6 @@
 package org.martlet.e2e.chaos;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
@@ -16,7 +17,7 @@ import org.martlet.e2e.chaos.Timeline.Excuse;
 
 class TimelineTest {
   private long now = 1_000;
-  private final Timeline timeline = new Timeline(() -> Instant.ofEpochMilli(now));
+  private final Timeline timeline = new Timeline(() -> Instant.ofEpochMilli(now), Duration.ofMillis(5));
 
   /// Three machines with three replicas and 4+2.
   @BeforeEach
@@ -107,6 +108,7 @@ class TimelineTest {
     happens(Damage.machine(2));
 
     assertThat(timeline.excuse(write(1_005, 1_030, 1, 503, Rivalry.PLAIN))).contains(Excuse.RACE);
+    assertThat(timeline.excuse(write(1_015, 1_030, 1, 503, Rivalry.PLAIN))).contains(Excuse.RACE);
     assertThat(timeline.excuse(write(1_020, 1_030, 1, 503, Rivalry.PLAIN))).isEmpty();
     assertThat(timeline.excuse(write(900, 910, 1, 503, Rivalry.CONDITIONAL))).contains(Excuse.RACE);
     assertThat(timeline.excuse(write(900, 910, 1, 500, Rivalry.CONDITIONAL))).isEmpty();
