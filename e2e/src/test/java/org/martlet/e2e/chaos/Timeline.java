@@ -126,7 +126,9 @@ final class Timeline {
           case NONE -> false;
           case PLAIN ->
               met.stream()
-                  .anyMatch(span -> span.damage.machine() > 0 && failure.began() - noticing <= span.struck);
+                  .anyMatch(
+                      span ->
+                          span.damage.machine() > 0 && failure.began() - noticing <= span.struck);
           case CONDITIONAL -> true;
         };
     return raced && failure.status() == 503 ? Optional.of(Excuse.RACE) : Optional.empty();

@@ -1,9 +1,9 @@
 package org.martlet.e2e.chaos;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +17,8 @@ import org.martlet.e2e.chaos.Timeline.Excuse;
 
 class TimelineTest {
   private long now = 1_000;
-  private final Timeline timeline = new Timeline(() -> Instant.ofEpochMilli(now), Duration.ofMillis(5));
+  private final Timeline timeline =
+      new Timeline(() -> Instant.ofEpochMilli(now), Duration.ofMillis(5));
 
   /// Three machines with three replicas and 4+2.
   @BeforeEach
