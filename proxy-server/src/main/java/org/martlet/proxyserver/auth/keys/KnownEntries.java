@@ -135,6 +135,7 @@ public final class KnownEntries<T> {
     }
     Answer<T> last;
     CompletableFuture<Answer<T>> next;
+    boolean isEarlier;
     String mark;
     synchronized (entry) {
       long now = ticker.read();
@@ -147,11 +148,16 @@ public final class KnownEntries<T> {
       if (last != null && isCurrent && now - last.asked() < valid / 2) {
         return last.content();
       }
-      next = next(name, entry, now, mark);
+      Optional<CompletableFuture<Answer<T>>> earlier = running(entry, now, mark);
+      isEarlier = earlier.isPresent();
+      next = isEarlier ? earlier.get() : begin(name, entry, now, mark);
       boolean isAway = !isStrong && entry.failing && now - entry.failed < recheck;
       if (last != null && (isAway || (isCurrent && now - last.asked() < valid))) {
         return last.content();
       }
+    }
+    if (isStrong && isEarlier) {
+      return awaitOrFind(next, name);
     }
     if (last == null || isStrong) {
       return await(next);
@@ -193,6 +199,16 @@ public final class KnownEntries<T> {
     }
   }
 
+  /// What has failed another request's lookup may have ended before this request began.
+  private Optional<T> awaitOrFind(CompletableFuture<Answer<T>> earlier, String name)
+      throws InterruptedException {
+    try {
+      return earlier.get().content();
+    } catch (ExecutionException e) {
+      return source.find(name);
+    }
+  }
+
   private static <T> Optional<T> await(CompletableFuture<Answer<T>> next)
       throws InterruptedException {
     try {
@@ -228,14 +244,15 @@ public final class KnownEntries<T> {
     }
   }
 
-  /// The running lookup under this mark, or a new one. The caller holds the entry's lock.
-  private CompletableFuture<Answer<T>> next(String name, Entry<T> entry, long now, String mark) {
-    CompletableFuture<Answer<T>> before = entry.next;
-    if (before != null
-        && entry.mark.equals(mark)
-        && (!before.isDone() || (entry.failing && now - entry.failed < PAUSE.toNanos()))) {
-      return before;
-    }
+  /// The lookup under this mark that runs, or has just failed. The caller holds the entry's lock.
+  private Optional<CompletableFuture<Answer<T>>> running(Entry<T> entry, long now, String mark) {
+    boolean pauses = entry.failing && now - entry.failed < PAUSE.toNanos();
+    return Optional.ofNullable(entry.next)
+        .filter(before -> entry.mark.equals(mark) && (!before.isDone() || pauses));
+  }
+
+  /// The caller holds the entry's lock.
+  private CompletableFuture<Answer<T>> begin(String name, Entry<T> entry, long now, String mark) {
     CompletableFuture<Answer<T>> next = new CompletableFuture<>();
     entry.next = next;
     // A changed mark shows that the cluster answers, whatever became of earlier lookups.

@@ -109,6 +109,7 @@ final class LeaseCache<T> {
   }
 
   /// Shares the running load. If its lease had ended before this lookup, the next one will do.
+  /// So it will if an earlier load fails: its cause may have ended before this lookup began.
   private Lease<T> awaitLease(ObjectPath path, long began) {
     while (true) {
       Load<T> mine = new Load<>(timing.ticker().read(), new CompletableFuture<>());
@@ -117,7 +118,16 @@ final class LeaseCache<T> {
         run(path, mine);
         return await(mine);
       }
-      Lease<T> shared = await(running);
+      Lease<T> shared;
+      try {
+        shared = await(running);
+      } catch (Failure failure) {
+        if (running.sent - began >= 0 || Thread.currentThread().isInterrupted()) {
+          throw failure;
+        }
+        loads.remove(path, running);
+        continue;
+      }
       if (!shared.isShared()) {
         return alone(path);
       }

@@ -31,6 +31,7 @@ class KnownEntriesTest {
   private boolean isDown;
   private boolean isSlow;
   private int asked;
+  private int failures;
   private long nanos;
   private final MemorySmallObjects marks = new MemorySmallObjects();
   private boolean isStrong;
@@ -81,7 +82,7 @@ class KnownEntriesTest {
 
   private Optional<Opened> look(String id) {
     asked++;
-    if (isDown) {
+    if (isDown || failures-- > 0) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
     return Optional.ofNullable(stored.get(id));
@@ -120,6 +121,15 @@ class KnownEntriesTest {
     isDown = true;
     assertThatThrownBy(() -> keys.find("a")).isInstanceOf(Failure.class);
     isDown = false;
+    assertThat(keys.find("a")).isPresent();
+  }
+
+  @Test
+  void underStrongARequestDoesNotInheritTheFailureOfAnEarlierOne() throws Exception {
+    isStrong = true;
+    add("a");
+    failures = 1;
+    assertThatThrownBy(() -> keys.find("a")).isInstanceOf(Failure.class);
     assertThat(keys.find("a")).isPresent();
   }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ticker;
+import com.google.common.reflect.Reflection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.martlet.clusterclient.backend.FakeListingServers;
 import org.martlet.clusterclient.backend.ForwardingServers;
@@ -91,6 +94,32 @@ class CachedInfoTest {
     assertThatThrownBy(() -> cache.accountInfo("a"))
         .isInstanceOfSatisfying(
             Failure.class, e -> assertThat(e.kind()).isEqualTo(Failure.Kind.UNAVAILABLE));
+  }
+
+  @Test
+  void aRequestDoesNotInheritTheFailureOfALookupThatBeganBeforeIt() throws Exception {
+    servers.answer("HEAD", "/a/c", 503).answer("HEAD", "/a/c", 204);
+    AtomicReference<Runnable> duringLookup = new AtomicReference<>();
+    CachedInfo shared =
+        cacheOver(
+            Reflection.newProxy(
+                ListingServers.class,
+                (proxy, method, arguments) -> {
+                  duringLookup.getAndSet(() -> {}).run();
+                  return method.invoke(servers, arguments);
+                }));
+    FutureTask<Boolean> later = new FutureTask<>(() -> shared.containerInfo("a", "c").exists());
+    duringLookup.set(
+        () -> {
+          nanos.incrementAndGet();
+          Thread thread = Thread.ofPlatform().daemon().start(later);
+          while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+          }
+        });
+
+    assertThatThrownBy(() -> shared.containerInfo("a", "c")).isInstanceOf(Failure.class);
+    assertThat(later.get()).isTrue();
   }
 
   @Test
