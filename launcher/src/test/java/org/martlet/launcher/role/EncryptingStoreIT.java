@@ -18,6 +18,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ManifestAppendix;
 import org.martlet.common.protocol.VersionId;
@@ -93,6 +94,30 @@ class EncryptingStoreIT extends LayersCase {
 
     assertThatThrownBy(() -> read(Reading.content())).isInstanceOf(KeyFailure.class);
     assertThatThrownBy(() -> post(Headers.of(COLOR, "red"))).isInstanceOf(KeyFailure.class);
+  }
+
+  @Test
+  void aPostOutlastsRivalsThatEncryptItsObjectAndThenDoNot() throws Exception {
+    devices.place(0);
+    cluster = devices.proxy(Consistency.STRONG);
+    layers = layers(world);
+    try {
+      write(object().encrypted(Encryption.NONE), Body.of(SHORT));
+      devices.afterAnswer.put(
+          0,
+          () -> {
+            write(object(), Body.of(SHORT));
+            return devices.afterAnswer.put(
+                0, () -> write(object().encrypted(Encryption.NONE), Body.of(SHORT)));
+          });
+
+      post(Headers.of(COLOR, "red"));
+
+      assertThat(devices.afterAnswer).isEmpty();
+      assertThat(read(Reading.head().withoutKeys()).attributes().get(COLOR)).isEqualTo("red");
+    } finally {
+      devices.reset();
+    }
   }
 
   @Test

@@ -25,6 +25,9 @@ import org.martlet.proxyserver.service.seal.Seals;
 ///
 /// - Source: `docs/internals/encryption.md`.
 public final class EncryptingStore implements BodyStore {
+  /// How often metadata is sent while rivals replace the body.
+  private static final int POSTS = 8;
+
   private final BodyStore below;
   private final Seals seals;
   private final DefaultEncryption defaults;
@@ -94,7 +97,7 @@ public final class EncryptingStore implements BodyStore {
   }
 
   /// Metadata is sealed if the body is. Devices refuse clear metadata for an encrypted body, which
-  /// may have come since the read.
+  /// may have come since the read, and gone again before the next one.
   @Override
   public Headers post(ObjectTarget target, Headers metadata, Optional<Found> seen)
       throws InterruptedException {
@@ -104,18 +107,21 @@ public final class EncryptingStore implements BodyStore {
             ? seen.get().encryption() instanceof Encryption.None
             : !defaults.keys().isConfigured();
     Optional<Found> stored = isLikelyClear ? seen : Optional.of(storedHead(target, seen));
-    try {
-      return postOnto(target, metadata, stored);
-    } catch (Failure refused) {
-      if (isEncrypted(stored) || refused.kind() != Failure.Kind.OLD_FORMAT) {
-        throw refused;
+    for (int attempt = 0; attempt < POSTS; attempt++) {
+      try {
+        return postOnto(target, metadata, stored);
+      } catch (Failure refused) {
+        if (isEncrypted(stored) || refused.kind() != Failure.Kind.OLD_FORMAT) {
+          throw refused;
+        }
+        Optional<Timestamp> before = stored.map(found -> found.head().data());
+        stored = Optional.of(storedHead(target, seen));
+        if (!isEncrypted(stored) && before.equals(stored.map(found -> found.head().data()))) {
+          throw refused;
+        }
       }
-      stored = Optional.of(storedHead(target, seen));
-      if (!isEncrypted(stored)) {
-        throw refused;
-      }
-      return postOnto(target, metadata, stored);
     }
+    throw new Failure(Failure.Kind.UNAVAILABLE);
   }
 
   private Headers postOnto(ObjectTarget target, Headers metadata, Optional<Found> stored)
