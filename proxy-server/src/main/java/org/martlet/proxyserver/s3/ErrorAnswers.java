@@ -21,6 +21,7 @@ import org.martlet.proxyserver.service.container.DigestFailure;
 import org.martlet.proxyserver.service.container.EndedUploadFailure;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.KeyFailure;
+import org.martlet.proxyserver.service.container.MemoryFailure;
 import org.martlet.proxyserver.service.container.SegmentFailure;
 import org.martlet.proxyserver.service.container.SizeFailure;
 import org.martlet.proxyserver.service.container.StorageClassFailure;
@@ -69,6 +70,8 @@ final class ErrorAnswers {
           new S3Exception(ErrorCode.INVALID_STORAGE_CLASS, String.valueOf(unknown.text()))
               .with("StorageClassRequested", unknown.requested());
       case EndedUploadFailure ended -> new S3Exception(ErrorCode.NO_SUCH_UPLOAD);
+      case MemoryFailure memory ->
+          new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(memory.text()));
       case KeyFailure key -> EncryptionErrors.of(key);
       case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);

@@ -16,6 +16,7 @@ public sealed class Failure extends RuntimeException
         EndedUploadFailure,
         FragmentsAway,
         KeyFailure,
+        MemoryFailure,
         SegmentFailure,
         SizeFailure,
         StorageClassFailure,

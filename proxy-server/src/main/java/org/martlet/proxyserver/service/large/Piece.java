@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.service.large;
 
+import java.util.function.Predicate;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.model.ObjectPath;
 
@@ -10,13 +11,14 @@ sealed interface Piece {
 
   /// A piece in another object.
   ///
-  /// @param hash the other's ETag, without quotes, or that of its manifest
+  /// @param isEtag whether a text is the other's ETag, without quotes, or that of its manifest
   /// @param size the length of the other object, in bytes
   /// @param range the part of the other object
-  record Stored(ObjectPath path, String hash, long size, ByteRange range) implements Piece {
+  record Stored(ObjectPath path, Predicate<String> isEtag, long size, ByteRange range)
+      implements Piece {
     /// All of another object.
-    static Stored whole(ObjectPath path, String hash, long size) {
-      return new Stored(path, hash, size, new ByteRange(0, size));
+    static Stored whole(ObjectPath path, Predicate<String> isEtag, long size) {
+      return new Stored(path, isEtag, size, new ByteRange(0, size));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.service.large;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
@@ -97,7 +98,7 @@ final class PieceReader implements SegmentsBody.Source {
     } catch (Failure e) {
       throw new HttpFault(HttpFault.Kind.CLOSED, "segment " + piece.path() + " cannot be read", e);
     }
-    if (found.isContent() && found.body().length() == part.length() && is(found, piece.hash())) {
+    if (found.isContent() && found.body().length() == part.length() && is(found, piece.isEtag())) {
       return Optional.of(found.body());
     }
     found.discard();
@@ -106,8 +107,8 @@ final class PieceReader implements SegmentsBody.Source {
 
   /// Whether an object has this ETag, or a manifest with it: containers list a large object by the
   /// ETag of its manifest.
-  private static boolean is(Found found, String hash) {
-    return hash.equals(Conditions.unquoted(found.attributes().getOr("ETag", "")))
-        || hash.equals(found.attributes().getOr(StaticLargeObjects.MANIFEST_ETAG, ""));
+  private static boolean is(Found found, Predicate<String> isEtag) {
+    return isEtag.test(Conditions.unquoted(found.attributes().getOr("ETag", "")))
+        || isEtag.test(found.attributes().getOr(StaticLargeObjects.MANIFEST_ETAG, ""));
   }
 }

@@ -58,7 +58,7 @@ final class SegmentPages implements Pieces {
     String name = String.valueOf(container.container());
     return Piece.Stored.whole(
         ObjectPath.object(container.account(), name, segment.name()),
-        segment.hash(),
+        segment.hash()::equals,
         segment.bytes());
   }
 

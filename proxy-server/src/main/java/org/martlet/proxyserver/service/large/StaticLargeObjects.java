@@ -22,6 +22,7 @@ import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FollowUp;
+import org.martlet.proxyserver.service.container.MemoryFailure;
 import org.martlet.proxyserver.service.container.Payer;
 import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.service.join.RangesSource;
@@ -59,8 +60,11 @@ public final class StaticLargeObjects extends ObjectLayer {
   /// What a download may keep of a manifest without a share of the memory.
   private static final int UNCOUNTED = 2 * SMALL_PIECE;
 
-  /// Memory for manifests; each usually needs two pieces.
-  private final SharedMemory memory;
+  /// Memory for manifests; each usually needs two pieces, and can do with small ones.
+  private final SharedMemory ofPieces;
+
+  /// Memory for [PackedParts]. It is a pool of its own, since downloads cannot do without it.
+  private final SharedMemory ofParts;
 
   private final Holding holding;
 
@@ -74,7 +78,8 @@ public final class StaticLargeObjects extends ObjectLayer {
   public StaticLargeObjects(Objects below, SharedMemory heap, Holding holding) {
     super(below);
     this.holding = holding;
-    this.memory = heap.pool(32 << 20);
+    this.ofPieces = heap.pool(32 << 20);
+    this.ofParts = heap.pool(64 << 20);
   }
 
   static boolean isManifest(Found found) {
@@ -147,17 +152,20 @@ public final class StaticLargeObjects extends ObjectLayer {
       throw new Failure(Failure.Kind.CONFLICT);
     }
     Caller onward = SegmentCaller.reading(caller, isOfParts(found) ? new FollowUp(caller) : caller);
-    SharedMemory.Part part = memory.part(Payer.of(caller, path.account()));
+    Payer payer = Payer.of(caller, path.account());
+    Room room =
+        new Room(ofPieces.part(payer), ofParts.part(payer), caller instanceof SegmentCaller);
     try {
       long length = Math.max(0, found.body().length());
-      boolean isRoom = part.resize(Math.min(length, 2 * StoredManifest.PIECE));
+      boolean isRoom = room.pieces.resize(Math.min(length, 2 * StoredManifest.PIECE));
       int piece = isRoom ? StoredManifest.PIECE : SMALL_PIECE;
       StoredManifest entries = StoredManifest.of(below, onward, found, piece);
-      Whole whole = new Whole(onward, found, attributes, entries, depth, new Room(part, isRoom));
+      Whole whole = new Whole(onward, found, attributes, entries, depth, room);
       Found selected = how.part() == 0 ? whole.selected(caller, how) : whole.part(how);
-      return selected.during(part);
+      return selected.during(room.pieces).during(room.parts);
     } catch (RuntimeException | InterruptedException e) {
-      part.close();
+      room.pieces.close();
+      room.parts.close();
       throw e;
     }
   }
@@ -220,10 +228,20 @@ public final class StaticLargeObjects extends ObjectLayer {
 
   /// The memory of one download.
   ///
-  /// @param hasPieces whether it is enough for two pieces of the usual size, and so for all parts
-  private record Room(SharedMemory.Part part, boolean hasPieces) {
+  /// @param isSegment whether the object is read as a segment of another. That one's response may
+  ///     have begun, so a refusal would break it off.
+  private record Room(SharedMemory.Part pieces, SharedMemory.Part parts, boolean isSegment) {
+    /// Takes memory for packed parts of this size.
+    ///
+    /// @throws MemoryFailure if there is too little, and the download can still be refused
     boolean fits(long bytes) {
-      return hasPieces || bytes <= UNCOUNTED || part.resize(bytes);
+      boolean fits = bytes <= UNCOUNTED || parts.resize(bytes - UNCOUNTED);
+      if (!fits && !isSegment) {
+        throw new MemoryFailure(
+            "Too many objects with thousands of parts are being downloaded now:"
+                + " try again later, or ask for smaller ranges.");
+      }
+      return fits;
     }
   }
 
@@ -353,31 +371,26 @@ public final class StaticLargeObjects extends ObjectLayer {
 
     /// The sources of ranges within a span; call it once. A hold keeps the parts of an upload, but
     /// not their manifest. So what the span needs of that is read before the response begins.
-    private Function<ByteRange, SegmentsBody.Source> sources(ByteRange span)
-        throws InterruptedException {
+    private Function<ByteRange, SegmentsBody.Source> sources(ByteRange span) {
       StoredManifest stored = requireNonNull(entries);
       Optional<PackedParts> packed =
           isOfParts(manifest) && !stored.isWhole() ? packed(stored, span) : Optional.empty();
       if (packed.isEmpty()) {
+        room.parts.close();
         return range -> new PieceReader(this, pieces(stored), range);
       }
       PackedParts parts = packed.get();
       entries = null;
-      room.part.resize(parts.size());
+      room.pieces.close();
       long start = parts.start();
       return range ->
           new PieceReader(
               this, parts.pieces(), new ByteRange(range.start() - start, range.end() - start));
     }
 
-    private Optional<PackedParts> packed(StoredManifest stored, ByteRange span)
-        throws InterruptedException {
+    private Optional<PackedParts> packed(StoredManifest stored, ByteRange span) {
       try {
-        Optional<PackedParts> parts = PackedParts.of(account(), pieces(stored), span, room::fits);
-        if (parts.isEmpty() && !room.hasPieces) {
-          room.part.close();
-        }
-        return parts;
+        return PackedParts.of(account(), stored.entries(), span, room::fits);
       } catch (HttpFault e) {
         throw SegmentsBody.unopened(e);
       }
@@ -400,7 +413,7 @@ public final class StaticLargeObjects extends ObjectLayer {
         case ManifestEntry.Segment segment ->
             new Piece.Stored(
                 ObjectPath.object(account(), segment.container(), segment.object()),
-                segment.hash(),
+                segment.hash()::equals,
                 segment.size(),
                 segment.range().orElse(new ByteRange(0, segment.size())));
       };
