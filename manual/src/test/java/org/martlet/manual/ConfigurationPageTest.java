@@ -26,7 +26,8 @@ class ConfigurationPageTest {
 
       Every key of every file, with its default. Files are in `/etc/martlet`; `cluster.toml` is the same on
       all machines. Each key has an environment variable, too: [docker.md](../run/docker.md). What the
-      JVM gets is in `/etc/default/martlet`: [plan.md](../run/plan.md).
+      JVM gets is in `/etc/default/martlet`: [plan.md](../run/plan.md). The files are TOML in UTF-8,
+      with or without a byte-order mark, and may nest 32 levels.
 
       This page is generated from the samples in `etc/`:
       `mvn test -pl manual -Dmanual.write=true` writes it, and the same test

@@ -44,6 +44,20 @@ class ManualTest {
     return Files.exists(to) && (parts.length == 1 || Page.read(to).anchors().contains(parts[1]));
   }
 
+  /// Decisions are found by their numbers, and the protocol's pages by `protocol.md`.
+  @Test
+  void theIndexListsEveryPage() throws IOException {
+    Path index = HOME.resolve("docs/README.md");
+    List<Path> listed =
+        Page.read(index).links().stream()
+            .map(link -> index.resolveSibling(link.split("#")[0]).normalize())
+            .toList();
+    assertThat(Checkout.files("docs/(?!README|adr/|internals/protocol/).*\\.md"))
+        .filteredOn(page -> !listed.contains(page))
+        .as("pages that need a line in docs/README.md")
+        .isEmpty();
+  }
+
   @Test
   void linesAndCellsAreShort() throws IOException {
     List<String> tooLong = new ArrayList<>();
