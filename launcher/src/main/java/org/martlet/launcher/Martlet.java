@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
     commandListHeading = "",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = Martlet.VersionLine.class,
     footer = {"", "Try it: martlet up", "More about a command: martlet help COMMAND"})
 public final class Martlet implements Runnable {
   private static final int USAGE_WIDTH = 100;
@@ -202,5 +202,13 @@ public final class Martlet implements Runnable {
   @Override
   public void run() {
     spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  /// What `--version` prints.
+  static final class VersionLine implements CommandLine.IVersionProvider {
+    @Override
+    public String[] getVersion() {
+      return new String[] {"martlet " + Version.text()};
+    }
   }
 }

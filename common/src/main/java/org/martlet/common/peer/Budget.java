@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
+import org.martlet.common.model.ByteSize;
 
 /// Limits the background work of one node to a number of bytes and requests per second, and to
 /// nothing while it is paused.
@@ -16,6 +17,9 @@ import java.util.function.DoubleSupplier;
 ///
 /// - Threads: any; [#take] blocks.
 public final class Budget {
+  /// Bytes per second, unless the operator has set others.
+  public static final ByteSize USUAL_RATE = ByteSize.ofMiB(32);
+
   private static final Duration CHECK = Duration.ofMillis(200);
 
   /// How to wait.

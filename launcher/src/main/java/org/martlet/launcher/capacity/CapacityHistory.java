@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 import org.slf4j.Logger;
@@ -34,8 +33,8 @@ public final class CapacityHistory {
     this.objects = objects;
   }
 
-  public static CapacityHistory of(ProxyServer proxy) {
-    return new CapacityHistory(proxy.ownObjects("capacity", MAX_BYTES));
+  public static CapacityHistory in(SmallObjects.Account cluster) {
+    return new CapacityHistory(cluster.open("capacity", MAX_BYTES));
   }
 
   /// A failure leaves a gap in the history.

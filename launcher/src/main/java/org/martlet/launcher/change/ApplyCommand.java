@@ -93,8 +93,8 @@ public final class ApplyCommand extends LayoutCommand {
       if (!json) {
         out.println(plan.steps() == 0 ? "Nothing is pending." : plan.text());
       }
-      check(force ? List.of() : plan.unfit());
-      check(rollout.obstacles(layout, disks, plan));
+      Rollout.check(force ? List.of() : plan.unfit());
+      Rollout.check(rollout.obstacles(layout, disks, plan));
       if (!dryRun) {
         confirm(plan);
         if (!rollout.run(unchanged ? layout : store.change(wished), plan)) {
@@ -146,12 +146,6 @@ public final class ApplyCommand extends LayoutCommand {
     }
     if (json && !yes && !dryRun) {
       throw new UserMistake("--json cannot ask: add --yes or --dry-run");
-    }
-  }
-
-  static void check(List<String> obstacles) {
-    if (!obstacles.isEmpty()) {
-      throw new UserMistake("no data can move now:\n  " + String.join("\n  ", obstacles));
     }
   }
 

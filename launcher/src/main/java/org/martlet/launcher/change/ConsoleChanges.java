@@ -120,7 +120,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
     inTurn(
         () -> {
           Proposal proposal = confirmed(order);
-          ApplyCommand.check(proposal.obstacles());
+          Rollout.check(proposal.obstacles());
           Layout from = stored(proposal.wished());
           LOG.info("{} applies in the web console: {}", user, proposal.plan().changes());
           Rollout rollout = rollout();

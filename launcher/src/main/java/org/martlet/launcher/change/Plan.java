@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.peer.Budget;
 import org.martlet.launcher.layout.Forecast;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.Outage;
@@ -14,7 +15,6 @@ import org.martlet.launcher.layout.Steps;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.launcher.terminal.Words;
-import org.martlet.replicator.run.ReplicatorConfig;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What `apply` would do, for the operator to confirm.
@@ -33,7 +33,7 @@ record Plan(
     Outage meanwhile,
     Overview after,
     List<String> unfit) {
-  private static final long RATE = ReplicatorConfig.DEFAULT.bytesPerSecond().bytes();
+  private static final long RATE = Budget.USUAL_RATE.bytes();
 
   /// @param data by ring, the bytes of one replica of all objects
   /// @throws UserMistake if the cluster cannot be as the record says

@@ -272,4 +272,11 @@ final class Rollout {
     Duration longer = pause.plus(pause.dividedBy(10));
     pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
   }
+
+  /// @throws UserMistake if there is an obstacle
+  static void check(List<String> obstacles) {
+    if (!obstacles.isEmpty()) {
+      throw new UserMistake("no data can move now:\n  " + String.join("\n  ", obstacles));
+    }
+  }
 }

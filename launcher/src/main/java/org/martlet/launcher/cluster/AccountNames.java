@@ -1,12 +1,7 @@
 package org.martlet.launcher.cluster;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.martlet.common.config.ConfigException;
-import org.martlet.common.config.ConfigFiles;
-import org.martlet.common.config.ConfigRole;
-import org.martlet.proxyserver.ProxyServerConfig;
 
 /// An account has two names: people know `main`, and Swift's URLs and the devices have `AUTH_main`.
 /// Commands take both, and show the first.
@@ -15,18 +10,6 @@ import org.martlet.proxyserver.ProxyServerConfig;
 public record AccountNames(List<String> prefixes) {
   /// The cluster's own accounts, and the usual form of a prefix: another proxy may have this one.
   private static final Pattern STORED = Pattern.compile("\\.|[A-Z0-9]+_");
-
-  /// As `proxy-server.toml` beside the cluster's file has them.
-  public static AccountNames of(Cluster cluster) {
-    Path file = cluster.file().toAbsolutePath().resolveSibling("proxy-server.toml");
-    try {
-      ProxyServerConfig proxy =
-          ConfigFiles.read(ConfigRole.PROXY_SERVER, file, ProxyServerConfig::read).config();
-      return new AccountNames(proxy.tempAuth().accountPrefixes());
-    } catch (ConfigException onAStorageNode) {
-      return new AccountNames(List.of());
-    }
-  }
 
   /// With the default prefix if none is known, for those who check their guess.
   public AccountNames orUsual() {

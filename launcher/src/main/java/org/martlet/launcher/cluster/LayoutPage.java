@@ -26,7 +26,7 @@ import org.martlet.common.ring.RingWatcher;
 import org.martlet.launcher.layout.Layout;
 import org.martlet.launcher.layout.LayoutFormat;
 import org.martlet.launcher.layout.LayoutRing;
-import org.martlet.proxyserver.ProxyServer;
+import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 
 /// The cluster's record, in front of a server's services. All requests are signed;
@@ -83,8 +83,8 @@ public final class LayoutPage implements AutoCloseable {
   }
 
   /// From now on, this process can read and change the stored record.
-  public void storedBy(ProxyServer proxy) {
-    stored = new StoredLayout(proxy.ownObjects("cluster", LayoutFormat.MAX_BYTES));
+  public void storedIn(SmallObjects.Account own) {
+    stored = new StoredLayout(own.open("cluster", LayoutFormat.MAX_BYTES));
   }
 
   /// Returns a handler for a storage port.

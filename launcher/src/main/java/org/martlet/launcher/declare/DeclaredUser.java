@@ -9,9 +9,9 @@ import org.martlet.common.config.Secret;
 import org.martlet.launcher.declare.Plan.Step;
 import org.martlet.launcher.user.UserApi;
 import org.martlet.launcher.user.UserApi.Refused;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.proxyserver.rights.OwnUsers;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A table `[[user]]`.
@@ -70,7 +70,7 @@ record DeclaredUser(
   public void addTo(Plan plan) throws Refused {
     UserApi api = plan.api();
     // These two refuse reserved accounts, and users of proxy-server.toml.
-    plan.account(TempAuthPrincipals.tenantOf(login));
+    plan.account(OwnUsers.tenantOf(login));
     Optional<List<String>> now = api.groupsOf(login);
     List<String> after = membership.after(now.orElse(List.of()));
     if (now.isPresent()) {
@@ -122,7 +122,7 @@ record DeclaredUser(
           "%s stays in the groups %s: list them in groups, or set groups = []"
               .formatted(subject(), String.join(", ", membership.kept(now))));
     }
-    String account = TempAuthPrincipals.tenantOf(login);
+    String account = OwnUsers.tenantOf(login);
     if (membership.isOwner().isEmpty()
         && now.contains(Membership.OWNER)
         && !after.contains(Membership.OWNER)

@@ -20,11 +20,11 @@ import org.martlet.launcher.minio.IamExport.User;
 import org.martlet.launcher.user.PolicyApi;
 import org.martlet.launcher.user.UserApi;
 import org.martlet.launcher.user.UserApi.Refused;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
 import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.rights.OwnUsers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -83,7 +83,7 @@ final class ImportedUsers {
     Set<String> used = new HashSet<>(Set.of(run.account()));
     present.forEach(
         (login, user) -> {
-          used.add(TempAuthPrincipals.tenantOf(login));
+          used.add(OwnUsers.tenantOf(login));
           used.addAll(PolicyApi.texts(user, "groups"));
         });
     List<String> all = export.groups().stream().map(Group::name).toList();

@@ -10,6 +10,7 @@ import org.martlet.launcher.cluster.AccountNames;
 import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.user.ProxyAccounts;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.ObjectFacts;
@@ -57,7 +58,7 @@ public final class ObjectInfoCommand extends InfoCommand {
   @Override
   Outcome run(DeviceRequest request, @Nullable Endpoint onlyServer) {
     Cluster cluster = request.cluster();
-    AccountNames accounts = AccountNames.of(cluster);
+    AccountNames accounts = ProxyAccounts.of(cluster);
     ObjectPath path = path(accounts);
     StoragePolicy policy =
         cluster

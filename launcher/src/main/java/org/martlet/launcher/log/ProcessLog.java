@@ -130,9 +130,10 @@ public final class ProcessLog implements AutoCloseable {
   /// Leaves out the routine lines of a start, if they would go to the screen by default.
   ///
   /// @param heard the names of loggers that are exempt
+  /// @param challenged the path at which the server asks itself for a challenge
   /// @return ends this
-  public Runnable quietStart(LogConfig config, Set<String> heard) {
-    QuietStart filter = new QuietStart(heard);
+  public Runnable quietStart(LogConfig config, Set<String> heard, String challenged) {
+    QuietStart filter = new QuietStart(heard, challenged);
     if (config.file().isEmpty()
         && config.format() == LogConfig.Format.TEXT
         && config.level() == LogLevel.INFO

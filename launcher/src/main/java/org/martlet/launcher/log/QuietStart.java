@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.runtime.LogFields;
-import org.martlet.proxyserver.auth.users.UserRequests;
 import org.slf4j.Marker;
 
 /// Keeps what a start does as a matter of course off the screen: settings, steps, and the requests
@@ -18,9 +17,12 @@ import org.slf4j.Marker;
 /// - Threads: any.
 final class QuietStart extends TurboFilter {
   private final Set<String> heard;
+  private final String challenged;
 
   /// @param heard the names of loggers whose lines pass
-  QuietStart(Set<String> heard) {
+  /// @param challenged the path at which the server asks itself for a challenge
+  QuietStart(Set<String> heard, String challenged) {
+    this.challenged = challenged;
     this.heard = heard;
   }
 
@@ -41,12 +43,12 @@ final class QuietStart extends TurboFilter {
     return isOfClient ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 
-  private static boolean isOwn(LogFields request) {
+  private boolean isOwn(LogFields request) {
     Map<String, String> fields = new HashMap<>();
     request.forEach((name, value) -> fields.put(name, value.toString()));
     String user = fields.getOrDefault("user", "");
     boolean asksForChallenge =
-        UserRequests.PATH.equals(fields.get("target")) && "401".equals(fields.get("status"));
+        challenged.equals(fields.get("target")) && "401".equals(fields.get("status"));
     return user.startsWith(".cluster:") || user.endsWith(":.operator") || asksForChallenge;
   }
 }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.launcher.layout.Forecast;
 import org.martlet.launcher.layout.Outage;
-import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 
@@ -93,7 +93,7 @@ record RingPlan(
         before.dispersion(),
         change.after().dispersion(),
         devices(before, change.after()),
-        ReplicatorConfig.DEFAULT.bytesPerSecond().bytes(),
+        Budget.USUAL_RATE.bytes(),
         change.moving() == 0 ? null : cost(change, scheme),
         commands(name, change),
         obstacle);

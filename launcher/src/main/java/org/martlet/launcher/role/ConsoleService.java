@@ -27,6 +27,7 @@ import org.martlet.launcher.ring.RingPlans;
 import org.martlet.launcher.status.AccountSurvey;
 import org.martlet.launcher.status.LogLevels;
 import org.martlet.launcher.status.Surveys;
+import org.martlet.launcher.user.ProxyAccounts;
 import org.martlet.launcher.where.Lookups;
 import org.martlet.proxyserver.ConsoleConfig;
 import org.martlet.proxyserver.ProxyServer;
@@ -76,7 +77,7 @@ public final class ConsoleService {
                 runtime.instance().id(),
                 runtime.log(),
                 runtime.clock(),
-                CapacityHistory.of(proxy)));
+                CapacityHistory.in(proxy::ownObjects)));
     this.console =
         new Console(
             new ConsoleSettings(
@@ -91,7 +92,7 @@ public final class ConsoleService {
             new Facts(
                 surveys,
                 new AccountSurvey(cluster, runtime.clock()),
-                new Lookups(cluster),
+                new Lookups(cluster, () -> ProxyAccounts.of(cluster)),
                 new LogLevels(cluster),
                 new RingPlans(cluster, config.builders(), runtime.clock()),
                 running.add(

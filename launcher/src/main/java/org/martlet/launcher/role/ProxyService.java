@@ -92,7 +92,7 @@ public final class ProxyService {
                     runtime,
                     () -> Optional.ofNullable(started.get()).map(ProxyServer::keyReport))));
     started.set(proxy);
-    runtime.layout().storedBy(proxy);
+    runtime.layout().storedIn(proxy::ownObjects);
     listenAtKeptPort(config.listen(), proxy.http(), runtime);
     return proxy;
   }

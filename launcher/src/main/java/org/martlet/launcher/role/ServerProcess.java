@@ -18,6 +18,7 @@ import org.martlet.launcher.cluster.ClusterConfig;
 import org.martlet.launcher.cluster.RingFetching;
 import org.martlet.launcher.log.ProcessLog;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.proxyserver.auth.users.UserRequests;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -101,7 +102,8 @@ public final class ServerProcess {
     try (Running running = new Running()) {
       ProcessLog log = running.add("log", ProcessLog.start(cluster.log(), Optional.empty()));
       Optional<Runnable> endOfQuiet =
-          quietBut.map(heard -> log.quietStart(cluster.log(), Set.of(heard.getName())));
+          quietBut.map(
+              heard -> log.quietStart(cluster.log(), Set.of(heard.getName()), UserRequests.PATH));
       AuditConfig audit = auditing.apply(cluster.config().audit());
       SharedRuntime runtime =
           running.add("runtime", new SharedRuntime(KeyValueConfig.DEFAULT, cluster, log, audit));

@@ -24,6 +24,7 @@ import org.martlet.launcher.cluster.ClusterFile;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.log.Logging;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.user.ProxyAccounts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -175,7 +176,7 @@ public final class SegmentsCommand implements Callable<Integer> {
         all.run(age, delete, concurrency, clock);
         return !all.isComplete() ? NOT_READ : all.left() == 0 ? DONE : SOME_LEFT;
       }
-      AccountNames accounts = AccountNames.of(known);
+      AccountNames accounts = ProxyAccounts.of(known);
       String account = named.get().account();
       ObjectPath container =
           ObjectPath.container(accounts.stored(account), String.valueOf(named.get().container()));

@@ -90,7 +90,7 @@ public final class AccountSurvey {
     Instant start = clock.instant();
     if (stale.isBefore(start)) {
       try (StorageNodes nodes = new StorageNodes(cluster)) {
-        last = StatusCommand.mapper(false).writeValueAsBytes(take(nodes));
+        last = ReportJson.mapper(false).writeValueAsBytes(take(nodes));
       }
       Instant end = clock.instant();
       stale = end.plus(Comparators.min(FRESH, Duration.between(start, end).multipliedBy(10)));

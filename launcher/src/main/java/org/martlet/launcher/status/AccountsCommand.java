@@ -9,6 +9,7 @@ import org.martlet.launcher.cluster.AccountNames;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.launcher.terminal.Words;
+import org.martlet.launcher.user.ProxyAccounts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -38,8 +39,8 @@ public final class AccountsCommand extends ClusterCommand {
     }
     out.println(
         json
-            ? StatusCommand.mapper(true).writeValueAsString(report)
-            : text(report, AccountNames.of(nodes.cluster())).stripTrailing());
+            ? ReportJson.mapper(true).writeValueAsString(report)
+            : text(report, ProxyAccounts.of(nodes.cluster())).stripTrailing());
     if (!report.complete()) {
       err.println("martlet: not every device has answered; accounts may be missing");
       return UNWELL;

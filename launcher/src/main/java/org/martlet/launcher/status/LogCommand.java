@@ -48,7 +48,7 @@ public final class LogCommand extends ClusterCommand {
     List<Endpoint> others = servers.stream().map(NodeClient::endpoint).toList();
     LogSurvey.Report report = LogSurvey.take(nodes, others, null, text).report();
     if (json) {
-      out.println(StatusCommand.mapper(true).writeValueAsString(report));
+      out.println(ReportJson.mapper(true).writeValueAsString(report));
     } else {
       // The last one is at the bottom, as in a log.
       report.events().reversed().forEach(event -> out.println(Sheet.shown(line(event))));

@@ -56,7 +56,7 @@ public final class LogLevels {
       if (reply.json() == null) {
         throw new IOException(address + " does not do this: " + reply.fault());
       }
-      return StatusCommand.mapper(false).writeValueAsBytes(reply.json());
+      return ReportJson.mapper(false).writeValueAsBytes(reply.json());
     }
   }
 }

@@ -9,9 +9,6 @@ import org.martlet.launcher.terminal.Screen;
 import org.martlet.launcher.terminal.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet status`: shows whether a cluster is well, and its background work.
 @Command(
@@ -63,7 +60,7 @@ public final class StatusCommand extends ClusterCommand {
       ClusterStatus status = new Survey(nodes, InstantSource.system()).countingParts().take();
       out.println(
           json
-              ? mapper(true).writeValueAsString(status)
+              ? ReportJson.mapper(true).writeValueAsString(status)
               : text(new StatusSheet(status, null, paint)).stripTrailing());
       return status.healthy() ? WELL : UNWELL;
     }
@@ -80,18 +77,6 @@ public final class StatusCommand extends ClusterCommand {
     return new Survey(nodes, InstantSource.system()).take();
   }
 
-  /// What `--json` prints, on one line.
-  static String json(ClusterStatus status) {
-    return mapper(false).writeValueAsString(status);
-  }
-
-  static JsonMapper mapper(boolean indented) {
-    return JsonMapper.builder()
-        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-        .configure(SerializationFeature.INDENT_OUTPUT, indented)
-        .build();
-  }
-
   /// Runs until the process ends, or for a number of looks. If no server answers, it says so and
   /// looks again.
   private int watch(StorageNodes nodes, Screen screen, Paint paint) {
@@ -106,7 +91,7 @@ public final class StatusCommand extends ClusterCommand {
         ClusterStatus status = survey(nodes);
         StatusSheet sheet = new StatusSheet(status, Rates.between(before, status), paint);
         if (json) {
-          screen.line(json(status));
+          screen.line(ReportJson.mapper(false).writeValueAsString(status));
         } else if (screen.isLive()) {
           screen.draw(text(sheet));
         } else {

@@ -97,7 +97,7 @@ public final class Surveys implements AutoCloseable {
         history.looked(status);
         proxies = status.proxies();
         copies.set(status.copies());
-        last = StatusCommand.json(status).getBytes(StandardCharsets.UTF_8);
+        last = ReportJson.mapper(false).writeValueAsString(status).getBytes(StandardCharsets.UTF_8);
       } catch (UserMistake e) {
         history.silent(clock.instant());
         copies.set(null);
@@ -129,7 +129,7 @@ public final class Surveys implements AutoCloseable {
       lastLog = survey;
       logTaken = clock.instant();
     }
-    return StatusCommand.mapper(false).writeValueAsBytes(survey.report());
+    return ReportJson.mapper(false).writeValueAsBytes(survey.report());
   }
 
   /// The events and figures of the last 24 hours, and the history of the capacity.
@@ -137,7 +137,7 @@ public final class Surveys implements AutoCloseable {
     watch();
     List<CapacityHistory.Trend> trends = space().stream().map(capacity::trend).toList();
     synchronized (this) {
-      return StatusCommand.mapper(false).writeValueAsBytes(history.lately(trends));
+      return ReportJson.mapper(false).writeValueAsBytes(history.lately(trends));
     }
   }
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.DurationText;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.policy.IdentityPolicy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -98,7 +98,7 @@ final class KeysCreateCommand extends LoginCommand {
     IdentityPolicy builtIn = NamedPolicy.BUILT_IN.get(given);
     return builtIn != null
         ? builtIn.text()
-        : new PolicyApi(api, Optional.ofNullable(user).map(TempAuthPrincipals::tenantOf))
+        : new PolicyApi(api, Optional.ofNullable(user).map(OwnUsers::tenantOf))
             .get(given)
             .path("policy")
             .asString("");

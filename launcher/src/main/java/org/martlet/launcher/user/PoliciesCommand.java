@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.user.UserApi.Refused;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.policy.IdentityPolicy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -122,10 +122,7 @@ public final class PoliciesCommand implements Runnable {
 
     @Override
     final Optional<String> impliedAccount() {
-      return users.stream()
-          .filter(user -> user.contains(":"))
-          .findFirst()
-          .map(TempAuthPrincipals::tenantOf);
+      return users.stream().filter(user -> user.contains(":")).findFirst().map(OwnUsers::tenantOf);
     }
   }
 

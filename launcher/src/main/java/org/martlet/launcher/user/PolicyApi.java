@@ -10,11 +10,11 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.launcher.terminal.Sheet;
 import org.martlet.launcher.terminal.UserMistake;
 import org.martlet.launcher.user.UserApi.Refused;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.policy.BucketPolicy;
 import org.martlet.proxyserver.service.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
@@ -85,7 +85,7 @@ public record PolicyApi(UserApi api, Optional<String> account) {
         .users()
         .forEach(
             (login, groups) -> {
-              String tenant = TempAuthPrincipals.tenantOf(login);
+              String tenant = OwnUsers.tenantOf(login);
               boolean matters = account.filter(tenant::equals).isPresent() || body.has("bucket");
               if (matters
                   && (kinds.add(List.of(tenant, groups))

@@ -3,7 +3,10 @@ package org.martlet.launcher.where;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.martlet.launcher.cluster.AccountNames;
 import org.martlet.launcher.cluster.Cluster;
+import org.martlet.launcher.status.ReportJson;
 import org.martlet.launcher.terminal.UserMistake;
 
 /// Finds objects, containers and accounts for people who use the web console.
@@ -17,10 +20,12 @@ public final class Lookups {
   private static final Duration PATIENCE = Duration.ofSeconds(50);
 
   private final Cluster cluster;
+  private final Supplier<AccountNames> accounts;
   private final Semaphore free = new Semaphore(AT_ONCE);
 
-  public Lookups(Cluster cluster) {
+  public Lookups(Cluster cluster, Supplier<AccountNames> accounts) {
     this.cluster = cluster;
+    this.accounts = accounts;
   }
 
   /// The output of `martlet where --json`.
@@ -32,8 +37,8 @@ public final class Lookups {
       throw new IOException("Other searches are still running. Try again in a moment.");
     }
     try (Asking asking = new Asking(cluster, PATIENCE)) {
-      return WhereCommand.mapper()
-          .writeValueAsBytes(new Search(cluster, asking, null).find(name, null));
+      return ReportJson.mapper(true)
+          .writeValueAsBytes(new Search(cluster, asking, null).find(name, accounts.get(), null));
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);
     } finally {

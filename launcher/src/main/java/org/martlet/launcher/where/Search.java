@@ -28,8 +28,8 @@ record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs) implem
   /// @param policyIndex null for that of the bucket
   /// @throws IllegalArgumentException if the text is not a path, or can mean several
   /// @throws UserMistake if no device answers, or there is no such policy
-  WhereReport find(String text, @Nullable Integer policyIndex) {
-    AccountNames accounts = AccountNames.of(cluster).orUsual();
+  WhereReport find(String text, AccountNames names, @Nullable Integer policyIndex) {
+    AccountNames accounts = names.orUsual();
     Wanted wanted = Wanted.read(text, accounts, this);
     ObjectPath path = wanted.path();
     WhereReport report = path.object() == null ? listing(path) : object(path, policyIndex);

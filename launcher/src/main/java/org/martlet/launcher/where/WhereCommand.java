@@ -8,17 +8,16 @@ import org.martlet.launcher.cluster.Cluster;
 import org.martlet.launcher.cluster.ClusterFile;
 import org.martlet.launcher.cluster.ServerFiles;
 import org.martlet.launcher.log.Logging;
+import org.martlet.launcher.status.ReportJson;
 import org.martlet.launcher.terminal.Paint;
 import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.user.ProxyAccounts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet where`: shows which devices have something, and whether that is right.
 @Command(
@@ -84,7 +83,7 @@ public final class WhereCommand implements Callable<Integer> {
       WhereReport report = report(ServerFiles.cluster(cluster.path()));
       out.println(
           json
-              ? mapper().writeValueAsString(report)
+              ? ReportJson.mapper(true).writeValueAsString(report)
               : new WhereSheet(report, Paint.of(spec.commandLine())).text().stripTrailing());
       return report.healthy() ? WELL : UNWELL;
     } catch (UserMistake e) {
@@ -96,20 +95,13 @@ public final class WhereCommand implements Callable<Integer> {
     }
   }
 
-  static JsonMapper mapper() {
-    return JsonMapper.builder()
-        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-        .enable(SerializationFeature.INDENT_OUTPUT)
-        .build();
-  }
-
   private WhereReport report(Cluster known) {
     if (timeout < 1 || timeout > 86_400 || (handoffs != null && handoffs < 0)) {
       throw new UserMistake("--timeout is from 1 to 86400 seconds, --handoffs 0 or more");
     }
     @Nullable Integer asked = all ? (Integer) Integer.MAX_VALUE : handoffs;
     try (Asking asking = new Asking(known, Duration.ofSeconds(timeout))) {
-      return new Search(known, asking, asked).find(name, policyIndex);
+      return new Search(known, asking, asked).find(name, ProxyAccounts.of(known), policyIndex);
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

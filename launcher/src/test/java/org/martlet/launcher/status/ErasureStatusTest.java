@@ -92,7 +92,8 @@ final class ErasureStatusTest {
             "1 machine: readable, no fragment to spare; 2 replicas, a majority",
             "2 machine: lost; 1 replica, no majority");
     assertThat(problems(read())).isEmpty();
-    assertThat(StatusCommand.json(status(read()))).contains("\"fragment_bytes\"", "nothing left");
+    assertThat(ReportJson.mapper(false).writeValueAsString(status(read())))
+        .contains("\"fragment_bytes\"", "nothing left");
   }
 
   @Test

@@ -17,7 +17,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Seeds;
 import org.martlet.launcher.user.MinioModel.Request;
 import org.martlet.launcher.user.MinioModel.Statement;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.service.policy.IdentityPolicy;
 import org.martlet.proxyserver.service.policy.PolicyRequest;
@@ -99,11 +99,7 @@ class MinioPolicyTest {
     }
     PolicyRequest request =
         new PolicyRequest(
-            r.action(),
-            path,
-            Optional.of(TempAuthPrincipals.owner("a:ann", "AUTH_a")),
-            false,
-            facts::get);
+            r.action(), path, Optional.of(OwnUsers.owner("a:ann", "AUTH_a")), false, facts::get);
     List<Ruling> rulings = policies.stream().flatMap(one -> one.judge(request).stream()).toList();
     return !rulings.isEmpty() && rulings.stream().noneMatch(Ruling::denies);
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.proxyserver.front.Filter;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 
 /// Martlet's own provider of identities, after Swift's tempauth: issues tokens at its log-in URL,
@@ -171,8 +172,7 @@ public final class TempAuth implements Authenticator {
   ///
   /// @param login `account:user`, or the account alone
   boolean owns(Principal who, String login) {
-    return who.isResellerAdmin()
-        || who.owned().contains(storageAccount(TempAuthPrincipals.tenantOf(login)));
+    return who.isResellerAdmin() || who.owned().contains(storageAccount(OwnUsers.tenantOf(login)));
   }
 
   /// Whether the caller may get a key that signs requests as a user. Nobody may gain a group in

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.proxyserver.rights.Limit;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 
 /// Turns the users of tempauth, `account:user` with groups, into principals.
@@ -14,7 +15,6 @@ import org.martlet.proxyserver.rights.Principal;
 /// The rules are those of Swift's tempauth: an `.admin` of an account owns it, `.reseller_admin`
 /// owns all, and `.reseller_reader` reads all.
 public final class TempAuthPrincipals {
-  private static final String PROVIDER = "tempauth";
   private static final String RESELLER_ADMIN = ".reseller_admin";
   private static final String RESELLER_READER = ".reseller_reader";
 
@@ -35,24 +35,9 @@ public final class TempAuthPrincipals {
     return prefixes;
   }
 
-  /// Whether a principal is a configured or stored user.
-  public static boolean isOwn(Principal who) {
-    return who.provider().equals(PROVIDER);
-  }
-
-  /// What stands before the colon of a login.
-  public static String tenantOf(String login) {
-    int colon = login.indexOf(':');
-    return colon < 0 ? login : login.substring(0, colon);
-  }
-
-  private static String nameOf(String login) {
-    return login.substring(Math.min(login.length(), tenantOf(login).length() + 1));
-  }
-
   Principal principal(Identity identity) {
     Set<String> groups = identity.groups();
-    String tenant = tenantOf(identity.user());
+    String tenant = OwnUsers.tenantOf(identity.user());
     List<String> accounts = new ArrayList<>();
     prefixes.forEach(prefix -> accounts.add(prefix + tenant));
     List<String> owned = new ArrayList<>();
@@ -62,10 +47,10 @@ public final class TempAuthPrincipals {
           .ifPresent(prefix -> owned.add(group));
     }
     return new Principal(
-        PROVIDER,
+        OwnUsers.PROVIDER,
         identity.user(),
         tenant,
-        nameOf(identity.user()),
+        OwnUsers.nameOf(identity.user()),
         groups,
         Set.copyOf(accounts),
         Set.copyOf(owned),
@@ -92,24 +77,8 @@ public final class TempAuthPrincipals {
 
   /// The account itself, which signs with its TempURL keys.
   Optional<Principal> account(String account) {
-    return prefixOf(account).map(prefix -> owner(account.substring(prefix.length()), account));
-  }
-
-  /// An owner of an account, without further groups.
-  ///
-  /// @param login `account:user`, or the account alone
-  public static Principal owner(String login, String account) {
-    String tenant = tenantOf(login);
-    return new Principal(
-        PROVIDER,
-        login,
-        tenant,
-        nameOf(login),
-        Set.copyOf(List.of(login, tenant, account)),
-        Set.of(account),
-        Set.of(account),
-        Principal.Role.USER,
-        Limit.NONE);
+    return prefixOf(account)
+        .map(prefix -> OwnUsers.owner(account.substring(prefix.length()), account));
   }
 
   /// The longest configured prefix of the account's name. A name that is only a prefix is no

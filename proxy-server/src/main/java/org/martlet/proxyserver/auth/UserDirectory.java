@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.martlet.proxyserver.rights.OwnUsers;
 
 /// All users who may log in: those of the configuration, and those that the cluster stores. If both
 /// have a name, the configuration counts.
@@ -147,14 +148,14 @@ final class UserDirectory {
     return new KnownUser(
         user.login(),
         identity(user.login(), user.groups()),
-        accountPrefixes.getFirst() + TempAuthPrincipals.tenantOf(user.login()),
+        accountPrefixes.getFirst() + OwnUsers.tenantOf(user.login()),
         user.mark(),
         true,
         user.isDisabled());
   }
 
   Identity identity(String login, List<String> of) {
-    String account = TempAuthPrincipals.tenantOf(login);
+    String account = OwnUsers.tenantOf(login);
     Set<String> groups = new HashSet<>(of);
     groups.add(account);
     groups.add(login);

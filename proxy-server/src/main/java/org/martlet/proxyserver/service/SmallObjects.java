@@ -53,4 +53,11 @@ public interface SmallObjects extends ChangeMarks {
   ///
   /// @param after only names after it; empty for all
   List<String> list(String prefix, String after, int limit) throws InterruptedException;
+
+  /// One of the cluster's own accounts.
+  @FunctionalInterface
+  interface Account {
+    /// @param maxBytes of one object
+    SmallObjects open(String container, int maxBytes);
+  }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.container.Failure;
 
 /// Stored users in memory, whose marks are their keys, backwards.
@@ -46,7 +47,7 @@ public final class MemoryUsers implements ClusterUsers {
 
   @Override
   public List<String> firstTwoAccounts() {
-    return users.keySet().stream().map(TempAuthPrincipals::tenantOf).distinct().limit(2).toList();
+    return users.keySet().stream().map(OwnUsers::tenantOf).distinct().limit(2).toList();
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.martlet.proxyserver.rights;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 
 /// Senders of requests for tests.
 public final class Senders {
@@ -38,6 +37,6 @@ public final class Senders {
   }
 
   public static Principal owner(String login) {
-    return TempAuthPrincipals.owner(login, "AUTH_" + TempAuthPrincipals.tenantOf(login));
+    return OwnUsers.owner(login, "AUTH_" + OwnUsers.tenantOf(login));
   }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.BackendSignature;
 
 /// The settings for a node's replication.
@@ -31,7 +32,7 @@ public record ReplicatorConfig(
       new ReplicatorConfig(
           Duration.ofSeconds(30),
           Duration.ofDays(7),
-          ByteSize.ofMiB(32),
+          Budget.USUAL_RATE,
           500,
           0.1,
           4,

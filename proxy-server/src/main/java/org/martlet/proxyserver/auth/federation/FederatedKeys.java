@@ -3,12 +3,12 @@ package org.martlet.proxyserver.auth.federation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.KeySessions;
 import org.martlet.proxyserver.auth.keys.Secrets;
 import org.martlet.proxyserver.auth.session.Session;
 import org.martlet.proxyserver.auth.session.SessionTokens;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 
 /// Seals the sessions of access keys like those of temporary keys. Nobody learns the secret in such
@@ -18,7 +18,7 @@ public record FederatedKeys(Federation federation, SessionTokens tokens, RandomG
   @Override
   public Optional<Duration> maxLife(Principal user) {
     Providers now = federation.providers();
-    return !TempAuthPrincipals.isOwn(user) && now.rules().containsKey(user.provider())
+    return !OwnUsers.isOwn(user) && now.rules().containsKey(user.provider())
         ? Optional.of(now.config().maxKeyLife())
         : Optional.empty();
   }

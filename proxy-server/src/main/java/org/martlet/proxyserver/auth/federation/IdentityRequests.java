@@ -9,13 +9,13 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.oidc.OidcConfig;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Failure;
 import tools.jackson.databind.JsonNode;
@@ -131,7 +131,7 @@ public final class IdentityRequests implements Filter.Next {
     if (providers.providerOf(login).isEmpty()) {
       throw new ApiException(404, "There is no user " + login + ".");
     }
-    String account = TempAuthPrincipals.tenantOf(login);
+    String account = OwnUsers.tenantOf(login);
     if (providers.allRules().noneMatch(rule -> rule.account().equals(account))) {
       throw new ApiException(
           404,

@@ -13,9 +13,9 @@ import java.util.random.RandomGenerator;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
@@ -163,7 +163,7 @@ public final class AccessKeys implements Authenticator {
 
   /// Makes a key for a local user.
   public Made create(Principal by, Wanted wanted) throws InterruptedException {
-    if (!TempAuthPrincipals.isOwn(by) && (!by.isResellerAdmin() || by.id().equals(wanted.user()))) {
+    if (!OwnUsers.isOwn(by) && (!by.isResellerAdmin() || by.id().equals(wanted.user()))) {
       throw new ApiException(
           403,
           "Users of an external provider get no lasting access keys, which would outlast their rights there. With OpenID Connect or LDAP, make a key for yourself or ask STS; with Keystone, get EC2 credentials there.");

@@ -19,11 +19,11 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.SmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
@@ -109,7 +109,7 @@ public final class AccountKeys implements Authenticator {
   private String idFor(Principal by, Instant latest, String account) throws InterruptedException {
     Optional<KnownUser> stored =
         Optional.of(by)
-            .filter(TempAuthPrincipals::isOwn)
+            .filter(OwnUsers::isOwn)
             .flatMap(who -> users.user(who.id()))
             .filter(KnownUser::isStored);
     if (stored.isEmpty()) {
@@ -164,9 +164,7 @@ public final class AccountKeys implements Authenticator {
     String account = new String(HexFormat.of().parseHex(parts.group(2)), StandardCharsets.UTF_8);
     String storage = users.storageAccount(account);
     return new Result.KeyPair(
-        TempAuthPrincipals.owner(account + ":" + USER, storage).asStandIn(),
-        storage,
-        secretOf(key.id()));
+        OwnUsers.owner(account + ":" + USER, storage).asStandIn(), storage, secretOf(key.id()));
   }
 
   private String secretOf(String id) {

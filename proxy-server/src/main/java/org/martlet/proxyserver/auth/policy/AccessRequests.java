@@ -20,7 +20,6 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
@@ -29,6 +28,7 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Caller;
 import org.martlet.proxyserver.service.container.ContainerInfo;
@@ -176,7 +176,7 @@ public final class AccessRequests implements Filter.Next {
       return stored;
     }
     return Optional.of(by)
-        .filter(who -> TempAuthPrincipals.isOwn(who) && query.all("account").isEmpty())
+        .filter(who -> OwnUsers.isOwn(who) && query.all("account").isEmpty())
         .flatMap(who -> users.user(who.id()))
         .map(KnownUser::account)
         .orElseGet(() -> users.storageAccount(PolicyRequests.account(request, by, users)));
@@ -295,7 +295,7 @@ public final class AccessRequests implements Filter.Next {
   /// Who a user is. An owner must not learn which users other accounts have, nor their groups or
   /// policies: such a user counts as an ordinary one of that account, whether or not there is one.
   private Principal user(Principal by, String account, String login, QueryString query) {
-    String tenant = TempAuthPrincipals.tenantOf(login);
+    String tenant = OwnUsers.tenantOf(login);
     if (users.isReserved(tenant)) {
       throw unknown(login);
     }

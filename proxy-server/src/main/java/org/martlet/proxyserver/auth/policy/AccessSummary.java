@@ -14,12 +14,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.rights.AccessDecider;
 import org.martlet.proxyserver.rights.AccountAcl;
 import org.martlet.proxyserver.rights.AclNames;
 import org.martlet.proxyserver.rights.Attached;
 import org.martlet.proxyserver.rights.ContainerAcl;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.rights.Verdict;
 import org.martlet.proxyserver.service.container.ContainerInfo;
@@ -94,7 +94,7 @@ final class AccessSummary {
     grantees.add(grantee("anonymous", "", Optional.empty()));
     grantees.add(grantee("authenticated", "", Optional.of(standIn(ANY))));
     grantees.add(grantee("account", tenant, Optional.of(standIn(tenant))));
-    Principal owner = TempAuthPrincipals.owner(tenant + ":" + ANY, path.account());
+    Principal owner = OwnUsers.owner(tenant + ":" + ANY, path.account());
     grantees.add(grantee("owners", tenant, Optional.of(owner)));
     Set<String> names = names();
     names.stream()
@@ -119,7 +119,7 @@ final class AccessSummary {
   private Principal standIn(String name) {
     String login = name.contains(":") ? name : name + ":" + ANY;
     Optional<KnownUser> own = name.startsWith(tenant + ":") ? users.user(name) : Optional.empty();
-    Set<String> groups = Set.copyOf(List.of(name, TempAuthPrincipals.tenantOf(login)));
+    Set<String> groups = Set.copyOf(List.of(name, OwnUsers.tenantOf(login)));
     return users.principal(
         own.filter(user -> user.account().equals(path.account()))
             .map(KnownUser::identity)

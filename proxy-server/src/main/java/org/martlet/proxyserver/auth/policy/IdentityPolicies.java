@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
@@ -14,6 +13,7 @@ import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.policy.PoliciesDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.rights.Attached;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.SmallObjects;
 
@@ -163,7 +163,7 @@ public final class IdentityPolicies {
   ///
   /// @return whether there were any
   public boolean forgetUser(String login) throws InterruptedException {
-    String account = TempAuthPrincipals.tenantOf(login);
+    String account = OwnUsers.tenantOf(login);
     boolean hasAny = cached(account).policies().filter(all -> all.hasUser(login)).isPresent();
     if (hasAny) {
       change(account, all -> all.withoutUser(login));

@@ -12,8 +12,8 @@ import org.martlet.identity.keystone.Keystone;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.federation.Federation;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.service.container.FewAtOnce;
@@ -137,7 +137,7 @@ public final class PolicyWarnings {
           && !meansAnybody(name, planned)) {
         warnings.add("A Deny names \"" + name + "\", which is no user, group or account here.");
       } else if (name.contains(":") && !users.owns(by, name) && !by.readsAllAccounts()) {
-        String account = TempAuthPrincipals.tenantOf(name);
+        String account = OwnUsers.tenantOf(name);
         if (!meansAnybody(account, planned)) {
           warnings.add("A Deny names \"" + name + "\", but there is no account " + account + ".");
         }
@@ -147,7 +147,7 @@ public final class PolicyWarnings {
   }
 
   private boolean meansAnybody(String name, Planned planned) {
-    String account = TempAuthPrincipals.tenantOf(name);
+    String account = OwnUsers.tenantOf(name);
     if (Keystone.isId(account.substring(account.indexOf('_') + 1))
         || federation.mayMeanAnybody(name)
         || planned.users.keySet().stream()
@@ -178,7 +178,7 @@ public final class PolicyWarnings {
     String name = group.equals(AccountPolicies.OWNERS) ? users.storageAccount(account) : group;
     BiPredicate<String, List<String>> isMember =
         (login, groups) ->
-            TempAuthPrincipals.tenantOf(login).equals(account)
+            OwnUsers.tenantOf(login).equals(account)
                 && users.identity(login, groups).groups().contains(name);
     return Keystone.isId(account)
         || has(planned.users, isMember)

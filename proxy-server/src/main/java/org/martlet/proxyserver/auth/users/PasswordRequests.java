@@ -7,12 +7,12 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Failure;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +35,7 @@ public record PasswordRequests(
     }
     request.audit().changes("user:ChangePassword", by.id());
     JsonNode fields = JsonApi.body(request, Set.of("old", "new"), "old and new");
-    if (!TempAuthPrincipals.isOwn(by)) {
+    if (!OwnUsers.isOwn(by)) {
       throw new ApiException(
           403, "The cluster stores no password for you: change it at your identity provider.");
     }

@@ -12,13 +12,13 @@ import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.auth.GroupNames;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.service.container.Failure;
 import tools.jackson.databind.JsonNode;
@@ -203,7 +203,7 @@ public final class UserRequests implements Filter.Next {
   private List<Configured> configured(String whose) {
     return auth.configuredGroups().entrySet().stream()
         .map(one -> new Configured(one.getKey(), one.getValue()))
-        .filter(one -> List.of("", one.user, TempAuthPrincipals.tenantOf(one.user)).contains(whose))
+        .filter(one -> List.of("", one.user, OwnUsers.tenantOf(one.user)).contains(whose))
         .toList();
   }
 
@@ -222,7 +222,7 @@ public final class UserRequests implements Filter.Next {
     if (disabled) {
       request.audit().detail("disabled", true);
     }
-    if (auth.isReserved(TempAuthPrincipals.tenantOf(login))) {
+    if (auth.isReserved(OwnUsers.tenantOf(login))) {
       throw ApiException.badRequest(
           "The account in "
               + login

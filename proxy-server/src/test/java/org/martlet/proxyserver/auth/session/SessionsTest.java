@@ -24,7 +24,6 @@ import org.martlet.common.runtime.ManualClock;
 import org.martlet.identity.ExternalUser;
 import org.martlet.proxyserver.auth.Authenticator.Proof;
 import org.martlet.proxyserver.auth.Authenticator.Result;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
@@ -33,6 +32,7 @@ import org.martlet.proxyserver.auth.keys.KeysFixture;
 import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.session.TemporaryKeys.Issued;
 import org.martlet.proxyserver.auth.session.TemporaryKeys.Wanted;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.service.MemorySmallObjects;
 import org.martlet.proxyserver.service.container.Failure;
 
@@ -74,7 +74,7 @@ class SessionsTest {
   }
 
   private static Result pair(String login, String secret) {
-    return new Result.KeyPair(TempAuthPrincipals.owner(login, "AUTH_test"), "AUTH_test", secret);
+    return new Result.KeyPair(OwnUsers.owner(login, "AUTH_test"), "AUTH_test", secret);
   }
 
   private SessionTokens tokens(String key) {

@@ -5,8 +5,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.proxyserver.auth.TempAuthPrincipals;
 import org.martlet.proxyserver.rights.AccessDecider;
+import org.martlet.proxyserver.rights.OwnUsers;
 import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.rights.Verdict;
 import org.martlet.proxyserver.service.container.Caller;
@@ -38,7 +38,7 @@ public record ReportCaller(String user, Encryption encryption, String account, I
 
   @Override
   public void must(Effect effect, ContainerInfo container) {
-    Principal owner = TempAuthPrincipals.owner(user, account);
+    Principal owner = OwnUsers.owner(user, account);
     Effect judged = ObjectEffects.keeping(List.of(effect), encryption).getFirst();
     Verdict verdict =
         new AccessDecider(account::equals, name -> null)
