@@ -18,19 +18,23 @@
   </licenses>
 
   <modules>
-    <!-- Maven begins modules in this order, two at a time: the large ones must come together, at the end. -->
+    <!-- Maven begins modules in this order, two at a time: first those that others wait for. -->
     <module>manual</module>
     <module>common</module>
     <module>cluster-client</module>
     <module>identity</module>
     <module>key-manager</module>
+    <module>storage-service</module>
+    <module>ring-builder</module>
+    <module>jobs</module>
+    <module>proxy-server</module>
+    <module>control</module>
+    <module>background</module>
     <module>console</module>
     <module>replicator</module>
-    <module>ring-builder</module>
     <module>container-server</module>
     <module>object-server</module>
-    <module>proxy-server</module>
-    <module>background</module>
+    <module>cli</module>
     <module>launcher</module>
     <module>e2e</module>
     <module>bench</module>
@@ -185,6 +189,38 @@
         <artifactId>martlet-cluster-client</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-storage-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-storage-service</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-jobs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-control</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-cli</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.martlet</groupId>
@@ -369,6 +405,14 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- The class Version reads it. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

@@ -20,6 +20,10 @@ COPY console/pom.xml console/
 COPY replicator/pom.xml replicator/
 COPY background/pom.xml background/
 COPY ring-builder/pom.xml ring-builder/
+COPY storage-service/pom.xml storage-service/
+COPY jobs/pom.xml jobs/
+COPY control/pom.xml control/
+COPY cli/pom.xml cli/
 ARG MAVEN_FLAGS="-B -q -pl launcher -am -Dproduct"
 # Without sources, this only loads the libraries. Maven could later take its empty jars for up to date.
 RUN mvn $MAVEN_FLAGS package && rm -rf ./*/target
@@ -35,6 +39,10 @@ COPY console/src console/src
 COPY replicator/src replicator/src
 COPY background/src background/src
 COPY ring-builder/src ring-builder/src
+COPY storage-service/src storage-service/src
+COPY jobs/src jobs/src
+COPY control/src control/src
+COPY cli/src cli/src
 RUN mvn $MAVEN_FLAGS package
 
 FROM eclipse-temurin:25-jre

@@ -33,6 +33,14 @@
       <artifactId>martlet-key-manager</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-storage-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-jobs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -78,25 +86,21 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-storage-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- For service.digest, which loads the module itself when it runs. -->
-          <compilerArgs combine.children="append">
-            <arg>--add-modules=jdk.incubator.vector</arg>
-            <arg>-Xlint:-incubating</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>the-work-knows-no-api</id>
+            <id>neither-api-knows-the-other</id>
             <phase>${checks.phase}</phase>
             <goals>
               <goal>enforce</goal>
@@ -104,19 +108,7 @@
             <configuration>
               <rules>
                 <RestrictImports>
-                  <reason>service serves every API: what one of them says stays above</reason>
-                  <basePackages>
-                    <basePackage>org.martlet.proxyserver.service.**</basePackage>
-                  </basePackages>
-                  <bannedImports>
-                    <bannedImport>org.martlet.proxyserver.front.**</bannedImport>
-                    <bannedImport>org.martlet.proxyserver.auth.**</bannedImport>
-                    <bannedImport>org.martlet.proxyserver.swift.**</bannedImport>
-                    <bannedImport>org.martlet.proxyserver.s3.**</bannedImport>
-                  </bannedImports>
-                </RestrictImports>
-                <RestrictImports>
-                  <reason>nothing is translated from one API into the other: both stand on service</reason>
+                  <reason>nothing is translated from one API into the other: both stand on storage-service</reason>
                   <basePackages>
                     <basePackage>org.martlet.proxyserver.swift.**</basePackage>
                   </basePackages>
@@ -125,7 +117,7 @@
                   </bannedImports>
                 </RestrictImports>
                 <RestrictImports>
-                  <reason>nothing is translated from one API into the other: both stand on service</reason>
+                  <reason>nothing is translated from one API into the other: both stand on storage-service</reason>
                   <basePackages>
                     <basePackage>org.martlet.proxyserver.s3.**</basePackage>
                   </basePackages>

@@ -18,6 +18,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.control.api.ClusterFacts;
 import org.martlet.identity.ProviderUnavailable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -10,6 +10,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.control.api.ClusterChanges;
+import org.martlet.control.api.ClusterFacts;
 import tools.jackson.databind.JsonNode;
 
 /// The requests under `api/cluster/`. [Actions] lets only operators ask them.

@@ -22,6 +22,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.control.api.ClusterFacts;
 
 /// Handles requests to the console's port: its pages, the API for them, and `api/` for requests
 /// that only they need.

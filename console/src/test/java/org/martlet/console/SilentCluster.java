@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.martlet.control.api.ClusterChanges;
+import org.martlet.control.api.ClusterFacts;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A cluster without servers, which repeats what it is asked.

@@ -1,11 +1,11 @@
 package org.martlet.launcher;
 
 import java.util.function.Supplier;
-import org.martlet.launcher.change.AdoptCommand;
-import org.martlet.launcher.change.ApplyCommand;
-import org.martlet.launcher.change.RemoveCommand;
-import org.martlet.launcher.change.ShowCommand;
-import org.martlet.launcher.health.MayStopCommand;
+import org.martlet.cli.change.AdoptCommand;
+import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.change.MayStopCommand;
+import org.martlet.cli.change.RemoveCommand;
+import org.martlet.cli.change.ShowCommand;
 import org.martlet.launcher.membership.BackupCommand;
 import org.martlet.launcher.membership.InitCommand;
 import org.martlet.launcher.membership.InviteCommand;

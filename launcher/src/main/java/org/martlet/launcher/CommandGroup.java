@@ -1,7 +1,7 @@
 package org.martlet.launcher;
 
 import java.util.List;
-import org.martlet.launcher.terminal.Sheet;
+import org.martlet.control.operator.Sheet;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;

@@ -1,7 +1,7 @@
 package org.martlet.launcher;
 
 import java.util.List;
-import org.martlet.launcher.admission.Admission;
+import org.martlet.launcher.serve.Admission;
 import org.martlet.launcher.serve.MachineServer;
 import org.martlet.launcher.serve.MemberHealth;
 import org.martlet.launcher.serve.ProxyEntry;

@@ -2,7 +2,7 @@ package org.martlet.launcher;
 
 import java.io.PrintWriter;
 import java.util.Optional;
-import org.martlet.launcher.terminal.Sheet;
+import org.martlet.control.operator.Sheet;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -22,7 +22,7 @@ import org.martlet.common.config.ConfigReader;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.change.TestMachine;
 import org.martlet.proxyserver.ProxyServerConfig;
-import org.martlet.proxyserver.service.keystore.KeyMaintenance;
+import org.martlet.storageservice.keystore.KeyMaintenance;
 
 /// Commands go to a machine's own proxy, and clients to a second one, which caches no key.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -15,16 +15,16 @@ import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.rights.AccessDecider;
-import org.martlet.proxyserver.rights.AclNames;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.WithoutDisabledGroups;
 import org.martlet.proxyserver.s3.S3Config;
 import org.martlet.proxyserver.s3.sign.Credentials;
 import org.martlet.proxyserver.s3.sign.SignatureRules;
 import org.martlet.proxyserver.s3.sign.Signatures;
 import org.martlet.proxyserver.s3.sts.StsApi;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.rights.AccessDecider;
+import org.martlet.storageservice.rights.AclNames;
+import org.martlet.storageservice.rights.Authorizer;
+import org.martlet.storageservice.rights.WithoutDisabledGroups;
 
 /// Puts together who a request comes from and what the sender may do. A new provider of identities
 /// is one more entry in [#of].

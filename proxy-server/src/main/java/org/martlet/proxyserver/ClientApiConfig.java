@@ -6,7 +6,7 @@ import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.server.TrustedProxies;
 import org.martlet.proxyserver.front.CorsConfig;
-import org.martlet.proxyserver.service.container.AccountLimits;
+import org.martlet.storageservice.container.AccountLimits;
 
 /// The proxy's behaviour towards clients, apart from limits.
 ///

@@ -7,7 +7,7 @@ import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.Leases;
-import org.martlet.proxyserver.service.container.CachedInfo;
+import org.martlet.storageservice.container.CachedInfo;
 
 /// The proxy's cache for the attributes of accounts and containers.
 ///

@@ -7,15 +7,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.proxyserver.s3.S3Limits;
-import org.martlet.proxyserver.service.container.SymlinkFailure;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.access.FormPost;
 import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.proxyserver.swift.rules.NameCheck;
 import org.martlet.proxyserver.swift.rules.RateLimits;
+import org.martlet.storageservice.container.SymlinkFailure;
+import org.martlet.storageservice.scope.ScopeKeys;
 
 /// The content of `/info`: the limits in force, and only existing features.
 final class InfoSections {

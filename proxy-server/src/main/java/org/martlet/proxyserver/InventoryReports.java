@@ -11,10 +11,10 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.proxyserver.s3.inventory.report.CoverageNote;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
-import org.martlet.proxyserver.service.hashes.HashOpener;
-import org.martlet.proxyserver.service.keystore.KeyServices;
-import org.martlet.proxyserver.service.object.Mover;
-import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.storageservice.hashes.HashOpener;
+import org.martlet.storageservice.keystore.KeyServices;
+import org.martlet.storageservice.object.Mover;
+import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The proxy's services without a port, for a storage process that writes the reports of
 /// inventories. So quotas, locks, versions, policies and events apply to reports as they do to

@@ -22,8 +22,6 @@ import org.martlet.proxyserver.auth.policy.PolicyWarnings;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
 import org.martlet.proxyserver.auth.users.PasswordRequests;
 import org.martlet.proxyserver.auth.users.UserRequests;
-import org.martlet.proxyserver.backfill.BackfillRequests;
-import org.martlet.proxyserver.backfill.MoveRequests;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.bucket.StorageCheck;
 import org.martlet.proxyserver.front.AccessLog;
@@ -32,8 +30,10 @@ import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.PlainErrors;
-import org.martlet.proxyserver.service.keystore.LockedBuckets;
+import org.martlet.proxyserver.jobs.BackfillRequests;
+import org.martlet.proxyserver.jobs.MoveRequests;
 import org.martlet.proxyserver.swift.Gatekeeper;
+import org.martlet.storageservice.keystore.LockedBuckets;
 
 /// Puts the parts of the JSON API together.
 final class JsonRoutes {

@@ -19,8 +19,8 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.keymanager.KeyManager;
 import org.martlet.keymanager.KeyManagers;
-import org.martlet.proxyserver.service.keystore.KeyServices;
-import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.storageservice.keystore.KeyServices;
+import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// Connects scope keys with their managers and with the account that stores them. That account has
 /// clients of its own: they encrypt nothing, and do not follow the cluster's `consistency`.

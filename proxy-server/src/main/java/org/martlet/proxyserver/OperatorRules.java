@@ -3,10 +3,10 @@ package org.martlet.proxyserver;
 import com.google.common.base.Ticker;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.Rule;
-import org.martlet.proxyserver.service.container.CachedInfo;
 import org.martlet.proxyserver.swift.ReadOnly;
 import org.martlet.proxyserver.swift.rules.NameCheck;
 import org.martlet.proxyserver.swift.rules.RateLimits;
+import org.martlet.storageservice.container.CachedInfo;
 
 /// The operator's rules for every API, which are checked one after the other. Swift has them as
 /// separate filters. The limits count the requests of all APIs together.

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.service.ContainerObjects;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.SurvivingReplica;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.object.Objects;
+import org.martlet.storageservice.ContainerObjects;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.SurvivingReplica;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.object.Objects;
 
 /// Opens the containers of the objects that the cluster stores for itself.
 record OwnObjects(

@@ -4,8 +4,8 @@ import java.util.Set;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.StoragePolicies;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
-import org.martlet.proxyserver.service.object.VersionExpiry;
+import org.martlet.storageservice.object.VersionExpiry;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// The settings that all proxies of a cluster share.
 ///

@@ -16,11 +16,11 @@ import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keystone.KeystoneConfig;
 import org.martlet.proxyserver.s3.S3Config;
-import org.martlet.proxyserver.service.object.ObjectConfig;
-import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The content of `proxy-server.toml`. The settings that the whole cluster shares (secret,
 /// policies, rings) are not in it.

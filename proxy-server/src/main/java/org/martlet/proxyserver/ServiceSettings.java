@@ -1,9 +1,9 @@
 package org.martlet.proxyserver;
 
 import org.martlet.proxyserver.s3.S3Config;
-import org.martlet.proxyserver.service.container.AccountLimits;
-import org.martlet.proxyserver.service.object.ObjectConfig;
 import org.martlet.proxyserver.swift.Constraints;
+import org.martlet.storageservice.container.AccountLimits;
+import org.martlet.storageservice.object.ObjectConfig;
 
 /// The settings that [Services] depend on. None of them is about ports or users.
 ///

@@ -5,10 +5,10 @@ import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Puts together what lets external users in, issues sealed tokens, and revokes them.
 record Sessions(

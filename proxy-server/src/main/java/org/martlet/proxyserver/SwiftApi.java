@@ -5,11 +5,6 @@ import java.util.concurrent.ExecutorService;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.rights.ContainerAcl;
-import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.ObjectRenames;
-import org.martlet.proxyserver.service.container.CachedInfo;
-import org.martlet.proxyserver.service.container.SharedMemory;
 import org.martlet.proxyserver.swift.AccountController;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.ContainerController;
@@ -37,6 +32,11 @@ import org.martlet.proxyserver.swift.rules.ListEndpoints;
 import org.martlet.proxyserver.swift.rules.OpenExpired;
 import org.martlet.proxyserver.swift.rules.StorageClassHeader;
 import org.martlet.proxyserver.swift.web.StaticWeb;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.ObjectRenames;
+import org.martlet.storageservice.container.CachedInfo;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.rights.ContainerAcl;
 
 /// Puts the parts of Swift's API together. Each feature is a line in [#filters] or a layer in
 /// [ObjectLayers].

@@ -48,8 +48,8 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
-import org.martlet.proxyserver.service.object.VersionExpiry;
+import org.martlet.storageservice.object.VersionExpiry;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// A proxy on a port of its own over three fake storage servers, each on an address of its own.
 final class ProxyFixture implements AutoCloseable {

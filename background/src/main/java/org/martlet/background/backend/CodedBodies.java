@@ -1,9 +1,9 @@
 package org.martlet.background.backend;
 
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 
 /// Reads bodies that lie in fragments.
 @FunctionalInterface

@@ -2,9 +2,9 @@ package org.martlet.clusterclient.fragment;
 
 import org.martlet.clusterclient.backend.FragmentDevices;
 import org.martlet.clusterclient.backend.Hedging;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 
 /// What the parts of one read share.
 record BodyRead(

@@ -7,12 +7,12 @@ import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.Listening;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.erasure.Codecs;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ErasureTimes;
 
 /// Reads bodies that lie in fragments.

@@ -15,7 +15,6 @@ import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.FragmentQuorum.Holder;
 import org.martlet.clusterclient.fragment.UploadPlan.State;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.erasure.Stripes;
 import org.martlet.common.fragment.BodyName;
@@ -25,6 +24,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.protocol.CodedBody;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

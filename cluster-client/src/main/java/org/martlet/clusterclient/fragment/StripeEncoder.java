@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.erasure.Stripes;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.protocol.CodedBody;
 
 /// Cuts a body into stripes, and computes their parity and all checksums. It copies each byte once,
 /// so it keeps no buffer of a slow client's connection.

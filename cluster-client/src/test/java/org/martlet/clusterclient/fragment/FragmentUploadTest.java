@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ErasureTimes;
 
 class FragmentUploadTest {

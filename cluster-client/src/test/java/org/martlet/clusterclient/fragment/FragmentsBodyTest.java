@@ -14,10 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.clusterclient.fragment.FragmentCounts.Event;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.protocol.CodedBody;
 
 class FragmentsBodyTest {
   private static final Scheme SCHEME = new Scheme(4, 2);

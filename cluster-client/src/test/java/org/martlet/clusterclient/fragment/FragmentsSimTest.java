@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.clusterclient.fragment.SimulatedDevices.Fault;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.erasure.Stripes;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.runtime.Seeds;
 
 /// Random schemes, sizes, ranges and faults.

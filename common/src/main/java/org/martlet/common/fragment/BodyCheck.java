@@ -3,9 +3,9 @@ package org.martlet.common.fragment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.MergeResult;
 
 /// Decides about coded records that a replica brings after their commit window. Such a record may

@@ -3,9 +3,9 @@ package org.martlet.common.fragment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 
 /// What one device knows about the bodies that its records name.
 ///

@@ -3,11 +3,11 @@ package org.martlet.common.fragment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.HashRange;
 
 /// The fragments on one device. Every `policy` is a body policy.

@@ -2,7 +2,6 @@ package org.martlet.common.fragment;
 
 import java.util.List;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
@@ -11,6 +10,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CodedBody;
 
 /// Makes the requests about the fragments of one body policy on one device. The caller adds the
 /// transaction id, signs and sends them.

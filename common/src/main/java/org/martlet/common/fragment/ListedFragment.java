@@ -2,9 +2,9 @@ package org.martlet.common.fragment;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.protocol.CodedBody;
 
 /// What a device's index knows of a fragment. The fields are those of its `CodedBody`.
 ///

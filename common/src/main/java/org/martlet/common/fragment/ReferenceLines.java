@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyReferences.Answer;
 import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.protocol.CodedBody;
 
 /// The messages of [BodyReferences] on the wire: ASCII, one item per line, blanks between fields.
 ///

@@ -11,13 +11,13 @@ import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyReferences.Answer;
 import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.protocol.CodedBody;
 
 class ReferenceLinesTest {
   private final Random random = new Random(1);

@@ -27,8 +27,8 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.tls.Trust;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ServerFiles;
 
 /// Asks storage servers directly, signed as a server would, and knows where names belong.
 ///

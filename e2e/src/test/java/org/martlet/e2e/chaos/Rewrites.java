@@ -5,7 +5,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.proxyserver.backfill.BackfillRequests;
+import org.martlet.proxyserver.jobs.BackfillRequests;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

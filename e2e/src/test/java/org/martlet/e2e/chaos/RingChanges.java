@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.control.layout.LayoutFile;
+import org.martlet.control.layout.LayoutRing;
 import org.martlet.e2e.RingBuilding;
-import org.martlet.launcher.layout.LayoutFile;
-import org.martlet.launcher.layout.LayoutRing;
 
 /// Changes weights in all rings as the manual says it for `ring-builder`: takes the builders out of
 /// the cluster's record, pushes the new rings, and lets the record adopt them. Half of the time,

@@ -6,11 +6,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.cli.declare.ImportCommand;
+import org.martlet.cli.user.KeysCommand;
+import org.martlet.cli.user.PoliciesCommand;
+import org.martlet.cli.user.UsersCommand;
 import org.martlet.e2e.LocalCluster;
-import org.martlet.launcher.declare.ImportCommand;
-import org.martlet.launcher.user.KeysCommand;
-import org.martlet.launcher.user.PoliciesCommand;
-import org.martlet.launcher.user.UsersCommand;
 import picocli.CommandLine;
 
 /// Runs commands in this process, with the secret of a cluster. Each returns all that it printed.

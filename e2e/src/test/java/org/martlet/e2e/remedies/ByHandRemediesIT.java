@@ -1,15 +1,15 @@
 package org.martlet.e2e.remedies;
 
-import static org.martlet.launcher.status.Problem.DATA_MOVING;
-import static org.martlet.launcher.status.Problem.DISK_NOT_MOUNTED;
-import static org.martlet.launcher.status.Problem.FRAGMENTS_CROWDED;
-import static org.martlet.launcher.status.Problem.PEER_UNREACHABLE;
-import static org.martlet.launcher.status.Problem.RECORDS_CROWDED;
-import static org.martlet.launcher.status.Problem.RING_DIFFERS_HERE;
-import static org.martlet.launcher.status.Problem.RING_NEWER_HERE;
-import static org.martlet.launcher.status.Problem.RING_OLD;
-import static org.martlet.launcher.status.Problem.RING_OLDER_HERE;
-import static org.martlet.launcher.status.Problem.RING_UNKNOWN;
+import static org.martlet.control.status.Problem.DATA_MOVING;
+import static org.martlet.control.status.Problem.DISK_NOT_MOUNTED;
+import static org.martlet.control.status.Problem.FRAGMENTS_CROWDED;
+import static org.martlet.control.status.Problem.PEER_UNREACHABLE;
+import static org.martlet.control.status.Problem.RECORDS_CROWDED;
+import static org.martlet.control.status.Problem.RING_DIFFERS_HERE;
+import static org.martlet.control.status.Problem.RING_NEWER_HERE;
+import static org.martlet.control.status.Problem.RING_OLD;
+import static org.martlet.control.status.Problem.RING_OLDER_HERE;
+import static org.martlet.control.status.Problem.RING_UNKNOWN;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.ring.RingCommand;
 import org.martlet.launcher.device.InitDeviceCommand;
-import org.martlet.launcher.ring.RingCommand;
 
 /// Three storage nodes whose rings are made by hand, on an operator's machine without a server.
 @Tag("remedies")

@@ -1,15 +1,15 @@
 package org.martlet.e2e.remedies;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.martlet.launcher.status.Problem.CHANGES_PENDING;
-import static org.martlet.launcher.status.Problem.DISK_ERRORS;
-import static org.martlet.launcher.status.Problem.DISK_FILLS_UP;
-import static org.martlet.launcher.status.Problem.FRAGMENTS_CROWDED;
-import static org.martlet.launcher.status.Problem.NOT_FINALIZED;
-import static org.martlet.launcher.status.Problem.OLDER_FORMAT;
-import static org.martlet.launcher.status.Problem.PASS_OVERDUE;
-import static org.martlet.launcher.status.Problem.SHARED_FILE_SYSTEM;
-import static org.martlet.launcher.status.Problem.TOO_FEW_REPLICAS;
+import static org.martlet.control.status.Problem.CHANGES_PENDING;
+import static org.martlet.control.status.Problem.DISK_ERRORS;
+import static org.martlet.control.status.Problem.DISK_FILLS_UP;
+import static org.martlet.control.status.Problem.FRAGMENTS_CROWDED;
+import static org.martlet.control.status.Problem.NOT_FINALIZED;
+import static org.martlet.control.status.Problem.OLDER_FORMAT;
+import static org.martlet.control.status.Problem.PASS_OVERDUE;
+import static org.martlet.control.status.Problem.SHARED_FILE_SYSTEM;
+import static org.martlet.control.status.Problem.TOO_FEW_REPLICAS;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.status.StatusCommand;
+import org.martlet.cli.where.WhereCommand;
 import org.martlet.e2e.Injected;
-import org.martlet.launcher.change.ApplyCommand;
 import org.martlet.launcher.disk.DiskCommands;
-import org.martlet.launcher.status.StatusCommand;
-import org.martlet.launcher.where.WhereCommand;
 
 /// Problems whose causes or remedies change a `martlet serve` for good.
 @Tag("remedies")

@@ -2,23 +2,23 @@ package org.martlet.e2e.remedies;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.martlet.launcher.status.Problem.BODIES_UNREADABLE;
-import static org.martlet.launcher.status.Problem.CERTIFICATE_REFUSED;
-import static org.martlet.launcher.status.Problem.CLOCK_OFF;
-import static org.martlet.launcher.status.Problem.DISK_EMPTY;
-import static org.martlet.launcher.status.Problem.DISK_REFUSED;
-import static org.martlet.launcher.status.Problem.ENCRYPTION_DIFFERS;
-import static org.martlet.launcher.status.Problem.FRAGMENTS_MISSING;
-import static org.martlet.launcher.status.Problem.LISTINGS_LATE;
-import static org.martlet.launcher.status.Problem.MACHINE_DOWN;
-import static org.martlet.launcher.status.Problem.MASTER_KEYS_DIFFER;
-import static org.martlet.launcher.status.Problem.MIXED_VERSIONS;
-import static org.martlet.launcher.status.Problem.MOST_MACHINES_DOWN;
-import static org.martlet.launcher.status.Problem.OTHER_SECRET;
-import static org.martlet.launcher.status.Problem.OTHER_SECRET_HERE;
-import static org.martlet.launcher.status.Problem.PEER_MISSED;
-import static org.martlet.launcher.status.Problem.RECORDS_HELD;
-import static org.martlet.launcher.status.Problem.RING_DIFFERS;
+import static org.martlet.control.status.Problem.BODIES_UNREADABLE;
+import static org.martlet.control.status.Problem.CERTIFICATE_REFUSED;
+import static org.martlet.control.status.Problem.CLOCK_OFF;
+import static org.martlet.control.status.Problem.DISK_EMPTY;
+import static org.martlet.control.status.Problem.DISK_REFUSED;
+import static org.martlet.control.status.Problem.ENCRYPTION_DIFFERS;
+import static org.martlet.control.status.Problem.FRAGMENTS_MISSING;
+import static org.martlet.control.status.Problem.LISTINGS_LATE;
+import static org.martlet.control.status.Problem.MACHINE_DOWN;
+import static org.martlet.control.status.Problem.MASTER_KEYS_DIFFER;
+import static org.martlet.control.status.Problem.MIXED_VERSIONS;
+import static org.martlet.control.status.Problem.MOST_MACHINES_DOWN;
+import static org.martlet.control.status.Problem.OTHER_SECRET;
+import static org.martlet.control.status.Problem.OTHER_SECRET_HERE;
+import static org.martlet.control.status.Problem.PEER_MISSED;
+import static org.martlet.control.status.Problem.RECORDS_HELD;
+import static org.martlet.control.status.Problem.RING_DIFFERS;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -29,10 +29,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.status.ReplicationCommand;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.control.machine.Home;
 import org.martlet.e2e.MartletProcess;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.status.ReplicationCommand;
 
 /// The cluster of the README: three machines with two disks each, and erasure coding 4+2.
 @Tag("remedies")

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.martlet.launcher.status.Problem;
+import org.martlet.control.status.Problem;
 
 class EveryProblemTest {
   @Test

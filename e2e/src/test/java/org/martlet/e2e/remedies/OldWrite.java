@@ -11,9 +11,9 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
 
 /// A write that reached devices long ago.
 record OldWrite(Site site, String name, Duration age) {

@@ -1,13 +1,13 @@
 package org.martlet.e2e.remedies;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.martlet.launcher.status.Problem.KEY_UNAVAILABLE;
-import static org.martlet.launcher.status.Problem.LISTINGS_IMPAIRED;
-import static org.martlet.launcher.status.Problem.NOT_READY;
-import static org.martlet.launcher.status.Problem.NO_MAJORITY;
-import static org.martlet.launcher.status.Problem.NO_REPORT;
-import static org.martlet.launcher.status.Problem.OLDER_RELEASE;
-import static org.martlet.launcher.status.Problem.SERVICE_ERRORS;
+import static org.martlet.control.status.Problem.KEY_UNAVAILABLE;
+import static org.martlet.control.status.Problem.LISTINGS_IMPAIRED;
+import static org.martlet.control.status.Problem.NOT_READY;
+import static org.martlet.control.status.Problem.NO_MAJORITY;
+import static org.martlet.control.status.Problem.NO_REPORT;
+import static org.martlet.control.status.Problem.OLDER_RELEASE;
+import static org.martlet.control.status.Problem.SERVICE_ERRORS;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.control.status.Problem;
 import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.SwiftClient;
-import org.martlet.launcher.change.ApplyCommand;
-import org.martlet.launcher.status.Problem;
-import org.martlet.launcher.status.ReplicationCommand;
-import org.martlet.launcher.status.StatusCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

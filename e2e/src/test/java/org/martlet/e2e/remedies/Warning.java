@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.martlet.launcher.status.Problem;
+import org.martlet.control.status.Problem;
 import tools.jackson.databind.JsonNode;
 
 /// A problem and its remedy, as `martlet status --json` prints them.

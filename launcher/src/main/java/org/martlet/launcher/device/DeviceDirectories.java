@@ -12,8 +12,8 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.Failures;
-import org.martlet.launcher.recon.DiskUses;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.recon.DiskUses;
 
 /// The devices of a storage server: the directories below one root.
 public final class DeviceDirectories {

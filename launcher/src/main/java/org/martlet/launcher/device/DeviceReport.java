@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.martlet.common.model.Timestamp;
-import org.martlet.launcher.terminal.Sheet;
-import org.martlet.launcher.terminal.Words;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.Words;
 import org.martlet.objectserver.store.DeviceFacts;
 
 /// The output of `device-info`.

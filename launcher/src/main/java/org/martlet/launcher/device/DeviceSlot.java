@@ -8,7 +8,7 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.DiskOutOfHandles;
-import org.martlet.launcher.witness.Continuity;
+import org.martlet.control.witness.Continuity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

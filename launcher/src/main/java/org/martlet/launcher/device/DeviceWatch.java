@@ -20,7 +20,7 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.FatalErrors;
-import org.martlet.launcher.witness.Witnesses;
+import org.martlet.control.witness.Witnesses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

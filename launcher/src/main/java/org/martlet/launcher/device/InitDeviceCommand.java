@@ -8,8 +8,8 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.log.Logging;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.log.Logging;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -28,11 +28,11 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.store.DeviceFacts;
-import org.martlet.objectserver.store.ObjectFacts;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 

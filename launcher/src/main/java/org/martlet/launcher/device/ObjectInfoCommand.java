@@ -1,19 +1,19 @@
 package org.martlet.launcher.device;
 
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.ProxyAccounts;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.launcher.cluster.AccountNames;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.terminal.Sheet;
-import org.martlet.launcher.terminal.UserMistake;
-import org.martlet.launcher.user.ProxyAccounts;
+import org.martlet.control.cluster.AccountNames;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
-import org.martlet.objectserver.store.ObjectFacts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.martlet.launcher.terminal.Sheet;
-import org.martlet.launcher.terminal.Words;
-import org.martlet.objectserver.store.ObjectFacts;
+import org.martlet.common.protocol.ObjectFacts;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.Words;
 
 /// The output of `object-info`.
 ///

@@ -16,7 +16,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 
 /// The devices of an object by the ring.
 ///

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.operator.UserMistake;
 
 /// How a machine knows its disks: by its home, or by the directories below its servers' root.
 sealed interface Bays permits HomeBays, RootBays {

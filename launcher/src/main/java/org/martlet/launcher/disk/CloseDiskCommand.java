@@ -2,8 +2,8 @@ package org.martlet.launcher.disk;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.martlet.launcher.health.Votes;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.health.Votes;
+import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

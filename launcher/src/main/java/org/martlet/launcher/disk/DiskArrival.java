@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.LayoutRescue;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.layout.DiskMove;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.Member;
-import org.martlet.launcher.machine.DiskRecord;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.MachineDisk;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.LayoutRescue;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.DiskMove;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Member;
+import org.martlet.control.machine.DiskRecord;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 
 /// Takes in a disk that comes from another machine of the cluster, with its data. The rings change
 /// first: served outside of them, it would give its data away.

@@ -8,9 +8,9 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.ring.RingLook;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.ring.RingLook;
 
 /// Finds out whether fragments are in their places. A new disk serves long before it has all of its
 /// own, so being online says nothing about that.

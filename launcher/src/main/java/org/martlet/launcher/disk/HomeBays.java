@@ -10,14 +10,14 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.runtime.Failures;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.device.DeviceDirectories;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeCopies;
-import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.MachineDisk;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.UserMistake;
 
 /// The disks of a machine that runs `martlet serve`.
 record HomeBays(Home home) implements Bays {

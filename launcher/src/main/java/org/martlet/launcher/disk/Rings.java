@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 
 /// The present rings of a cluster, as this machine has them.
 record Rings(List<Ring> all) {

@@ -19,13 +19,13 @@ import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.containerserver.server.ContainerServerConfig;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.device.DeviceDirectories;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.role.LocalDevices;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.launcher.device.LocalDevices;
 import org.martlet.objectserver.server.ObjectServerConfig;
 
 /// The disks of a machine that was set up by hand: the directories below `devices.root` of its

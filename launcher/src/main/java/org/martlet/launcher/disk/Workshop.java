@@ -8,17 +8,17 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.martlet.launcher.change.LoneMachine;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
+import org.martlet.control.change.LoneMachine;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.Disk;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Pending;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.device.DeviceDirectories;
-import org.martlet.launcher.layout.Disk;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.Member;
-import org.martlet.launcher.layout.Pending;
-import org.martlet.launcher.layout.Presence;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.terminal.UserMistake;
 
 /// What the commands work with: this machine's disks and servers, and its cluster.
 record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 
 /// Finds and checks the addresses of machines.
 final class Addresses {

@@ -13,21 +13,21 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.admission.Welcome;
-import org.martlet.launcher.layout.Disk;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.Member;
-import org.martlet.launcher.layout.Presence;
-import org.martlet.launcher.layout.Readdressing;
-import org.martlet.launcher.machine.DiskRecord;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.MachineDisk;
-import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.RingKind;
+import org.martlet.control.admission.Welcome;
+import org.martlet.control.layout.Disk;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.layout.Readdressing;
+import org.martlet.control.machine.DiskRecord;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.serve.Setup;
-import org.martlet.launcher.terminal.UserMistake;
 
 /// Makes the home of a machine again, from the cluster's secrets and what its disks know. It
 /// changes no data, and makes no directory a disk.

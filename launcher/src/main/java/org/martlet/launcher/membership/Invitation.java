@@ -3,12 +3,12 @@ package org.martlet.launcher.membership;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import org.martlet.launcher.admission.Authority;
-import org.martlet.launcher.admission.JoinToken;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.Words;
+import org.martlet.control.admission.Authority;
+import org.martlet.control.admission.JoinToken;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.Words;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What a new machine needs to join.

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.layout.Member;
-import org.martlet.launcher.layout.Presence;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.operator.UserMistake;
 
 /// Disks with data, but without a record that says which they are. They may serve only in the
 /// places that their names have in the rings: elsewhere, they would bring deleted objects back.

@@ -3,8 +3,8 @@ package org.martlet.launcher.membership;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.launcher.machine.HomeOption;
-import org.martlet.launcher.machine.NetworkOptions;
+import org.martlet.cli.options.HomeOption;
+import org.martlet.cli.options.NetworkOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

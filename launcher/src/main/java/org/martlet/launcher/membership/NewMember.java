@@ -7,19 +7,19 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.martlet.cli.options.HomeOption;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.admission.MachineCertificate;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.LayoutFile;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeOption;
-import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.OldHome;
-import org.martlet.launcher.machine.RingKind;
+import org.martlet.control.admission.MachineCertificate;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.LayoutFile;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.OldHome;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.serve.Setup;
-import org.martlet.launcher.terminal.UserMistake;
 
 /// This machine on its way into a cluster: what founding one and joining one have in common.
 ///

@@ -14,19 +14,19 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
-import org.martlet.launcher.admission.MachineCertificate;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.LayoutRescue;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.Member;
-import org.martlet.launcher.layout.Readdressing;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.OwnDevices;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.admission.MachineCertificate;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.LayoutRescue;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Readdressing;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.OwnDevices;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
 
 /// Gives machines new addresses: in the record, and in this machine's home. Its server must not run
 /// if it is one of them. It can be repeated.

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.options.HomeOption;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeOption;
-import org.martlet.launcher.machine.RingKind;
-import org.martlet.launcher.terminal.Pause;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.Pause;
+import org.martlet.control.operator.UserMistake;
 
 /// `martlet.service`, which serves the installed home.
 final class ServiceUnit {

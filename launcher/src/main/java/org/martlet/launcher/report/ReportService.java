@@ -14,8 +14,8 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
 
 /// Has the proxy's services write the reports of inventories, within the budget of background work.
 ///

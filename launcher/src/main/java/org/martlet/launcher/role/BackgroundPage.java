@@ -11,8 +11,8 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendSignature;
-import org.martlet.launcher.cluster.LayoutPage;
-import org.martlet.launcher.cluster.RingPage;
+import org.martlet.control.cluster.LayoutPage;
+import org.martlet.control.cluster.RingPage;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The state and the control of a process's background work, in front of its services:

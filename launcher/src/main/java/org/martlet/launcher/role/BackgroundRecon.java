@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.ServiceStatus;
-import org.martlet.launcher.recon.ReconContext;
+import org.martlet.control.recon.ReconContext;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.Space;
 

@@ -55,11 +55,10 @@ import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.tls.Trust;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.RingMoves;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.RingMoves;
 import org.martlet.launcher.device.DeviceWork;
 import org.martlet.launcher.report.ReportService;
-import org.martlet.proxyserver.service.scope.EncryptionConfig;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;
@@ -74,6 +73,7 @@ import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
 import org.martlet.replicator.run.http.HttpObjectReplica;
 import org.martlet.replicator.run.http.HttpRepairSource;
+import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The background work of a storage process, for the services that run in it: all of a node's, or
 /// only objects, or only listings. It does everything over HTTP, with its own services as with

@@ -18,7 +18,7 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
 
 /// The proxy's users, for the console.
 ///

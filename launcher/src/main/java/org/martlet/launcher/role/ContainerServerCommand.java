@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.containerserver.server.ContainerServerConfig;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

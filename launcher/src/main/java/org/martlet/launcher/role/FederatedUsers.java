@@ -19,9 +19,9 @@ import org.martlet.identity.Subject;
 import org.martlet.identity.oidc.OidcProvider;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.Providers;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// The users of the proxy's identity providers, for the console.
 record FederatedUsers(

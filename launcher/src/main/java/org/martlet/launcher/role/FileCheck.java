@@ -22,9 +22,9 @@ import org.martlet.common.ring.RingFileException;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.containerserver.server.ContainerServerConfig;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.ClusterConfig;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ClusterConfig;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.proxyserver.ProxyServerConfig;
 

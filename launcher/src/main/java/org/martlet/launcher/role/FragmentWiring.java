@@ -10,7 +10,7 @@ import org.martlet.common.fragment.HttpDeviceFragments;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import org.martlet.replicator.fragment.BodyRing;
 import org.martlet.replicator.fragment.FragmentRepair;
 import org.martlet.replicator.fragment.RepairEnvironment;

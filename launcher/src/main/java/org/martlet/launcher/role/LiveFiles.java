@@ -22,7 +22,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.LoadedConfig;
 import org.martlet.common.config.SharedKeys;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,7 +2,7 @@ package org.martlet.launcher.role;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

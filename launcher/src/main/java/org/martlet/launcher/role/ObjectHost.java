@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.martlet.common.device.DeviceHost;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.DeviceTable;
 import org.martlet.objectserver.server.ObjectServerConfig;

@@ -3,7 +3,7 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -17,9 +17,9 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
-import org.martlet.launcher.audit.OperatorName;
+import org.martlet.control.audit.OperatorName;
+import org.martlet.control.log.LogPage;
 import org.martlet.launcher.device.DevicePage;
-import org.martlet.launcher.log.LogPage;
 
 /// Records the requests by which commands change the cluster, in front of the pages that answer
 /// them.

@@ -3,8 +3,8 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.RingMoves;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.RingMoves;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -18,11 +18,11 @@ import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
-import org.martlet.launcher.audit.ProcessAudit;
-import org.martlet.launcher.audit.search.ClusterSearch;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.recon.ProxyPage;
-import org.martlet.launcher.terminal.Version;
+import org.martlet.common.runtime.Version;
+import org.martlet.control.audit.ProcessAudit;
+import org.martlet.control.audit.search.ClusterSearch;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.recon.ProxyPage;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
@@ -31,9 +31,9 @@ import org.martlet.proxyserver.ProxyEnvironment;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.proxyserver.ServiceEnvironment;
-import org.martlet.proxyserver.service.keystore.KeyWatch;
-import org.martlet.proxyserver.service.object.VersionExpiry;
-import org.martlet.proxyserver.service.scope.EncryptionConfig;
+import org.martlet.storageservice.keystore.KeyWatch;
+import org.martlet.storageservice.object.VersionExpiry;
+import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// Wires the proxy.
 public final class ProxyService {

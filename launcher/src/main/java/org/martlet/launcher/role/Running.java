@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.runtime.Lifecycle;
 import org.martlet.common.runtime.Readiness;
-import org.martlet.launcher.log.Logging;
+import org.martlet.control.log.Logging;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -35,22 +35,22 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.runtime.Metrics;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.launcher.audit.AuditConfig;
-import org.martlet.launcher.audit.ProcessAudit;
-import org.martlet.launcher.audit.search.AuditPage;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.ClusterAudit;
-import org.martlet.launcher.cluster.LayoutFollowing;
-import org.martlet.launcher.cluster.LayoutPage;
-import org.martlet.launcher.cluster.RingMeters;
-import org.martlet.launcher.cluster.RingPage;
-import org.martlet.launcher.health.PeersPage;
-import org.martlet.launcher.health.Reach;
-import org.martlet.launcher.log.LogPage;
-import org.martlet.launcher.log.ProcessLog;
-import org.martlet.launcher.log.StorageAccessLog;
-import org.martlet.launcher.recon.ReconContext;
-import org.martlet.launcher.terminal.Version;
+import org.martlet.common.runtime.Version;
+import org.martlet.control.audit.AuditConfig;
+import org.martlet.control.audit.ProcessAudit;
+import org.martlet.control.audit.search.AuditPage;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ClusterAudit;
+import org.martlet.control.cluster.LayoutFollowing;
+import org.martlet.control.cluster.LayoutPage;
+import org.martlet.control.cluster.RingMeters;
+import org.martlet.control.cluster.RingPage;
+import org.martlet.control.health.PeersPage;
+import org.martlet.control.health.Reach;
+import org.martlet.control.log.LogPage;
+import org.martlet.control.log.ProcessLog;
+import org.martlet.control.log.StorageAccessLog;
+import org.martlet.control.recon.ReconContext;
 
 /// The parts that all servers in one process share: event loops, the client's connections, the
 /// memory of the databases, clocks, meters, and a timer for small regular work.

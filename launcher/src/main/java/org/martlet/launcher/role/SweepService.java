@@ -22,7 +22,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.cluster.Cluster;
+import org.martlet.control.cluster.Cluster;
 import org.martlet.launcher.device.DeviceWork;
 import org.martlet.replicator.sweep.HttpHandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;

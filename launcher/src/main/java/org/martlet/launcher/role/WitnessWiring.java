@@ -8,12 +8,13 @@ import org.martlet.common.device.LastPass;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.containerserver.listing.OutdatedMark;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.witness.Slots;
-import org.martlet.launcher.witness.StampedService;
-import org.martlet.launcher.witness.Witnesses;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.witness.Slots;
+import org.martlet.control.witness.StampedService;
+import org.martlet.control.witness.Witnesses;
+import org.martlet.launcher.device.LocalDevices;
 
 /// Gives each storage service its [Witnesses].
 final class WitnessWiring {

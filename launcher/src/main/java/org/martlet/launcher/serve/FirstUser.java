@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Variables;
 import org.martlet.launcher.role.SampleSecrets;
-import org.martlet.launcher.terminal.UserMistake;
-import org.martlet.launcher.terminal.Variables;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.proxyserver.s3.BucketName;
 

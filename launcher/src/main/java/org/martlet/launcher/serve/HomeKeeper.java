@@ -8,11 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.runtime.Failures;
-import org.martlet.launcher.machine.Disks;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeCopies;
-import org.martlet.launcher.machine.Machine;
-import org.martlet.launcher.machine.MachineDisk;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,8 +2,8 @@ package org.martlet.launcher.serve;
 
 import java.io.IOException;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.machine.Home;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.machine.Home;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.role.SharedRuntime;
 

@@ -2,9 +2,9 @@ package org.martlet.launcher.serve;
 
 import com.google.common.base.Ticker;
 import java.time.Duration;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.health.MemberCheck;
-import org.martlet.launcher.machine.RingKind;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.health.MemberCheck;
+import org.martlet.control.machine.RingKind;
 
 /// Adds `/ready?member` to the server of a machine.
 public final class MemberHealth implements MachineService {

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.martlet.common.config.NearestName;
-import org.martlet.launcher.admission.JoinSecret;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.admission.JoinSecret;
+import org.martlet.control.operator.UserMistake;
 
 /// Finds variables that seem to be meant for the server, but that it does not read: MinIO's, and
 /// misspelled ones. Those in the form of a setting, with two underscores, are checked with their

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.launcher.machine.KeyFileAdvice;
+import org.martlet.control.machine.KeyFileAdvice;
 import org.martlet.proxyserver.auth.TempAuthUser;
 
 /// The text that `up` prints when it serves.

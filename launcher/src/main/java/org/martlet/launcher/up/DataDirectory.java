@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

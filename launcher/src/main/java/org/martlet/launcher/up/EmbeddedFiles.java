@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
+import org.martlet.control.cluster.NewSecret;
+import org.martlet.control.cluster.UsedSchemes;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeEncryption;
 import org.martlet.keymanager.KeyFile;
-import org.martlet.launcher.cluster.NewSecret;
-import org.martlet.launcher.cluster.UsedSchemes;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeEncryption;
 import org.martlet.launcher.up.EmbeddedRings.Kind;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 import org.martlet.ringbuilder.file.BuilderFile;

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.martlet.cli.user.S3Signature;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
@@ -20,7 +21,6 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
-import org.martlet.launcher.user.S3Signature;
 
 /// Sends typical requests for small objects over both APIs. The JVM stores what it learns about the
 /// code from them, so that later starts reach full speed sooner.

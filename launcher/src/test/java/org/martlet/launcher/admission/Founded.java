@@ -5,15 +5,17 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Network;
+import org.martlet.control.admission.Authority;
+import org.martlet.control.admission.MachineCertificate;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
 
 /// Homes of the first machine of a cluster.
-final class Founded {
+public final class Founded {
   private Founded() {}
 
-  static Home in(Path directory, String address, InstantSource clock) throws IOException {
+  public static Home in(Path directory, String address, InstantSource clock) throws IOException {
     Home home = new Home(directory.resolve("home"));
     Network network = Network.ALONE.at(address).with(Network.Https.REQUIRED);
     Setup.found(home, network, Optional.empty(), List.of(directory.resolve("d1")));

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.tls.ServerIdentity;
 import org.martlet.common.tls.TlsProblem;
-import org.martlet.launcher.machine.Home;
+import org.martlet.control.admission.Authority;
+import org.martlet.control.admission.MachineCertificate;
+import org.martlet.control.machine.Home;
 
 class MachineCertificateTest {
   @TempDir Path work;

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
 
 /// Overwrites objects with ever greater numbers through some proxies, and reads them through
 /// others. No read may return less than was acknowledged, or read, before it.

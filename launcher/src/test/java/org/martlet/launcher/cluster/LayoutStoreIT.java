@@ -19,10 +19,16 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
-import org.martlet.launcher.layout.Layout;
-import org.martlet.launcher.layout.Readdressing;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Network;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.LayoutPage;
+import org.martlet.control.cluster.LayoutRescue;
+import org.martlet.control.cluster.LayoutStore;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Readdressing;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
 
 class LayoutStoreIT {

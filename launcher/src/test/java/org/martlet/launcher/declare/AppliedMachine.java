@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.cli.declare.ApplyFileCommand;
+import org.martlet.cli.user.ProxyClient.Call;
+import org.martlet.cli.user.S3Signature;
+import org.martlet.cli.user.UserApi;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Sha256;
+import org.martlet.control.machine.Home;
 import org.martlet.launcher.change.TestMachine;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.user.ProxyClient.Call;
-import org.martlet.launcher.user.S3Signature;
-import org.martlet.launcher.user.UserApi;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import picocli.CommandLine;
 

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.declare.Account;
+import org.martlet.cli.declare.Setting;
+import org.martlet.cli.user.ProxyClient.Call;
+import org.martlet.cli.user.UserApi;
 import org.martlet.common.http.Headers;
-import org.martlet.launcher.user.ProxyClient.Call;
-import org.martlet.launcher.user.UserApi;
 
 /// Each test has an account of its own.
 @Tag("operations")

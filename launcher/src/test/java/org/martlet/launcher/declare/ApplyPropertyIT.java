@@ -12,9 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.martlet.cli.declare.Account;
+import org.martlet.cli.user.ProxyClient.Call;
+import org.martlet.cli.user.UserApi;
 import org.martlet.common.runtime.Seeds;
-import org.martlet.launcher.user.ProxyClient.Call;
-import org.martlet.launcher.user.UserApi;
 
 /// Applies random files that each name a few things. Afterwards, requests are allowed exactly as
 /// far as all files together have said: what a file leaves out gives nobody a right.

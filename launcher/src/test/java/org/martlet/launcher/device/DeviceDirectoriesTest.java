@@ -18,7 +18,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 
 class DeviceDirectoriesTest {
   /// A mount point that every Linux has.

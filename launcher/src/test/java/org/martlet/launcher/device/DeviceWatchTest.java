@@ -18,7 +18,7 @@ import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.witness.Continuity;
+import org.martlet.control.witness.Continuity;
 
 /// When a running service opens and closes a device.
 class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.martlet.objectserver.store.ObjectFacts;
-import org.martlet.objectserver.store.ObjectFacts.Check;
-import org.martlet.objectserver.store.ObjectFacts.State;
+import org.martlet.common.protocol.ObjectFacts;
+import org.martlet.common.protocol.ObjectFacts.Check;
+import org.martlet.common.protocol.ObjectFacts.State;
 
 class ObjectReportTest {
   private static final Placement PLACEMENT =

@@ -43,12 +43,12 @@ import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.cluster.ServerFiles;
-import org.martlet.launcher.witness.Slots;
-import org.martlet.launcher.witness.StampedService;
-import org.martlet.launcher.witness.Witnesses;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.witness.Slots;
+import org.martlet.control.witness.StampedService;
+import org.martlet.control.witness.Witnesses;
 
 /// The disk of `b` has gone back in time, and only `c` knows that. However the two start, they
 /// never vote together.

@@ -20,7 +20,7 @@ import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.DiskLock;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.cluster.ServerFiles;
+import org.martlet.control.cluster.ServerFiles;
 import picocli.CommandLine;
 
 class RejoinDeviceCommandTest {

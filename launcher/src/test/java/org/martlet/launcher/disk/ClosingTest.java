@@ -29,9 +29,9 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingHolder;
-import org.martlet.launcher.cluster.Cluster;
-import org.martlet.launcher.cluster.NodeClient;
-import org.martlet.launcher.health.Votes;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.health.Votes;
 
 /// What `martlet disk close` makes of the answers of a machine with three disks.
 class ClosingTest {

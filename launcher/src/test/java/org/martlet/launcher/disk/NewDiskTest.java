@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Network;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
 
 class NewDiskTest {

@@ -16,6 +16,16 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingFileException;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.HomeEncryption;
+import org.martlet.control.machine.Homes;
+import org.martlet.control.machine.KeyFileAdvice;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.launcher.serve.Setup;
 

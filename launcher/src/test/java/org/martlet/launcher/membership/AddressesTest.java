@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Endpoint;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 
 class AddressesTest {
   @Test

@@ -2,9 +2,9 @@ package org.martlet.launcher.role;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.martlet.proxyserver.service.container.AccountInfo;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.InfoCache;
 
 /// Every account exists, and so does every container, in policy 0.
 class AllExist implements InfoCache {

@@ -40,14 +40,14 @@ import org.martlet.proxyserver.s3.listing.Listings;
 import org.martlet.proxyserver.s3.listing.ObjectsQuery;
 import org.martlet.proxyserver.s3.listing.Owner;
 import org.martlet.proxyserver.s3.listing.VersionsQuery;
-import org.martlet.proxyserver.service.container.AccountLimits;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.InfoCache;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.AccountLimits;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// The S3 API's lists over a container server, beside a naive reading of Amazon's rules: a key that
 /// has the delimiter behind the prefix is shown by its beginning, once; a page has what comes after

@@ -49,19 +49,19 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Finalization;
-import org.martlet.proxyserver.service.large.Manifest;
-import org.martlet.proxyserver.service.large.ManifestEntry;
-import org.martlet.proxyserver.service.object.BodyPolicies;
-import org.martlet.proxyserver.service.object.Coding;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Mover;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Finalization;
+import org.martlet.storageservice.large.Manifest;
+import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.object.BodyPolicies;
+import org.martlet.storageservice.object.Coding;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Mover;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Objects whose bodies lie in fragments behave as replicated ones do.
 class CodingStoreIT extends LayersCase {

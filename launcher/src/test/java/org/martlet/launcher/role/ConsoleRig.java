@@ -38,14 +38,14 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.auth.users.StoredUsers;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Consoles over the proxy's real tokens and revocations, without a cluster. Their API responds

@@ -22,18 +22,18 @@ import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ManifestAppendix;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.Tags;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.Objects.Stored;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// The proxy's layers over real devices: encrypted objects behave as plain ones do.
 class EncryptingStoreIT extends LayersCase {

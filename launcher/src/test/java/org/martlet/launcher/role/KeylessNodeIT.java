@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
-import org.martlet.common.erasure.CodedBody;
+import org.martlet.cli.where.WhereCommand;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
@@ -24,6 +24,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.ListingAttributes;
@@ -32,7 +33,6 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.launcher.where.WhereCommand;
 import picocli.CommandLine;
 
 /// The storage node has no key.

@@ -37,22 +37,22 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.object.Coding;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectConfig;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.Objects.Stored;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.scope.ScopeKey;
-import org.martlet.proxyserver.service.scope.ScopeKeyId;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.Coding;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.scope.ScopeKey;
+import org.martlet.storageservice.scope.ScopeKeyId;
+import org.martlet.storageservice.scope.ScopeKeys;
 
 /// The proxy's layers over real devices.
 abstract class LayersCase {

@@ -23,7 +23,7 @@ import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.SharedKeys;
 import org.martlet.common.tls.ServerTlsConfig;
-import org.martlet.launcher.terminal.UserMistake;
+import org.martlet.control.operator.UserMistake;
 import org.slf4j.LoggerFactory;
 
 class LiveFilesTest {

@@ -25,11 +25,11 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectConfig;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// A proxy may die as soon as it has sent a manifest, so the ledger must have its clock by then.
 class ManifestClocksIT extends LayersCase {

@@ -2,10 +2,10 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.martlet.proxyserver.service.object.Mover.Result.DEVICES_AWAY;
-import static org.martlet.proxyserver.service.object.Mover.Result.IN_PLACE;
-import static org.martlet.proxyserver.service.object.Mover.Result.MISSING;
-import static org.martlet.proxyserver.service.object.Mover.Result.MOVED;
+import static org.martlet.storageservice.object.Mover.Result.DEVICES_AWAY;
+import static org.martlet.storageservice.object.Mover.Result.IN_PLACE;
+import static org.martlet.storageservice.object.Mover.Result.MISSING;
+import static org.martlet.storageservice.object.Mover.Result.MOVED;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
@@ -31,22 +30,23 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.large.Manifest;
-import org.martlet.proxyserver.service.large.ManifestEntry;
-import org.martlet.proxyserver.service.object.Encrypter;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Mover;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.large.Manifest;
+import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.object.Encrypter;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Mover;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Bodies move between policies in place, on real devices.
 class MovesIT extends RewriteCase {

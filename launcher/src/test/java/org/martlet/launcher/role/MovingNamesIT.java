@@ -10,10 +10,10 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Register;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Tags;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// While a ring moves a name, any device may lack it, and any other may fail.
 class MovingNamesIT extends LayersCase {

@@ -17,7 +17,7 @@ import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigReader;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.containerserver.server.ContainerServerConfig;
-import org.martlet.launcher.cluster.ClusterConfig;
+import org.martlet.control.cluster.ClusterConfig;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.proxyserver.ProxyServerConfig;
 

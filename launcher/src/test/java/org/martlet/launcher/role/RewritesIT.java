@@ -21,9 +21,9 @@ import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.proxyserver.service.object.Encrypter;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.object.Encrypter;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Encryption in place on real devices, with other changes between its read and its write.
 class RewritesIT extends RewriteCase {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.Network;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
 
 /// Only reads files: nothing listens at these addresses.

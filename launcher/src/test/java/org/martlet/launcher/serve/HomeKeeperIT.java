@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.launcher.machine.Home;
-import org.martlet.launcher.machine.HomeCopies;
-import org.martlet.launcher.machine.Network;
-import org.martlet.launcher.machine.RingKind;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
 
 class HomeKeeperIT {
   @ParameterizedTest

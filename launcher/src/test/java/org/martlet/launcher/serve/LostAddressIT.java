@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.martlet.launcher.machine.Network;
+import org.martlet.control.machine.Network;
 
 class LostAddressIT {
   /// The address is reserved for documentation. It is only bound, and nothing is sent.

@@ -1,9 +1,9 @@
 package org.martlet.objectserver.state;
 
 import java.util.Optional;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.CodedBody;
 
 /// The part of the state that a PUT or a DELETE sets: a body's identity with the headers that stay
 /// with it, or a tombstone.

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentName;
@@ -13,6 +12,7 @@ import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 
 /// A fragment as a record: `docs/internals/disk-format.md`, "Fragments".
 ///

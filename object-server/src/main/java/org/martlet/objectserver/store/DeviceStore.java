@@ -22,6 +22,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.protocol.FullCompaction;
+import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.state.ObjectClocks;

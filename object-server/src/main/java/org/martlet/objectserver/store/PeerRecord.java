@@ -1,7 +1,7 @@
 package org.martlet.objectserver.store;
 
 import java.nio.ByteBuffer;
-import org.martlet.common.erasure.CodedBody;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.volume.BodyLocation;

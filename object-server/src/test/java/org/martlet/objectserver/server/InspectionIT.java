@@ -21,12 +21,12 @@ import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.ObjectFacts;
+import org.martlet.common.protocol.ObjectFacts.State;
 import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceFacts;
 import org.martlet.objectserver.store.DeviceStoreConfig;
-import org.martlet.objectserver.store.ObjectFacts;
-import org.martlet.objectserver.store.ObjectFacts.State;
 import org.martlet.objectserver.store.engine.OfflineDevice;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -8,10 +8,10 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.AccountAcl;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AccountAcl;
+import org.martlet.storageservice.rights.Authorizer;
 
 /// Finds the sender of a request by its token, or by the TempURL key that has signed it.
 ///

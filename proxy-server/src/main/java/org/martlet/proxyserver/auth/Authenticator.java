@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
 
 /// A provider of identities: tells who sent a request. What the sender may do is up to
-/// [org.martlet.proxyserver.rights.AccessDecider].
+/// [org.martlet.storageservice.rights.AccessDecider].
 ///
-/// - Errors: a [org.martlet.proxyserver.service.container.Failure] if the cluster cannot be asked
+/// - Errors: a [org.martlet.storageservice.container.Failure] if the cluster cannot be asked
 ///   now; [org.martlet.identity.ProviderUnavailable] if another server cannot.
 /// - Threads: any; may block.
 @FunctionalInterface

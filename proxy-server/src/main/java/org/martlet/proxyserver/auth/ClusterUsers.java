@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// Users that the cluster itself stores, besides those of the configuration.
 ///
-/// - Errors: a [org.martlet.proxyserver.service.container.Failure] if a user cannot be looked up
+/// - Errors: a [org.martlet.storageservice.container.Failure] if a user cannot be looked up
 ///   now.
 /// - Threads: any; blocks.
 public interface ClusterUsers {

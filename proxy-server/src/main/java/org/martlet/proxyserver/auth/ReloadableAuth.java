@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// Authentication whose users can be reloaded while the proxy runs. Each request uses the users at
 /// the time of its arrival. Issued tokens of configured users stay valid until they expire.
@@ -55,7 +55,7 @@ public final class ReloadableAuth implements Authenticator {
 
   /// The user with that login, configured or stored, even a disabled one.
   ///
-  /// @throws org.martlet.proxyserver.service.container.Failure if nobody can look up the user now
+  /// @throws org.martlet.storageservice.container.Failure if nobody can look up the user now
   public Optional<KnownUser> user(String login) {
     return current.user(login);
   }
@@ -82,14 +82,14 @@ public final class ReloadableAuth implements Authenticator {
 
   /// Whether a name in an ACL may mean any user.
   ///
-  /// @throws org.martlet.proxyserver.service.container.Failure if nobody can look up users now
+  /// @throws org.martlet.storageservice.container.Failure if nobody can look up users now
   public boolean mayMeanAnybody(String name) {
     return current.mayMeanAnybody(name);
   }
 
   /// The user with that login and key. The caller counts failures.
   ///
-  /// @throws org.martlet.proxyserver.service.container.Failure if nobody can look up the user now
+  /// @throws org.martlet.storageservice.container.Failure if nobody can look up the user now
   public Optional<KnownUser> logIn(String login, String key) {
     return current.logIn(login, key);
   }
@@ -126,7 +126,7 @@ public final class ReloadableAuth implements Authenticator {
 
   /// The user to whom a token was issued, if it is valid.
   ///
-  /// @throws org.martlet.proxyserver.service.container.Failure if nobody can look up the user now
+  /// @throws org.martlet.storageservice.container.Failure if nobody can look up the user now
   public Optional<Identity> identity(String token) {
     return current.identity(token);
   }

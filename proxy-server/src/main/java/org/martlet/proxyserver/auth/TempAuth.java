@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Martlet's own provider of identities, after Swift's tempauth: issues tokens at its log-in URL,
 /// and knows them, the keys of configured users, and the accounts that sign TempURLs.

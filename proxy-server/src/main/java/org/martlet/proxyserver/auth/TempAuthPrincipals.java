@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Turns the users of tempauth, `account:user` with groups, into principals.
 ///

@@ -18,8 +18,8 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedPlaces;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedPlaces;
 
 /// Issues tokens to users with the right key: `GET /auth/v1.0`, `/auth/auth` and
 /// `/auth/v1/<account>/auth`, with any number of slashes between and after the parts.

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.martlet.proxyserver.rights.OwnUsers;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// All users who may log in: those of the configuration, and those that the cluster stores. If both
 /// have a name, the configuration counts.
 ///
-/// - Errors: a [org.martlet.proxyserver.service.container.Failure] if a stored user cannot be
+/// - Errors: a [org.martlet.storageservice.container.Failure] if a stored user cannot be
 ///   looked up now.
 /// - Threads: any; blocks for stored users.
 final class UserDirectory {

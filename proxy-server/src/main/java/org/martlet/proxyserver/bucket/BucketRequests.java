@@ -15,13 +15,13 @@ import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.BucketLifecycle;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.swift.SwiftCaller;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.policy.Action;
 
 /// `GET /api/v1/buckets/event-receivers` and `POST /api/v1/buckets/lifecycle-preview`, both with
 /// `?account=AUTH_test&bucket=photos`.

@@ -11,12 +11,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.s3.listing.WholeListing;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.ContainerVersioning;
-import org.martlet.proxyserver.service.object.ObjectTags;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ObjectTags;
 
 /// Reads the part of a bucket that lifecycle rules select, up to a limit and with the caller's
 /// rights, and shows it to [Removals]. For one request.

@@ -11,10 +11,10 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.classes.StorageClasses;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.classes.StorageClasses;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
 
 /// `GET /api/v1/storage-check`: tells operators whether a bucket, which need not exist yet, could
 /// have a storage policy and transitions to storage classes. It changes nothing.

@@ -13,7 +13,7 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.runtime.LogFields;
 import org.martlet.common.runtime.SecondText;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// The log line of one request: Swift's fields in Swift's order, separated by spaces and
 /// percent-encoded, with `-` for empty ones.

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.martlet.common.audit.AuditEntry.Kind;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
 
 /// Says which effects the audit log records, and what it shows of them.
 final class AuditedEffects {

@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.container.OpenBuckets;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.BucketRange;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.OpenBuckets;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketRange;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Verdict;
 
 /// The buckets that a sender sees without the right to list all: as at MinIO, those whose top
 /// folder or location it may read by its policies.

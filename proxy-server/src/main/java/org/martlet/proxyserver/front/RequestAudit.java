@@ -15,10 +15,10 @@ import org.martlet.common.audit.AuditEntry.Outcome;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Verdict;
 
 /// Gathers what the audit log says about one request, and records it when the request ends.
 ///

@@ -4,13 +4,13 @@ import java.net.InetAddress;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.event.EventKind;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Origin;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Origin;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.rights.Verdict;
 
 /// The sender of a request, as the service sees it. An API adds its own facts and its own error.
 public abstract class RequestCaller implements Caller {

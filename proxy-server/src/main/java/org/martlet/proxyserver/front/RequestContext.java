@@ -19,17 +19,17 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.server.TrustedProxies;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.Limit.KeyScope;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.Comparisons;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.Comparisons;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit.KeyScope;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Authorizer;
+import org.martlet.storageservice.rights.Verdict;
 
 /// A client's request on its way through filters, router and controller, with the facts that they
 /// add.

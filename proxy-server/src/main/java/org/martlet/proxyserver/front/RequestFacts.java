@@ -2,8 +2,8 @@ package org.martlet.proxyserver.front;
 
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
-import org.martlet.proxyserver.service.policy.Comparisons;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Comparisons;
+import org.martlet.storageservice.policy.PolicyRequest;
 
 /// Values for a policy's conditions that requests to both APIs have. They are those of the client's
 /// own request, also for the requests that the proxy makes from a form or a list.

@@ -9,11 +9,11 @@ import org.martlet.proxyserver.s3.acl.AclFields;
 import org.martlet.proxyserver.s3.acl.Acls;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.listing.Owner;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.PublicAcl;
-import org.martlet.proxyserver.service.object.ObjectAcls;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.object.ObjectAcls;
+import org.martlet.storageservice.policy.Action;
 
 /// The operations on ACLs, as requests ask for them.
 final class AclRequests {

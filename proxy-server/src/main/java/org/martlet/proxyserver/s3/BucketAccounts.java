@@ -7,10 +7,10 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.service.container.BucketNames;
-import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.BucketNames;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
 
 /// Finds the account of the bucket that a request names. The bucket's rights are checked later.
 ///

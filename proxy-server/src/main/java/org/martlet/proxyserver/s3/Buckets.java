@@ -24,15 +24,15 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.BucketNames;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.ContainerTags;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Tags;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.ConditionKey;
+import org.martlet.storageservice.container.BucketNames;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.ContainerTags;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.ConditionKey;
 
 /// CreateBucket, HeadBucket and DeleteBucket. A bucket is a container of the
 /// account that the request was signed for.

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.S3Errors;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// Reads the conditions of a conditional write or delete: `If-Match` and `If-None-Match`.
 final class ConditionalWrites {

@@ -21,15 +21,15 @@ import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectCopy;
-import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectCopy;
+import org.martlet.storageservice.object.ObjectCopy.Carried;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// CopyObject: translates the request for an [ObjectCopy].
 final class CopyObject {

@@ -13,14 +13,15 @@ import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.s3.body.UploadBody;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.FewAtOnce;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// DeleteObjects: deletes up to a thousand keys in one request, and reports on each.
 final class DeleteObjects {

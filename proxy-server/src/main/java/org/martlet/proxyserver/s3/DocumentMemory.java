@@ -12,8 +12,8 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// Limits the memory for documents, since each is in memory as a whole: those that clients send,
 /// as their bytes arrive, and long responses, until clients have read them. A sender whose share is

@@ -14,17 +14,17 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.ConditionFailure;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.container.DeletedContainerFailure;
-import org.martlet.proxyserver.service.container.DigestFailure;
-import org.martlet.proxyserver.service.container.EndedUploadFailure;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.container.MemoryFailure;
-import org.martlet.proxyserver.service.container.SegmentFailure;
-import org.martlet.proxyserver.service.container.SizeFailure;
-import org.martlet.proxyserver.service.container.StorageClassFailure;
+import org.martlet.storageservice.container.ConditionFailure;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.container.DeletedContainerFailure;
+import org.martlet.storageservice.container.DigestFailure;
+import org.martlet.storageservice.container.EndedUploadFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.MemoryFailure;
+import org.martlet.storageservice.container.SegmentFailure;
+import org.martlet.storageservice.container.SizeFailure;
+import org.martlet.storageservice.container.StorageClassFailure;
 
 /// Turns every failure into an error that clients of S3 expect.
 final class ErrorAnswers {

@@ -7,9 +7,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.lock.LockDocuments;
 import org.martlet.proxyserver.s3.lock.LockFields;
 import org.martlet.proxyserver.s3.lock.LockSetting;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.RetentionAndLegalHold;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.RetentionAndLegalHold;
 
 /// Handles requests about object locks.
 final class LockRequests {

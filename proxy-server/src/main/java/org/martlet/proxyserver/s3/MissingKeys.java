@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.policy.Action;
 
 /// Who learns that a key is missing. As at Amazon, that goes by the right to list it, whether or
 /// not the sender may read objects.

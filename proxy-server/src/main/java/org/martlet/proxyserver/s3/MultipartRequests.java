@@ -16,9 +16,10 @@ import org.martlet.proxyserver.s3.multipart.UploadCompletion;
 import org.martlet.proxyserver.s3.multipart.UploadCondition;
 import org.martlet.proxyserver.s3.multipart.UploadLists;
 import org.martlet.proxyserver.s3.multipart.UploadsQuery;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 import org.martlet.proxyserver.s3.tags.TagRules;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Handles the requests of multipart uploads.
 final class MultipartRequests {

@@ -14,7 +14,7 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.MarkedEtags;
+import org.martlet.storageservice.MarkedEtags;
 
 /// Translates an object's header fields of the S3 API into stored attributes, and back. Both APIs
 /// show the same metadata, each under its own names.

@@ -28,16 +28,16 @@ import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.lock.LockFields;
 import org.martlet.proxyserver.s3.multipart.PartReads;
 import org.martlet.proxyserver.s3.version.VersionIds;
-import org.martlet.proxyserver.service.MarkedEtags;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.large.ContentStorage;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.object.ObjectVersions;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.MarkedEtags;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.large.ContentStorage;
+import org.martlet.storageservice.large.StaticLargeObjects;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.policy.Action;
 
 /// GetObject, HeadObject and GetObjectAttributes.
 final class ObjectReads {

@@ -19,16 +19,16 @@ import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.lock.LockFields;
 import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.VersionIds;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.container.DeletedContainerFailure;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.object.ObjectVersions;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.container.DeletedContainerFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.seal.Encryption;
 
 /// PutObject and DeleteObject.
 final class ObjectWrites {

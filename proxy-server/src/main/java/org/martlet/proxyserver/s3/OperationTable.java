@@ -22,12 +22,12 @@ import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.settings.Settings;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
-import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.OpenBuckets;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.OpenBuckets;
+import org.martlet.storageservice.policy.Action;
 
 /// Passes a request to the class that carries out its [S3Operation].
 ///

@@ -5,16 +5,16 @@ import org.martlet.common.event.EventKind;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestCaller;
-import org.martlet.proxyserver.rights.Verdict;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectEffects;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectEffects;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.rights.Verdict;
 
 /// The signer of a request to the S3 API, or nobody if it has no signature.
 final class S3Caller extends RequestCaller {

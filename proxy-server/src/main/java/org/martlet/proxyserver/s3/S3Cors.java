@@ -13,9 +13,9 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.Signatures;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.CorsRule;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.CorsRule;
+import org.martlet.storageservice.container.Failure;
 
 /// CORS for the S3 API: tells browsers which web pages may use a bucket from another origin. This
 /// protects no data: signatures and rights do.

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.martlet.proxyserver.s3.sign.BodyForm;
-import org.martlet.proxyserver.service.policy.ConditionKey;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.policy.ConditionKey;
+import org.martlet.storageservice.policy.PolicyRequest;
 
 /// Values for a policy's conditions that only requests to the S3 API have. Versions, prefixes and
 /// tags are not among them: the service takes those from what it does.

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
 
 /// What marks a request as one to the S3 API, for the dispatcher.
 public final class S3Marks {

@@ -15,8 +15,8 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.QueryArguments;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.sign.Signed;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.seal.CustomerKey;
 
 /// A request with a valid signature, or without one.
 ///

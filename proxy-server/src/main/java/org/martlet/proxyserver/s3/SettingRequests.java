@@ -13,7 +13,7 @@ import org.martlet.proxyserver.s3.settings.CorsSetting;
 import org.martlet.proxyserver.s3.settings.EncryptionSetting;
 import org.martlet.proxyserver.s3.settings.OwnershipSetting;
 import org.martlet.proxyserver.s3.settings.WebsiteSetting;
-import org.martlet.proxyserver.service.container.Containers;
+import org.martlet.storageservice.container.Containers;
 
 /// Handles requests about a bucket's settings, whose rights are checked.
 final class SettingRequests {

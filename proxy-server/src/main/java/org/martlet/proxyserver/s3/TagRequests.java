@@ -3,8 +3,8 @@ package org.martlet.proxyserver.s3;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.tags.Tagging;
-import org.martlet.proxyserver.service.container.ContainerTags;
-import org.martlet.proxyserver.service.object.ObjectTags;
+import org.martlet.storageservice.container.ContainerTags;
+import org.martlet.storageservice.object.ObjectTags;
 
 /// Handles requests about tags.
 final class TagRequests {

@@ -10,12 +10,12 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.BucketChoice;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.container.OpenBuckets;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.OpenBuckets;
+import org.martlet.storageservice.policy.Action;
 
 /// Answers requests to accounts.
 public final class AccountController implements Controller {

@@ -8,8 +8,8 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.object.Preconditions;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.object.Preconditions;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// Reads the conditions of an upload or a deletion. A read ignores a condition that makes no sense;
 /// a change is refused for it.

@@ -13,14 +13,14 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.Archive;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.object.ContainerVersioning;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.object.ContainerVersioning;
 
 /// Answers requests to containers.
 public final class ContainerController implements Controller {

@@ -8,9 +8,9 @@ import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
 
 /// Checks the rights to a change of a container. Each header field that changes it is an effect,
 /// with the action of the same change in the S3 API.

@@ -14,19 +14,19 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.large.ContentStorage;
-import org.martlet.proxyserver.service.object.Audience;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAcls;
-import org.martlet.proxyserver.service.object.ObjectEffects;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.BucketRules;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.large.ContentStorage;
+import org.martlet.storageservice.object.Audience;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAcls;
+import org.martlet.storageservice.object.ObjectEffects;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.BucketRules;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Martlet's headers for `HEAD ?details`: what the settings of the S3 API mean for a container or
 /// an object.

@@ -2,10 +2,10 @@ package org.martlet.proxyserver.swift;
 
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.container.SymlinkFailure;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.SymlinkFailure;
 
 /// Translates failures of the service into Swift's answers.
 public final class Failures {

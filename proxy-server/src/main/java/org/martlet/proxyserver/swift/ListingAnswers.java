@@ -14,10 +14,10 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.AccountInfo;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.usage.OpenParts;
+import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.usage.OpenParts;
 
 /// Turns the service's answers about accounts and containers into answers for clients.
 public final class ListingAnswers {

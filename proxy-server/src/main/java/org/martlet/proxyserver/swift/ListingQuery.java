@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.QueryParameters;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.ListingPart;
+import org.martlet.storageservice.container.ListingPart;
 
 /// Reads which part of a listing a request asks for.
 final class ListingQuery {

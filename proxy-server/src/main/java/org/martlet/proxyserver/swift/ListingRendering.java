@@ -3,7 +3,7 @@ package org.martlet.proxyserver.swift;
 import java.util.Optional;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.proxyserver.service.usage.OpenParts;
+import org.martlet.storageservice.usage.OpenParts;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

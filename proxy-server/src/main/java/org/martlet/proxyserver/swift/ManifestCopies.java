@@ -4,8 +4,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Objects;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects;
 
 /// Copies the manifest of a static large object. The copy is a large object of its own.
 @FunctionalInterface

@@ -16,17 +16,17 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.Symlink;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.Reading.Consistency;
-import org.martlet.proxyserver.service.object.Reading.Reference;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.Reading.Consistency;
+import org.martlet.storageservice.object.Reading.Reference;
+import org.martlet.storageservice.object.Symlink;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// Answers requests to objects.
 public final class ObjectController implements Controller {

@@ -10,17 +10,17 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.Symlink;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.object.Audience;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectCopy;
-import org.martlet.proxyserver.service.object.ObjectCopy.Carried;
-import org.martlet.proxyserver.service.object.ObjectEffects;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.object.Audience;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectCopy;
+import org.martlet.storageservice.object.ObjectCopy.Carried;
+import org.martlet.storageservice.object.ObjectEffects;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.Symlink;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Copies objects within the cluster: COPY, and PUT with X-Copy-From.
 ///

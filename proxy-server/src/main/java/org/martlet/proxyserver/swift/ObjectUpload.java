@@ -8,8 +8,8 @@ import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.Symlink;
-import org.martlet.proxyserver.service.object.Objects;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Symlink;
 
 /// Reads the headers of an upload, and makes its answer.
 public final class ObjectUpload {

@@ -9,9 +9,9 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.classes.BucketStorage;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.PolicyChanges;
+import org.martlet.storageservice.classes.BucketStorage;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.PolicyChanges;
 
 /// Adds Martlet's change of the storage policy in place to the requests to containers: a POST with
 /// `X-Change-Storage-Policy` starts it, and HEAD shows its progress to owners.

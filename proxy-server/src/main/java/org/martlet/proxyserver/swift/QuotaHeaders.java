@@ -11,7 +11,7 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Quotas;
+import org.martlet.storageservice.container.Quotas;
 
 /// The headers by which clients set and see quotas.
 ///

@@ -11,8 +11,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
 
 /// Puts objects' ETags in quotes, as RFC 9110 requires, if the container, the account or the
 /// configuration says so; the first of them with a setting decides. Clients of Swift expect no

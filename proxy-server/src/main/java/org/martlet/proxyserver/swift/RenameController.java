@@ -10,8 +10,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.ObjectRenames;
-import org.martlet.proxyserver.service.object.Objects.Stored;
+import org.martlet.storageservice.ObjectRenames;
+import org.martlet.storageservice.object.Objects.Stored;
 
 /// Answers COPY with `X-Rename-To`, Martlet's request to rename an object, and passes all other
 /// requests on to another controller.

@@ -13,8 +13,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Action;
 
 /// Parses a URL (`/v1/<account>[/<container>[/<object>]]`), checks whether the request is allowed,
 /// and passes it to the controller for that kind of resource.

@@ -10,10 +10,10 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestCaller;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.ConditionKey;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.ConditionKey;
+import org.martlet.storageservice.rights.Verdict;
 
 /// The sender of a request to Swift's API. Header fields of the S3 API have no meaning here, so
 /// conditions of policies find none of them.

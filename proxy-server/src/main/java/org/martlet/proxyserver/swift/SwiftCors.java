@@ -17,10 +17,10 @@ import org.martlet.proxyserver.front.CorsConfig;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.CorsRule;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.CorsRule;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
 
 /// CORS for Swift's API: tells browsers which web pages may use a container from another origin.
 ///

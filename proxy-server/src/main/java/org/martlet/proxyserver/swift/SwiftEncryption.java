@@ -1,11 +1,11 @@
 package org.martlet.proxyserver.swift;
 
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.Objects.NewObject;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Chooses the encryption of new objects. Clients of Swift's API cannot ask for one, so what they
 /// commonly do must not store a protected file in the clear.

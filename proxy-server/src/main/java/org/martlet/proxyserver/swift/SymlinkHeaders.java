@@ -13,10 +13,10 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.Symlink;
-import org.martlet.proxyserver.service.container.SymlinkFailure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.container.SymlinkFailure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.object.Symlink;
 
 /// Reads and writes the headers for symlinks.
 final class SymlinkHeaders {

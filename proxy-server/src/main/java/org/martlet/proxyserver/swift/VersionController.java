@@ -10,9 +10,9 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.Archive;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ObjectVersions;
 
 /// Answers requests to objects whose container keeps versions, and passes all others on to another
 /// controller.

@@ -3,8 +3,8 @@ package org.martlet.proxyserver.swift;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.Archive;
-import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.ContainerInfo;
 
 /// The headers of versioned writes, Swift's older form of versioning: `X-Versions-Location` and
 /// `X-History-Location` of containers.

@@ -7,11 +7,11 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.Archive;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.object.ContainerVersioning;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
 
 /// `X-Versions-Enabled` of containers.
 final class VersioningHeaders {

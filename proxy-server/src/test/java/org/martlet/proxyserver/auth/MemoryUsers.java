@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Stored users in memory, whose marks are their keys, backwards.
 public final class MemoryUsers implements ClusterUsers {

@@ -30,13 +30,13 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.AccessDecider;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AccessDecider;
+import org.martlet.storageservice.rights.Verdict;
 
 class TempAuthTest {
   private static final byte[] SECRET = "0123456789abcdef".getBytes(StandardCharsets.UTF_8);

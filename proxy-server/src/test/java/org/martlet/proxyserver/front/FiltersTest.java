@@ -22,9 +22,9 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.runtime.LogFields;
-import org.martlet.proxyserver.rights.Senders;
 import org.martlet.proxyserver.swift.Gatekeeper;
 import org.martlet.proxyserver.swift.InfoPage;
+import org.martlet.storageservice.rights.Senders;
 
 class FiltersTest {
   private static final Filter.Next OK =

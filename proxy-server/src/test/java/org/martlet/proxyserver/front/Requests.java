@@ -9,7 +9,7 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
-import org.martlet.proxyserver.rights.Senders;
+import org.martlet.storageservice.rights.Senders;
 
 /// Makes requests and reads answers for tests.
 public final class Requests {

@@ -24,16 +24,16 @@ import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Signed;
-import org.martlet.proxyserver.service.FixedInfo;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.scope.ScopeKeys;
 
 class CopyObjectTest {
   private static final String MD5 = "5d41402abc4b2a76b9719d911017c592";

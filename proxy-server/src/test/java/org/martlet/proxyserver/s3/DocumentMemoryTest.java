@@ -14,7 +14,7 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.SharedMemory;
 
 class DocumentMemoryTest {
   /// The longest document that fits into one sender's share.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.proxyserver.s3.error.ErrorCode;
-import org.martlet.proxyserver.service.container.MemoryFailure;
+import org.martlet.storageservice.container.MemoryFailure;
 
 class ErrorAnswersTest {
   @Test

@@ -22,12 +22,12 @@ import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Signed;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.WriteCondition;
 
 class ObjectReadsTest {
   private final List<Reading> asked = new ArrayList<>();

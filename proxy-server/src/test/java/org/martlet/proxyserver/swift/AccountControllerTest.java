@@ -14,9 +14,9 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.rights.Senders;
 
 class AccountControllerTest {
   private final FakeListingServers servers = new FakeListingServers();

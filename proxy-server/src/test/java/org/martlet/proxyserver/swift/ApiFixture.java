@@ -9,9 +9,9 @@ import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.CachedInfo;
-import org.martlet.proxyserver.service.usage.OpenParts;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.CachedInfo;
+import org.martlet.storageservice.usage.OpenParts;
 
 /// What controllers need, over scripted servers; it is second 1,000,000,000.
 final class ApiFixture {

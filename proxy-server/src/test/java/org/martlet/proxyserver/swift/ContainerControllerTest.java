@@ -16,12 +16,12 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.ContainerAcl;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.AccountLimits;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.AccountLimits;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.rights.ContainerAcl;
+import org.martlet.storageservice.rights.Senders;
+import org.martlet.storageservice.rights.Verdict;
 
 class ContainerControllerTest {
   private static final String ACCOUNT = "/AUTH_a";

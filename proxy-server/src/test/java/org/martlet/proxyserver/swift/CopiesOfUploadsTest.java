@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.martlet.proxyserver.service.MemoryUploads.photo;
+import static org.martlet.storageservice.MemoryUploads.photo;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -13,12 +13,12 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.AnyCaller;
-import org.martlet.proxyserver.service.FixedInfo;
-import org.martlet.proxyserver.service.MemoryUploads;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.AnyCaller;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.MemoryUploads;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.seal.Encryption;
 
 class CopiesOfUploadsTest {
   private final MemoryUploads memory = new MemoryUploads();

@@ -18,8 +18,8 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.rights.Verdict;
+import org.martlet.storageservice.rights.Senders;
+import org.martlet.storageservice.rights.Verdict;
 
 @Timeout(20)
 class DynamicObjectTest {

@@ -26,8 +26,8 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.seal.Frames;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.seal.Frames;
 
 /// Encrypted objects on devices that fail, or whose bytes were changed with their checksums.
 class EncryptedObjectTest {

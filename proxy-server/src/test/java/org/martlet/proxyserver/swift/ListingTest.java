@@ -24,8 +24,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.QueryParameters;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.usage.OpenParts;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.usage.OpenParts;
 
 class ListingTest {
   private static final String OBJECTS =

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
+import org.martlet.storageservice.rights.Senders;
 
 class MissingFeaturesTest {
   private static RequestContext request(String method, String target, String header) {

@@ -27,19 +27,19 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.ObjectLayers;
-import org.martlet.proxyserver.service.container.AccountInfo;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectConfig;
-import org.martlet.proxyserver.service.scope.MemoryScopeKeys;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectController;
 import org.martlet.proxyserver.swift.large.ManifestUpload;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.rights.Senders;
+import org.martlet.storageservice.scope.MemoryScopeKeys;
 
 /// An [ObjectController] over a [FakeCluster], with containers `c` and `d` in account `a`.
 final class ObjectFixture {

@@ -13,7 +13,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Senders;
+import org.martlet.storageservice.rights.Senders;
 
 class ObjectLinkTest {
   private static final String HELLO = FakeDevice.md5("hello".getBytes(UTF_8));

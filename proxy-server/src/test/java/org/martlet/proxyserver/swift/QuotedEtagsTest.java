@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
 
 class QuotedEtagsTest {
   private final FixedInfo info = new FixedInfo();

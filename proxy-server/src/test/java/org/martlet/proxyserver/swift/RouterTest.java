@@ -14,10 +14,10 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.CorsConfig;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.FixedInfo;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.rights.Senders;
 
 class RouterTest {
   /// Answers with its name.

@@ -13,7 +13,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.CorsConfig;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
 
 class SwiftCorsTest {
   private static final String ORIGIN = "http://a.example";

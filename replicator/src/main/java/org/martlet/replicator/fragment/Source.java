@@ -3,12 +3,12 @@ package org.martlet.replicator.fragment;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.replicator.run.Prepayment;
 
 /// A fragment that is being read, checked against the CRC in its body's description.

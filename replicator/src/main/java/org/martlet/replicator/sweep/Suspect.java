@@ -2,11 +2,11 @@ package org.martlet.replicator.sweep;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Note;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.protocol.CodedBody;
 
 /// A body that may be garbage.
 ///

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.DeviceFragments;
@@ -41,6 +40,7 @@ import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.HashRange;
 
 /// The fragments of one policy on a device in memory, with the conditions of a real device.

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.DeviceFragments;
@@ -19,6 +18,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 
 /// A body of random bytes, and its fragments.
 record SimBody(ObjectPath owner, BodyName name, CodedBody coded, byte[][] fragments) {

@@ -8,13 +8,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyCheck.Offer;
 import org.martlet.common.fragment.BodyCheck.Replaces;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.common.ring.Ring;
 

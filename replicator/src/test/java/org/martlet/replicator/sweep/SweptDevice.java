@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Note;
@@ -31,6 +30,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.HashRange;
 
 /// A device with no caution of its own: it denies whatever it was not told to name.

@@ -2,12 +2,12 @@ package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.erasure.CodedBody;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.Rewrite;

@@ -8,8 +8,8 @@ import org.martlet.proxyserver.auth.keys.KeySessions;
 import org.martlet.proxyserver.auth.keys.Secrets;
 import org.martlet.proxyserver.auth.session.Session;
 import org.martlet.proxyserver.auth.session.SessionTokens;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Seals the sessions of access keys like those of temporary keys. Nobody learns the secret in such
 /// a copy, so it is worthless as a session token, which would lack the key's limits.

@@ -20,7 +20,7 @@ import org.martlet.proxyserver.auth.session.Session;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// Lets external users in: issues their tokens for Swift's API and the console, and knows them.
 ///

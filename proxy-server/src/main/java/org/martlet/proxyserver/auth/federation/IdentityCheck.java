@@ -21,8 +21,8 @@ import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.GroupNames;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
 
 /// Tries the providers, and shows what a user or a token would become, as fields of JSON.
 ///

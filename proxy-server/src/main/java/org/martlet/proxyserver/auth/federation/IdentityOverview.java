@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.martlet.identity.MappingRule;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// Who the sender is, and the providers with those rules that the sender may see, as fields of
 /// JSON. No provider is asked.

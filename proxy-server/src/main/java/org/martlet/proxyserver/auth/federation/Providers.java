@@ -17,8 +17,8 @@ import org.martlet.identity.ldap.LdapDirectory;
 import org.martlet.identity.oidc.OidcConfig;
 import org.martlet.identity.oidc.OidcProvider;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.rights.Attached;
 
 /// The providers of one configuration. A token or a password goes only to the one that it is for.
 ///

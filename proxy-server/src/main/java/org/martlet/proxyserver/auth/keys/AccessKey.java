@@ -2,8 +2,8 @@ package org.martlet.proxyserver.auth.keys;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit;
 
 /// An access key without its secret.
 ///

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.auth.keys;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Makes the ids of access keys, and recognizes invented ones, so that they need no lookup in the
 /// cluster.

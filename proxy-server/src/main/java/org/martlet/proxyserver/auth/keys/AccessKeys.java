@@ -15,12 +15,13 @@ import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.FewAtOnce;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Makes, imports, lists, disables and revokes access keys, and finds the key that signed a
 /// request. A key has the rights that its user has now, and none if the user is disabled or

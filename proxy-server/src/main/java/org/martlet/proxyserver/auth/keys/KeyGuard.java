@@ -6,7 +6,7 @@ import org.martlet.common.http.QueryString;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// Refuses to end a key or a user in vain: if the next start of `martlet serve` would bring it
 /// back, or if the key's secret would still log in. `force=true` in the query overrides that.

@@ -19,9 +19,9 @@ import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
 import tools.jackson.databind.JsonNode;
 
 /// The HTTP API of access keys, below `/api/v1/keys`: JSON, for every user with a token.

@@ -3,7 +3,7 @@ package org.martlet.proxyserver.auth.keys;
 import java.time.Duration;
 import java.util.Optional;
 import org.martlet.proxyserver.auth.KnownUser;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// No list has the users of OpenID Connect and LDAP. So the access key of such a user keeps a copy
 /// of the session in which it was made: it has those rights, and ends when the user's sessions are

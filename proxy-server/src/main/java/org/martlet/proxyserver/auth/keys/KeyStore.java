@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.FewAtOnce;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.seal.SealingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

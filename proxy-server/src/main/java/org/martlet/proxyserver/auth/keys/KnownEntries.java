@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
-import org.martlet.proxyserver.service.ChangeMarks;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.ChangeMarks;
+import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,8 +14,8 @@ import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.ClientNetwork;
 import org.martlet.proxyserver.auth.TempAuthConfig;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.rights.AclNames;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AclNames;
 
 /// Knows Keystone's tokens and EC2 credentials. As in Swift, a request with a token that Keystone
 /// refuses counts as one without a token.

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.identity.keystone.Keystone;
 import org.martlet.identity.keystone.KeystoneToken;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
 
 /// Turns the holders of Keystone's tokens into principals: `PROJECT_ID:USER_ID`.
 final class KeystonePrincipals {

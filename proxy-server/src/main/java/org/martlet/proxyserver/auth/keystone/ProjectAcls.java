@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.keystone.Keystone;
 import org.martlet.identity.keystone.KeystoneToken;
-import org.martlet.proxyserver.rights.AclNames;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AclNames;
 
 /// The meaning of ACLs beside Keystone. Ids mean the same everywhere. Names are Keystone's in the
 /// account of a project, and local ones in any other.

@@ -23,10 +23,10 @@ import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Lends operators an S3 key with the rights of an account's owner, for ten minutes: in the S3 API,
 /// the key decides whose buckets a request means.

@@ -19,9 +19,9 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Authorizer;
 
 /// Gives an operator's rights to requests with a [ClusterSignature], and leaves all others to the
 /// usual authentication.

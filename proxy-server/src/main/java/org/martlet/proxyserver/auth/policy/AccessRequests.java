@@ -28,18 +28,18 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.Comparisons;
-import org.martlet.proxyserver.service.policy.ConditionKey;
-import org.martlet.proxyserver.service.policy.PolicyReader;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.Comparisons;
+import org.martlet.storageservice.policy.ConditionKey;
+import org.martlet.storageservice.policy.PolicyReader;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Shows owners which rule allows or denies an access: `GET
 /// /api/v1/access?path=/photos/cat.jpg&as=test:tester3&do=s3:GetObject`, and `with=KEY=VALUE` for

@@ -14,21 +14,21 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.rights.AccessDecider;
-import org.martlet.proxyserver.rights.AccountAcl;
-import org.martlet.proxyserver.rights.AclNames;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.ContainerAcl;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.PublicAcl;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.PolicyBound;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.PolicyBound;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AccessDecider;
+import org.martlet.storageservice.rights.AccountAcl;
+import org.martlet.storageservice.rights.AclNames;
+import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.rights.ContainerAcl;
+import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.rights.Verdict;
 
 /// Who may read and write a bucket, by its ACLs, its account's ACL, its policy and its public
 /// access block together. Identity policies and the ACLs of objects are left out.

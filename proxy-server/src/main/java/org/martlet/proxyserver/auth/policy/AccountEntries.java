@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
 
 /// Looks up what restricts the users of an account: its identity policies and its disabled groups.
 /// An account that has never had any does not depend on their container.

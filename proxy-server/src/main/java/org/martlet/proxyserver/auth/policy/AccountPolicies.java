@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.martlet.common.config.NearestName;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
 
 /// All identity policies of one account. They change as a whole, so that no attachment can lack its
 /// policy.

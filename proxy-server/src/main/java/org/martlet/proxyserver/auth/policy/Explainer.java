@@ -6,19 +6,19 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.auth.ReloadableAuth;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Verdict;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
-import org.martlet.proxyserver.service.container.PublicAcl;
-import org.martlet.proxyserver.service.object.ObjectAcls;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.PolicyRequest;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.object.ObjectAcls;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Authorizer;
+import org.martlet.storageservice.rights.Verdict;
 
 /// Finds the rule that allows or denies an effect, by asking the one who decides.
 ///

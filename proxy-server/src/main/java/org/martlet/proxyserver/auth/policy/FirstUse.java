@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.martlet.proxyserver.service.ChangeMarks;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.ChangeMarks;
+import org.martlet.storageservice.container.Failure;
 
 /// Knows whether the cluster has ever had an identity policy. Until then their container is
 /// missing, which no lease covers, so that each request would ask for it. Here "never" counts for

@@ -11,8 +11,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
 
 /// The HTTP API that disables and enables groups, below `/api/v1/groups`: JSON, for operators, who
 /// also decide about members. Read-only operators and the account's owners may list.

@@ -9,13 +9,13 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.policy.PoliciesDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.SmallObjects;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// The identity policies that the cluster stores, one object for each account: finds those of a
 /// principal, and changes them. Accounts have their names as in logins here.

@@ -6,7 +6,7 @@ import com.google.common.collect.Sets;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// An identity policy of an account, and those to whom it is attached.
 ///

@@ -3,10 +3,10 @@ package org.martlet.proxyserver.auth.policy;
 import java.time.InstantSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.proxyserver.service.container.AccountInfo;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.ClusterCaller;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.InfoCache;
 
 /// A flag among an account's own settings, set before its first identity policy. While `.users`
 /// cannot be read, it tells that an account has no `Deny` to lose.

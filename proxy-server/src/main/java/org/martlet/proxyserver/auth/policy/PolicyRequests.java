@@ -23,9 +23,9 @@ import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
 import tools.jackson.databind.JsonNode;
 
 /// The HTTP API of identity policies, below `/api/v1/policies`: JSON, for owners and operators.

@@ -13,13 +13,13 @@ import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.FewAtOnce;
-import org.martlet.proxyserver.service.container.InfoCache;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Tells the author of a policy where it may not do what it is meant to: the warnings of the
 /// document itself, and the names of users, groups, accounts and buckets that mean nothing in this

@@ -17,11 +17,11 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
-import org.martlet.proxyserver.service.policy.PolicyReader;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.PolicyReader;
+import org.martlet.storageservice.policy.Principal;
 import tools.jackson.databind.JsonNode;
 
 /// `POST /api/v1/policy-warnings`: the [PolicyWarnings] for an identity policy with its holders, or

@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

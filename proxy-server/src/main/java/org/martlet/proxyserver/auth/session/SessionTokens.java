@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.martlet.proxyserver.auth.Authenticator.Result.KeyPair;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Seals sessions into tokens, and opens them.
 ///

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Keeps the groups and claims that are too many for a token. An object's name follows from its
 /// content and its last day, so a user's sessions of a day share one, and it never changes.

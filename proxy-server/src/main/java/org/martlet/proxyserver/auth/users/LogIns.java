@@ -16,9 +16,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedPlaces;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedPlaces;
 
 /// Checks the keys of stored users who log in. Each check keeps a processor busy for a while. So
 /// only a few run at once, and a program that logs in for each request needs one in a minute.

@@ -10,12 +10,12 @@ import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.keys.Secrets;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// The users that the cluster stores: finds them, and changes them for operators.
 ///

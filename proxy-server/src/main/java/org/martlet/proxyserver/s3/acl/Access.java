@@ -3,7 +3,7 @@ package org.martlet.proxyserver.s3.acl;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.PublicAcl;
 
 /// The rights of others to a bucket or an object, as a container's ACLs: lists with commas.
 ///
@@ -22,7 +22,7 @@ public record Access(String read, String write) {
         allWrite ? PublicAcl.EVERYBODY : "");
   }
 
-  /// In the form of [org.martlet.proxyserver.service.object.ObjectAcls].
+  /// In the form of [org.martlet.storageservice.object.ObjectAcls].
   String forObject() {
     if (write.isEmpty()) {
       return read.isEmpty() ? PublicAcl.NOBODY : read;

@@ -14,7 +14,7 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.PublicAcl;
 
 /// Writes and reads an `AccessControlPolicy`. A client that sends back the written document sets
 /// the same access.

@@ -39,7 +39,7 @@ public final class AclFields {
     return one(CannedAcl.in(request, true), grants(request, owner, true));
   }
 
-  /// For an object, in the form of [org.martlet.proxyserver.service.object.ObjectAcls]; empty
+  /// For an object, in the form of [org.martlet.storageservice.object.ObjectAcls]; empty
   /// if the request says nothing.
   public static Optional<String> ofObject(Headers request, Owner owner) {
     return one(CannedAcl.in(request, false), grants(request, owner, false)).map(Access::forObject);

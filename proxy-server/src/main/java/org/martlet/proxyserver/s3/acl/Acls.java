@@ -13,13 +13,13 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.listing.Owner;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.PublicAcl;
-import org.martlet.proxyserver.service.object.ObjectAcls;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.object.ObjectAcls;
+import org.martlet.storageservice.object.ObjectVersions;
 
 /// Reads and changes the access of others to buckets and objects: `GET` and `PUT` with `?acl`.
 ///

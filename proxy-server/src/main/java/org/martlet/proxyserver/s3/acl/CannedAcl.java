@@ -5,7 +5,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.PublicAcl;
 
 /// Reads the word in `x-amz-acl`, which stands for a whole ACL.
 ///

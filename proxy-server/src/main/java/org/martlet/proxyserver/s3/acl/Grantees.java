@@ -3,7 +3,7 @@ package org.martlet.proxyserver.s3.acl;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.PublicAcl;
 
 /// Refuses grants to nobody, so that a typing error does not go unnoticed. The result tells which
 /// users exist: check the right to set the ACL first.

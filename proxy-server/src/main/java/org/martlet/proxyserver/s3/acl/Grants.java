@@ -3,12 +3,12 @@ package org.martlet.proxyserver.s3.acl;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.proxyserver.rights.ContainerAcl;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.listing.Owner;
-import org.martlet.proxyserver.service.container.PublicAcl;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.rights.ContainerAcl;
 
 /// Adds up single grants from a document or from header fields. Grants to the owner change nothing:
 /// the owner may do everything anyway.

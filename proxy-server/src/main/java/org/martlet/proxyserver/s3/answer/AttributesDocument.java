@@ -10,8 +10,8 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.MarkedEtags;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.storageservice.MarkedEtags;
+import org.martlet.storageservice.large.StaticLargeObjects;
 
 /// The answer to GetObjectAttributes, which has only what the request names.
 public final class AttributesDocument {

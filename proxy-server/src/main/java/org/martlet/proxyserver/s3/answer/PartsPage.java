@@ -6,7 +6,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.storageservice.large.StaticLargeObjects;
 
 /// The parts of an object that GetObjectAttributes lists at once.
 ///

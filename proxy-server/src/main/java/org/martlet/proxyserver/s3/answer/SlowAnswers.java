@@ -19,8 +19,8 @@ import org.martlet.proxyserver.front.PatientBody;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

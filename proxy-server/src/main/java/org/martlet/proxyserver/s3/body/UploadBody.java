@@ -132,7 +132,7 @@ public final class UploadBody implements Body {
   }
 
   /// Leaves the comparison with `Content-MD5` to a caller that computes the MD5 anyway, such as
-  /// [org.martlet.proxyserver.service.object.Objects#write]: MD5 is too slow to compute twice. Call
+  /// [org.martlet.storageservice.object.Objects#write]: MD5 is too slow to compute twice. Call
   /// it before anything is read.
   ///
   /// @return the MD5 that the content must have, in hexadecimal; empty if the client does not say
@@ -178,7 +178,7 @@ public final class UploadBody implements Body {
   }
 
   /// The attributes to store that are known only at the end, for
-  /// [org.martlet.proxyserver.service.object.Objects.NewObject].
+  /// [org.martlet.storageservice.object.Objects.NewObject].
   ///
   /// @throws IllegalStateException before the end was read
   public Headers attributes() {

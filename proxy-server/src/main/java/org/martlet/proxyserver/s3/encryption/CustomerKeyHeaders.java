@@ -7,8 +7,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.seal.CustomerKey;
 
 /// The three headers that bring a key of SSE-C.
 ///

@@ -4,12 +4,12 @@ import java.util.Optional;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Amazon's errors for keys that are missing, wrong or needless.
 public final class EncryptionErrors {

@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.s3.encryption;
 
-import static org.martlet.proxyserver.service.container.BucketEncryption.AES256;
-import static org.martlet.proxyserver.service.container.BucketEncryption.AWS_KMS;
+import static org.martlet.storageservice.container.BucketEncryption.AES256;
+import static org.martlet.storageservice.container.BucketEncryption.AWS_KMS;
 
 import java.util.Base64;
 import java.util.List;
@@ -10,8 +10,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -5,10 +5,10 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.scope.ScopeKeys;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// The encryption that this cluster can promise to clients: by its keys, or else, for SSE-S3 alone,
 /// by disks that the operator has declared encrypted.

@@ -12,23 +12,23 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.s3.inventory.report.ReportCaller;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.ObjectVersions;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.rights.ReportCaller;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Reads and changes the inventories of buckets.
 ///

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.seal.Encryption;
 
 /// An inventory of a bucket, as its owner wants it.
 ///

@@ -14,7 +14,7 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Reads an `InventoryConfiguration`. Whatever is unknown or not supported is refused, so every
 /// stored inventory gets exactly the reports that it describes.

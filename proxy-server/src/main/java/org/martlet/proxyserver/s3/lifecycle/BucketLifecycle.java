@@ -14,12 +14,12 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
-import org.martlet.proxyserver.service.classes.StorageClasses;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.classes.StorageClasses;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
 
 /// Reads and changes a bucket's lifecycle configuration.
 ///

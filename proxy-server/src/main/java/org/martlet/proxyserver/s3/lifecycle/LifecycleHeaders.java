@@ -12,9 +12,9 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.object.ObjectTags;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.object.ObjectTags;
 
 /// The headers that tell when lifecycle rules will delete an object (`x-amz-expiration`) or abort
 /// an upload (`x-amz-abort-date`, `x-amz-abort-rule-id`). An object's own expiry counts as a rule.

@@ -3,7 +3,7 @@ package org.martlet.proxyserver.s3.listing;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
 
 /// The buckets of an account: all of them, unless the client wants pages or a page cannot hold
 /// them.

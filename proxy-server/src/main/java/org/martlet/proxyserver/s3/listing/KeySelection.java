@@ -1,6 +1,6 @@
 package org.martlet.proxyserver.s3.listing;
 
-import org.martlet.proxyserver.s3.S3Limits;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 
 /// What all listings of a bucket's keys ask for.
 ///

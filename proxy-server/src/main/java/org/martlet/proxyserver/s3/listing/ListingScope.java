@@ -3,7 +3,7 @@ package org.martlet.proxyserver.s3.listing;
 import java.util.Optional;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.ListingPart;
+import org.martlet.storageservice.container.ListingPart;
 
 /// Translates the range of names that an S3 listing asks for into a request to servers.
 ///

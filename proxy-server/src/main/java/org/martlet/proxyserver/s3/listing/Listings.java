@@ -8,12 +8,12 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.OpenBuckets;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.OpenBuckets;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// Answers the requests that list something.
 ///

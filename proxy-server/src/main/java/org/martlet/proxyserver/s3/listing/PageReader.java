@@ -12,10 +12,10 @@ import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.container.ListingPart;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.SharedMemory;
 import tools.jackson.core.JacksonException;
 
 /// Reads a page of rows from servers, and one row more to see whether others follow.

@@ -4,7 +4,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.object.ObjectVersions;
 
 /// All versions and delete markers of a bucket's objects; for each key, the newest first.
 final class VersionList {

@@ -5,10 +5,10 @@ import java.util.List;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Listing;
-import org.martlet.proxyserver.service.container.ListingPart;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
 
 /// Reads all that a bucket lists, for programs of the cluster that go through it page by page.
 ///

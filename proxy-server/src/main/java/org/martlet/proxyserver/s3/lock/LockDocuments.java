@@ -12,8 +12,8 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.Retention;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.Retention;
 
 /// The documents with which clients read and change the locks of a version.
 public final class LockDocuments {

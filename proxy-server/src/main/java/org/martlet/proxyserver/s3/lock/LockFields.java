@@ -12,9 +12,9 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.Retention;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.Retention;
+import org.martlet.storageservice.policy.Action;
 
 /// The header fields that lock a new object, and that show an object's lock.
 public final class LockFields {

@@ -16,15 +16,15 @@ import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.UploadedPart;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectCopy;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.UploadedPart;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectCopy;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Begins and aborts multipart uploads, and stores their parts.
 ///

@@ -7,13 +7,13 @@ import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.encryption.EncryptionErrors;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.CustomerKeyFailure;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.CustomerKey;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.CustomerKeyFailure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.seal.CustomerKey;
+import org.martlet.storageservice.seal.Encryption;
 
 /// The upload that a request names, with the request's key of SSE-C. The encryption was decided
 /// when the upload began, so a later request can only repeat it.

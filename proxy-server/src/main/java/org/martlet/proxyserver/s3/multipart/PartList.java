@@ -10,18 +10,18 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.martlet.common.http.Conditions;
-import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.ChecksumType;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
-import org.martlet.proxyserver.service.UploadedPart;
-import org.martlet.proxyserver.service.Uploads;
+import org.martlet.storageservice.UploadedPart;
+import org.martlet.storageservice.Uploads;
 
 /// The list of parts that completes an upload.
 ///

@@ -8,12 +8,12 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumType;
 import org.martlet.proxyserver.s3.error.S3Errors;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.large.StaticLargeObjects;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
 
 /// GetObject and HeadObject with `partNumber`: the parts of an object in their order, from 1. Any
 /// other object counts as one part.

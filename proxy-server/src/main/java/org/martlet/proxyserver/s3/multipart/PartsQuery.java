@@ -1,8 +1,8 @@
 package org.martlet.proxyserver.s3.multipart;
 
 import org.martlet.common.http.QueryString;
-import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.s3.operation.QueryArguments;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 
 /// The parameters of ListParts.
 ///

@@ -15,7 +15,7 @@ import org.martlet.proxyserver.s3.body.UploadBody;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.UploadedPart;
+import org.martlet.storageservice.UploadedPart;
 
 /// The checksum of an upload, chosen when it begins: each part has one by that algorithm, and the
 /// checksum of the whole is made of theirs.

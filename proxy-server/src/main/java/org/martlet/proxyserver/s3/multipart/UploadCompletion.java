@@ -18,14 +18,14 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.UploadedPart;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.Uploads.Completion;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.object.WriteCondition;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.UploadedPart;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.Uploads.Completion;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.seal.Encryption;
 
 /// CompleteMultipartUpload: makes an object of parts. A repeated request gets the same answer, as
 /// long as the object exists.

@@ -5,7 +5,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.object.WriteCondition;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// Keeps the condition of CreateMultipartUpload until the upload is completed. Amazon takes
 /// conditions only with CompleteMultipartUpload, but minio-go sends them at the beginning.

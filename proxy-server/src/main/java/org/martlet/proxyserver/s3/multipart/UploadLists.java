@@ -8,12 +8,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.UploadedPart;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.Uploads.Listed;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.UploadedPart;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.Uploads.Listed;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.policy.Action;
 
 /// Lists open uploads and their parts.
 ///

@@ -1,10 +1,10 @@
 package org.martlet.proxyserver.s3.multipart;
 
 import org.martlet.common.http.QueryString;
-import org.martlet.proxyserver.s3.S3Limits;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.s3.operation.S3Limits;
 
 /// Reads the query parameters of requests about uploads.
 public final class UploadQuery {

@@ -20,7 +20,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.policy.Action;
 
 /// The operations of the S3 API, by Amazon's names.
 ///

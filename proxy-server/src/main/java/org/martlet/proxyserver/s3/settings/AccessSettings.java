@@ -16,12 +16,12 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.policy.BucketPolicy;
-import org.martlet.proxyserver.service.policy.BucketRules;
-import org.martlet.proxyserver.service.policy.PolicyReader;
-import org.martlet.proxyserver.service.policy.PublicAccessBlock;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.BucketRules;
+import org.martlet.storageservice.policy.PolicyReader;
+import org.martlet.storageservice.policy.PublicAccessBlock;
 
 /// Reads and changes a bucket's policy and its public access block.
 ///

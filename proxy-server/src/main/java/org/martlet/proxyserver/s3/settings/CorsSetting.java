@@ -12,9 +12,9 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.CorsRule;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.CorsRule;
 
 /// Reads and changes which web pages may use a bucket: `?cors`.
 ///

@@ -17,10 +17,10 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.BucketEncryption;
-import org.martlet.proxyserver.service.container.BucketEncryption.Mode;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Containers;
+import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.container.BucketEncryption.Mode;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
 
 /// Reads and changes how a bucket encrypts new objects: `?encryption`.
 ///

@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.s3.sign;
 
 import com.google.common.util.concurrent.Runnables;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 /// A key pair and its user.
 ///

@@ -21,15 +21,15 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.Principal;
 import org.martlet.proxyserver.s3.AuditedErrors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.SessionToken;
 import org.martlet.proxyserver.s3.sign.Signatures;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Authorizer;
 
 /// Answers the calls of STS.
 ///

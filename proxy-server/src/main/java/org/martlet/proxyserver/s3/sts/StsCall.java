@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.martlet.common.http.QueryString;
 import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// The parameters of a call, from its query and its form. Unknown ones are refused: most of them
 /// would limit the key, as `PolicyArns` does.

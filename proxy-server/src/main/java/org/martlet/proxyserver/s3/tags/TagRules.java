@@ -16,7 +16,7 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
-import org.martlet.proxyserver.service.container.Tags;
+import org.martlet.storageservice.container.Tags;
 
 /// Reads tags as clients send them, and refuses what Amazon refuses.
 ///

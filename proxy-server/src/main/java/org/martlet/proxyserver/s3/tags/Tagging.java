@@ -8,11 +8,11 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerTags;
-import org.martlet.proxyserver.service.container.Tags;
-import org.martlet.proxyserver.service.object.ObjectTags;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerTags;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.object.ObjectVersions;
 
 /// Reads and changes tags: `GET`, `PUT` and `DELETE` with `?tagging`.
 ///

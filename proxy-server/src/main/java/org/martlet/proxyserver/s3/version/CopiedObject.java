@@ -11,14 +11,14 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.FailedCondition;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.ObjectCopy;
-import org.martlet.proxyserver.service.object.ObjectVersions;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.seal.CustomerKey;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.ObjectCopy;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.seal.CustomerKey;
 
 /// The object that a request copies, whole or in part.
 ///

@@ -9,9 +9,9 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.ObjectVersions;
-import org.martlet.proxyserver.service.object.Objects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ObjectVersions;
+import org.martlet.storageservice.object.Objects;
 
 /// The ids of versions. Both APIs show the same ones.
 public final class VersionIds {

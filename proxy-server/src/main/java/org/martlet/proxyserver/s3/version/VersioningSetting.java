@@ -13,13 +13,13 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
-import org.martlet.proxyserver.service.Archive;
-import org.martlet.proxyserver.service.container.Caller;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.object.ContainerVersioning;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.ObjectVersions;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.ObjectVersions;
 
 /// PutBucketVersioning. The caller of this class checks the right to change the bucket.
 ///

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.FormProblem;
-import org.martlet.proxyserver.rights.Limit.KeyScope;
-import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.swift.Failures;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Limit.KeyScope;
 
 /// The fields of a form read so far. Since fields may follow files, the signature is checked again
 /// for each file.

@@ -17,7 +17,7 @@ import org.martlet.proxyserver.front.FormPart;
 import org.martlet.proxyserver.front.FormProblem;
 import org.martlet.proxyserver.front.MultipartReader;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Limit.KeyScope;
+import org.martlet.storageservice.policy.Limit.KeyScope;
 
 /// Stores the files of one form POST one after the other, and stops at the first failure.
 final class FormPostUpload {

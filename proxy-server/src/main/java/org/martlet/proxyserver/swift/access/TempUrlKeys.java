@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.rights.Limit.KeyScope;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.InfoCache;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.policy.Limit.KeyScope;
 
 /// The keys for temporary URLs and form POST that owners have set for accounts and containers. Each
 /// has two, so that one can be changed while the other is in use.
 ///
-/// - Errors: a [org.martlet.proxyserver.service.container.Failure] if too few servers answer to
+/// - Errors: a [org.martlet.storageservice.container.Failure] if too few servers answer to
 ///   read the keys.
 /// - Threads: any; blocks if account or container is not cached.
 public final class TempUrlKeys {

@@ -13,10 +13,10 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.rights.Limit.KeyScope;
-import org.martlet.proxyserver.service.container.Failure;
 import org.martlet.proxyserver.swift.Failures;
 import org.martlet.proxyserver.swift.SelectorCheck;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Limit.KeyScope;
 
 /// Temporary URLs: allows requests whose URL an owner of the account has signed. Each URL is valid
 /// for one method and until a certain time: `?temp_url_sig=…&temp_url_expires=…`.

@@ -16,8 +16,8 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.policy.Action;
 
 /// `PUT ?extract-archive=tar`, `tar.gz` or `tar.bz2`: stores the files of an archive as objects.
 ///

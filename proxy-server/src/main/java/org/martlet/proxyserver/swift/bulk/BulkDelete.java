@@ -11,8 +11,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.policy.Action;
 
 /// `POST` and `DELETE ?bulk-delete`: deletes the objects and empty containers that the body names.
 ///

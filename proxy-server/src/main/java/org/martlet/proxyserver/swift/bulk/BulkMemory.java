@@ -1,10 +1,10 @@
 package org.martlet.proxyserver.swift.bulk;
 
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.policy.Action;
 import org.martlet.proxyserver.swift.Router;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.policy.Action;
 
 /// The memory for one kind of bulk requests. Their rights are checked name by name, after the body
 /// has been read. So senders who may have no right at all share a little memory of their own: in

@@ -16,7 +16,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.ProducedBody;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// Unpacks an archive. Each file becomes an object, one after the other; missing containers are
 /// created.

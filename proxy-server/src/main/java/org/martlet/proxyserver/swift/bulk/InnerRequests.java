@@ -11,7 +11,7 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Payer;
+import org.martlet.storageservice.container.Payer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

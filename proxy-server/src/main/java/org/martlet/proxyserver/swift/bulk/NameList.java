@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// The names in the body of a bulk delete: one for each line, percent-encoded.
 ///

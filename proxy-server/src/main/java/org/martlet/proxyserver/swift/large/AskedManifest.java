@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.swift.large;
 
 import java.util.List;
-import org.martlet.proxyserver.service.large.WantedPiece;
+import org.martlet.storageservice.large.WantedPiece;
 
 /// A manifest from a client.
 ///

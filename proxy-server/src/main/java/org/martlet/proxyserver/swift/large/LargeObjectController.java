@@ -19,10 +19,6 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.large.LargeObjects;
-import org.martlet.proxyserver.service.object.ObjectAccess;
-import org.martlet.proxyserver.service.object.Objects;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.Controller;
 import org.martlet.proxyserver.swift.Failures;
@@ -33,6 +29,10 @@ import org.martlet.proxyserver.swift.bulk.BulkAnswer;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer.Failed;
 import org.martlet.proxyserver.swift.bulk.BulkForm;
 import org.martlet.proxyserver.swift.bulk.PatientAnswer;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.large.LargeObjects;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects;
 
 /// Answers requests for objects that have the parameter `multipart-manifest`, and passes all others
 /// on to another controller.

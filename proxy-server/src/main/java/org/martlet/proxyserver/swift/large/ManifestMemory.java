@@ -6,8 +6,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// Reads manifests and limits the memory for all of them together. A sender without room in its
 /// share is refused at once: others may need theirs for as long as their clients send.

@@ -13,7 +13,7 @@ import org.martlet.common.http.RangeSelection;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.large.WantedPiece;
+import org.martlet.storageservice.large.WantedPiece;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

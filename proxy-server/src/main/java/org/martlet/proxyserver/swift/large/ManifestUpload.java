@@ -13,13 +13,6 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.large.LargeObjects;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Objects;
-import org.martlet.proxyserver.service.object.Objects.Stored;
 import org.martlet.proxyserver.swift.Failures;
 import org.martlet.proxyserver.swift.ManifestCopies;
 import org.martlet.proxyserver.swift.ObjectUpload;
@@ -27,6 +20,13 @@ import org.martlet.proxyserver.swift.SwiftCaller;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer.Failed;
 import org.martlet.proxyserver.swift.bulk.BulkForm;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.large.LargeObjects;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Objects.Stored;
 
 /// Stores manifests after checking that all their segments exist and match.
 public final class ManifestUpload implements ManifestCopies {

@@ -16,9 +16,9 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.swift.Router;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Swift's `list_endpoints`: shows the devices on which an account, container or object belongs,

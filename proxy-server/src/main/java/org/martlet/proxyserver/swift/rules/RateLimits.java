@@ -15,10 +15,10 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Rule;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.swift.Destination;
 import org.martlet.proxyserver.swift.Router;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
 
 /// Slows down clients that change or list containers too fast. A request that would have to wait
 /// too long gets 498.

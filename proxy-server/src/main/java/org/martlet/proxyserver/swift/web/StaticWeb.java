@@ -17,10 +17,10 @@ import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.InfoCache;
 import org.martlet.proxyserver.swift.Router;
 import org.martlet.proxyserver.swift.access.TempUrls;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
 
 /// Shows containers as websites, for requests without a token or with `X-Web-Mode: true`.
 ///

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.front.RequestFlags;
-import org.martlet.proxyserver.service.container.ContainerInfo;
+import org.martlet.storageservice.container.ContainerInfo;
 
 /// The owner's settings for a container as a website, from `X-Container-Meta-Web-*`; empty if not
 /// set.

@@ -8,6 +8,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.storageservice.seal.SealingKeysTest;
 
 class AccessKeyIdsTest {
   private final AccessKeyIds ids = new AccessKeyIds(SealingKeysTest.keys("one"));

@@ -17,8 +17,8 @@ import org.martlet.proxyserver.auth.keys.AccessKeys.Made;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.rights.Senders;
 
 @Timeout(20)
 class AccessKeysTest {

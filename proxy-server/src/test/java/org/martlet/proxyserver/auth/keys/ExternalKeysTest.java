@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.martlet.identity.ExternalUser;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Made;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.seal.SealingKeysTest;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

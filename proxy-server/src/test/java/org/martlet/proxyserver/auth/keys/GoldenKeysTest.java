@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.martlet.proxyserver.rights.Limit;
+import org.martlet.storageservice.policy.Limit;
 
 class GoldenKeysTest {
   private static final String ID = "MARTLZKTF67OUKJZTOUL";

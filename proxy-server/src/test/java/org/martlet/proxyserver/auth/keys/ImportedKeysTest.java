@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Change;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Import;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
 
 class ImportedKeysTest {
   private static final String SECRET = "wJalrXUtnFEMI/K7MDENG+bPxRfiCY";

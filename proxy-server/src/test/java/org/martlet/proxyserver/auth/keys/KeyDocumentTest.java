@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.seal.SealingKeysTest;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -18,7 +18,7 @@ import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
+import org.martlet.storageservice.rights.Senders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

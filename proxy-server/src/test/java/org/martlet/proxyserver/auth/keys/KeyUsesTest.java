@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.proxyserver.auth.Authenticator.Proof;
 import org.martlet.proxyserver.auth.Authenticator.Result;
-import org.martlet.proxyserver.rights.Principal;
+import org.martlet.storageservice.policy.Principal;
 
 class KeyUsesTest {
   private final KeysFixture fixture = new KeysFixture();

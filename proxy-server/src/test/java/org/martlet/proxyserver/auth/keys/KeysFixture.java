@@ -21,8 +21,10 @@ import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.seal.SealingKeys;
+import org.martlet.storageservice.seal.SealingKeysTest;
 
 /// Access keys in memory. Account `test` has the admins `tester` and `boss`, who administers all
 /// accounts, and the user `tester3`; `test2` has the admin `tester2`.

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
-import org.martlet.proxyserver.service.ChangeMarks;
-import org.martlet.proxyserver.service.MemorySmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.ChangeMarks;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.IdentityPolicy;
 
 @Timeout(20)
 class KnownEntriesTest {

@@ -18,8 +18,8 @@ import org.martlet.proxyserver.auth.keys.KeysFixture;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.rights.Senders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -22,11 +22,11 @@ import org.martlet.proxyserver.auth.Authenticator.Proof;
 import org.martlet.proxyserver.auth.Authenticator.Result;
 import org.martlet.proxyserver.auth.policy.IdentityRig.Proxy;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Principal;
 
 /// Random changes of users, keys and groups through two proxies. After each, every credential that
 /// ever existed has at both proxies exactly the rights that a small model gives it.

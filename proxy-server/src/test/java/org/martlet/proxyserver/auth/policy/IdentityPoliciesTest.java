@@ -17,14 +17,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
-import org.martlet.proxyserver.rights.Attached;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.MemorySmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.policy.IdentityPolicy;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.rights.Senders;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Two proxies over the same objects in memory.
 class IdentityPoliciesTest {

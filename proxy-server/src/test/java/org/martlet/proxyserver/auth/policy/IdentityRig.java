@@ -25,7 +25,6 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
@@ -35,11 +34,12 @@ import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.AccessDecider;
-import org.martlet.proxyserver.rights.AclNames;
-import org.martlet.proxyserver.rights.Authorizer;
-import org.martlet.proxyserver.rights.WithoutDisabledGroups;
-import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.rights.AccessDecider;
+import org.martlet.storageservice.rights.AclNames;
+import org.martlet.storageservice.rights.Authorizer;
+import org.martlet.storageservice.rights.WithoutDisabledGroups;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// Users, keys, groups and policies in memory, and proxies that share them. The clock stands still,
 /// so no cache ends by itself.

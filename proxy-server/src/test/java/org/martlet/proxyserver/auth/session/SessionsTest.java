@@ -29,12 +29,12 @@ import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.session.TemporaryKeys.Issued;
 import org.martlet.proxyserver.auth.session.TemporaryKeys.Wanted;
-import org.martlet.proxyserver.rights.OwnUsers;
-import org.martlet.proxyserver.service.MemorySmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.seal.SealingKeys;
 
 class SessionsTest {
   private static final Duration HOUR = Duration.ofHours(1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
-import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.storageservice.MemorySmallObjects;
 
 @Timeout(20)
 class LogInsTest {

@@ -15,8 +15,8 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.martlet.proxyserver.auth.ClusterUsers.Found;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
+import org.martlet.storageservice.seal.SealingKeys;
 
 @Timeout(20)
 class StoredUsersTest {

@@ -21,10 +21,10 @@ import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
-import org.martlet.proxyserver.auth.keys.SealingKeys;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.MemorySmallObjects;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.rights.Senders;
+import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.rights.ContainerAcl;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.listing.Owner;
+import org.martlet.storageservice.rights.ContainerAcl;
 
 class AclDocumentTest {
   private static final Owner OWNER = new Owner("AUTH_test", "AUTH_test");

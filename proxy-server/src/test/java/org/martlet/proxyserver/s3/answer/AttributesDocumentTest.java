@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
+import org.martlet.storageservice.large.StaticLargeObjects;
 
 class AttributesDocumentTest {
   private static final Headers OF_PARTS =

@@ -19,8 +19,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.AnyCaller;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.AnyCaller;
+import org.martlet.storageservice.container.Failure;
 
 @Timeout(30)
 class SlowAnswersTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.seal.Encryption;
 
 class EncryptionHeadersTest {
   private static final String KEY = "dGVzdGFlczI1NnRlc3RhZXMyNTZ0ZXN0YWVzMjU2MTI=";

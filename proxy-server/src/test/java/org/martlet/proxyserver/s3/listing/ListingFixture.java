@@ -12,12 +12,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.service.AnyCaller;
-import org.martlet.proxyserver.service.FixedInfo;
-import org.martlet.proxyserver.service.container.AccountLimits;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.AnyCaller;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.container.AccountLimits;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.SharedMemory;
 
 /// The lists of an account over servers that answer by a script.
 final class ListingFixture {

@@ -3,7 +3,7 @@ package org.martlet.proxyserver.s3.multipart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.martlet.proxyserver.service.MemoryUploads.photo;
+import static org.martlet.storageservice.MemoryUploads.photo;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -37,16 +37,16 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.version.CopiedObject;
-import org.martlet.proxyserver.service.AnyCaller;
-import org.martlet.proxyserver.service.MemoryUploads;
-import org.martlet.proxyserver.service.OpenUpload;
-import org.martlet.proxyserver.service.Uploads;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.large.StaticLargeObjects;
-import org.martlet.proxyserver.service.object.Found;
-import org.martlet.proxyserver.service.object.Reading;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.AnyCaller;
+import org.martlet.storageservice.MemoryUploads;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.large.StaticLargeObjects;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.seal.Encryption;
 
 @Timeout(30)
 class MultipartUploadsTest {

@@ -18,12 +18,12 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
-import org.martlet.proxyserver.service.AnyCaller;
-import org.martlet.proxyserver.service.FixedInfo;
-import org.martlet.proxyserver.service.container.AccountLimits;
-import org.martlet.proxyserver.service.container.Accounts;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.AnyCaller;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.container.AccountLimits;
+import org.martlet.storageservice.container.Accounts;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
 
 class SettingsTest {
   private static final ObjectPath BUCKET = ObjectPath.container("AUTH_a", "b");

@@ -1,8 +1,8 @@
 package org.martlet.proxyserver.s3.sign;
 
 import java.util.Optional;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Senders;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.Senders;
 
 /// One key pair: that of Amazon's examples unless told otherwise.
 record KnownCredentials(String accessKeyId, String secret) implements Credentials {

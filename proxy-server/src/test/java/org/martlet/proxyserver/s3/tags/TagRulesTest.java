@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.service.container.Tags;
+import org.martlet.storageservice.container.Tags;
 
 class TagRulesTest {
   private static Tags ofField(String value) {

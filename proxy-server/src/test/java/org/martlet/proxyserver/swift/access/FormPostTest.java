@@ -18,7 +18,7 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
 
 class FormPostTest {
   private static final String PATH = "/v1/AUTH_a/c/up/";

@@ -17,8 +17,8 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.policy.Limit;
 
 class TempUrlsTest {
   private static final String PATH = "/v1/AUTH_a/c/dir/o.txt";

@@ -7,11 +7,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.AccessDecider;
-import org.martlet.proxyserver.rights.Principal;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.container.SharedMemory;
-import org.martlet.proxyserver.service.policy.Action;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.AccessDecider;
+import org.martlet.storageservice.rights.Senders;
 
 class BulkMemoryTest {
   private final SharedMemory heap = SharedMemory.ofHeap(0);

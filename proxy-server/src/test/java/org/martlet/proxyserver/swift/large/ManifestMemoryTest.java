@@ -10,8 +10,8 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.container.Payer;
-import org.martlet.proxyserver.service.container.SharedMemory;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 
 class ManifestMemoryTest {
   private static final int MAX = 8 << 20;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.service.large.WantedPiece;
+import org.martlet.storageservice.large.WantedPiece;
 
 class ManifestParserTest {
   private static final String GOOD =

@@ -9,7 +9,7 @@ import org.martlet.clusterclient.backend.FakeCluster;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
 
 class ListEndpointsTest {
   private final FakeCluster fake = new FakeCluster();

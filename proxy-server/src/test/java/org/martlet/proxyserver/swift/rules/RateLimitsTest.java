@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
 
 class RateLimitsTest {
   private final AtomicLong now = new AtomicLong();

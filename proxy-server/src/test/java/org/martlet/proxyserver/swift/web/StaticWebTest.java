@@ -18,9 +18,9 @@ import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.proxyserver.rights.Limit;
-import org.martlet.proxyserver.rights.Senders;
-import org.martlet.proxyserver.service.FixedInfo;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.rights.Senders;
 
 class StaticWebTest {
   private static final String ROWS =

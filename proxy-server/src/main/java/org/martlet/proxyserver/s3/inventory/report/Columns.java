@@ -13,11 +13,11 @@ import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.inventory.Field;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.hashes.WithheldHash;
-import org.martlet.proxyserver.service.object.ObjectLockConfiguration;
-import org.martlet.proxyserver.service.object.Retention;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.hashes.WithheldHash;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.Retention;
+import org.martlet.storageservice.seal.Encryption;
 
 /// The columns of an inventory's lists, in Amazon's order and form.
 ///

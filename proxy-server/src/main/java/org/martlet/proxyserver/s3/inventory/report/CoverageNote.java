@@ -2,8 +2,8 @@ package org.martlet.proxyserver.s3.inventory.report;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Failure;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
 
 /// The state of an inventory's last report, as the cluster keeps it. Whoever changes it must know
 /// the present state. So if two machines write the same report, one of them fails.

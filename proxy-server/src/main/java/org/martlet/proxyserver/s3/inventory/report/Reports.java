@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.proxyserver.s3.inventory.report.ReportState.Stage;
-import org.martlet.proxyserver.service.SmallObjects;
-import org.martlet.proxyserver.service.container.Containers;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.object.Objects;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Objects;
 
 /// Writes the reports of inventories that are due.
 ///

@@ -13,12 +13,13 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.service.container.ContainerInfo;
-import org.martlet.proxyserver.service.container.Effect;
-import org.martlet.proxyserver.service.container.Failure;
-import org.martlet.proxyserver.service.container.KeyFailure;
-import org.martlet.proxyserver.service.policy.Action;
-import org.martlet.proxyserver.service.seal.Encryption;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.rights.ReportCaller;
+import org.martlet.storageservice.seal.Encryption;
 
 class ReportsSimTest {
   private static final String DAILY =

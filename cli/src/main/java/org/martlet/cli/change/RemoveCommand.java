@@ -1,0 +1,73 @@
+package org.martlet.cli.change;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.control.change.LoneMachine;
+import org.martlet.control.change.Removal;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.LayoutStore;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Pending;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.operator.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet cluster remove`: notes in the record that machines leave.
+@Command(
+    name = "remove",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Mark machines to leave the cluster. martlet cluster apply then drains them: they hand over"
+          + " their data, and must run until it has ended."
+    })
+public final class RemoveCommand extends LayoutCommand {
+  @Parameters(
+      paramLabel = "MACHINE",
+      arity = "1..*",
+      description = "Its address, as martlet cluster show prints it.")
+  private List<String> names = List.of();
+
+  @Option(names = "--disk", paramLabel = "NAME", description = "Only this disk of the machine.")
+  private @Nullable String disk;
+
+  @Option(
+      names = "--dead",
+      description = "It is gone for good: its data is copied from the other replicas.")
+  private boolean dead;
+
+  @Option(names = "--cancel", description = "Take a removal back that has not ended.")
+  private boolean cancel;
+
+  @Option(
+      names = "--force",
+      description =
+          "With --dead, if the cluster has lost its majority: change the record without one.")
+  private boolean force;
+
+  @Override
+  void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
+    if (dead && cancel) {
+      throw new UserMistake("--dead and --cancel exclude each other");
+    }
+    if (force && !dead) {
+      throw new UserMistake("--force is only for machines that are gone for good: add --dead");
+    }
+    Presence presence = cancel ? Presence.STAYING : dead ? Presence.LOST : Presence.DRAINING;
+    Removal removal = new Removal(names, Optional.ofNullable(disk), presence);
+    LayoutStore store = LoneMachine.store(cluster, client);
+    Layout layout =
+        (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client, force));
+    List<String> pending = Pending.of(layout).lines();
+    if (pending.isEmpty()) {
+      out.println("Nothing is pending.");
+      return;
+    }
+    out.println("Pending: " + String.join("; ", pending) + ".");
+    out.println("Next: martlet cluster apply" + (force ? " --force" : ""));
+  }
+}

@@ -1,0 +1,153 @@
+package org.martlet.cli.declare;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.cli.declare.Plan.Step;
+import org.martlet.cli.user.UserApi;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.Secret;
+import org.martlet.proxyserver.auth.users.StoredUser;
+import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.storageservice.rights.OwnUsers;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A table `[[user]]`.
+///
+/// @param key with which the user logs in; empty to leave it as it is, or random
+/// @param disabled empty to leave it as it is
+/// @param keepAccessKeys whether access keys that the file does not have may gain rights
+record DeclaredUser(
+    int line,
+    String login,
+    Membership membership,
+    Optional<Secret> key,
+    Optional<Boolean> disabled,
+    boolean keepAccessKeys)
+    implements Plan.Entry {
+
+  static DeclaredUser read(ConfigTable table, SecretSources secrets) {
+    String login = login(table, "name");
+    Membership membership = Membership.read(table);
+    Checks.made(table, "groups", () -> user("a:b", membership.after(List.of())));
+    Optional<Secret> key = secrets.optional(table, "key");
+    key.ifPresent(
+        given ->
+            Checks.made(
+                table,
+                SecretSources.keyIn(table, "key"),
+                () -> StoredUsers.checkedKey(given.reveal())));
+    return new DeclaredUser(
+        table.line(),
+        login,
+        membership,
+        key,
+        Checks.flag(table, Disabling.KEY),
+        table.bool("keep_access_keys", false));
+  }
+
+  /// Reads `ACCOUNT:USER`.
+  static String login(ConfigTable table, String key) {
+    String login = table.requiredText(key);
+    if (table.has(key)) {
+      Checks.made(table, key, () -> user(login, List.of()));
+    }
+    return login;
+  }
+
+  private static StoredUser user(String login, List<String> groups) {
+    return new StoredUser(login, groups, Instant.EPOCH, Instant.EPOCH);
+  }
+
+  @Override
+  public String subject() {
+    return "user " + login;
+  }
+
+  @Override
+  public void addTo(Plan plan) throws Refused {
+    UserApi api = plan.api();
+    // These two refuse reserved accounts, and users of proxy-server.toml.
+    plan.account(OwnUsers.tenantOf(login));
+    Optional<List<String>> now = api.groupsOf(login);
+    List<String> after = membership.after(now.orElse(List.of()));
+    if (now.isPresent()) {
+      checkOmissions(plan, now.get(), after);
+    }
+    boolean hasKey =
+        (now.isPresent() && key.isEmpty())
+            || api.hasKey(login, key.map(Secret::reveal).orElse("-"));
+    if (!now.filter(before -> before.containsAll(after)).isPresent()) {
+      mustNotWidenOtherKeys(plan);
+    }
+    if (now.isEmpty()) {
+      addCreation(plan, after);
+      return;
+    }
+    if (disabled.isPresent() && disabled.get() != isDisabled(plan)) {
+      Disabling.add(plan, this, disabled.get(), () -> api.setUserDisabled(login, disabled.get()));
+    }
+    if (!now.get().equals(after)) {
+      plan.add(step("groups", now.get(), after, () -> api.changeGroups(login, after, true)));
+    }
+    if (!hasKey) {
+      plan.add(
+          step("key", List.of(), List.of(), () -> api.setKey(login, key.orElseThrow().reveal())));
+    }
+  }
+
+  private boolean isDisabled(Plan plan) throws Refused {
+    return plan.api().users(login).stream()
+        .anyMatch(user -> user.path(Disabling.KEY).asBoolean(false));
+  }
+
+  private void addCreation(Plan plan, List<String> groups) {
+    ObjectNode wanted = UserApi.withGroups(groups, true).put("user", login);
+    key.ifPresent(given -> wanted.put("key", given.reveal()));
+    List<String> words = new ArrayList<>(groups);
+    if (disabled.orElse(false)) {
+      wanted.put(Disabling.KEY, true);
+      words.add(Disabling.KEY);
+    }
+    plan.add(step("", List.of(), words, () -> plan.api().createUser(wanted.toString())));
+  }
+
+  /// What the table leaves out must not free the user from a `Deny`.
+  private void checkOmissions(Plan plan, List<String> now, List<String> after) throws Refused {
+    if (!membership.kept(now).isEmpty()) {
+      plan.warn(
+          line,
+          "%s stays in the groups %s: list them in groups, or set groups = []"
+              .formatted(subject(), String.join(", ", membership.kept(now))));
+    }
+    String account = OwnUsers.tenantOf(login);
+    if (membership.isOwner().isEmpty()
+        && now.contains(Membership.OWNER)
+        && !after.contains(Membership.OWNER)
+        && plan.attachments(account).denies(Membership.OWNER)) {
+      throw new Refused(
+          409, "the user is an owner now, and so under a Deny: set owner to true or to false");
+    }
+  }
+
+  private Step step(String setting, List<String> before, List<String> after, Plan.Action action) {
+    return new Step(subject(), setting, line, before, after, action);
+  }
+
+  /// The owner of an account can make keys for its users, and would gain what they gain.
+  private void mustNotWidenOtherKeys(Plan plan) throws Refused {
+    List<String> others =
+        plan.api().keys(login).stream()
+            .map(found -> found.path("access_key_id").asString(""))
+            .filter(id -> !plan.file().hasKey(id))
+            .toList();
+    if (!others.isEmpty() && !keepAccessKeys) {
+      throw new Refused(
+          409,
+          "access keys that the file does not have would gain rights: revoke %s, or set keep_access_keys = true"
+              .formatted(String.join(", ", others)));
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package org.martlet.cli.declare;
+
+import java.io.PrintWriter;
+import java.util.List;
+import org.martlet.cli.declare.Plan.Step;
+import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.control.operator.Sheet;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A command that makes a [Plan], and then takes and prints its steps.
+abstract class PlanCommand extends ApiCommand {
+  @Option(names = "--dry-run", description = "Show the difference, and change nothing.")
+  private boolean dryRun;
+
+  @Option(names = "--json", description = "Print one JSON object per line, one for each change.")
+  private boolean json;
+
+  final boolean isDryRun() {
+    return dryRun;
+  }
+
+  final void warn(List<String> warnings) {
+    warnings.forEach(warning -> tell("warning: " + Sheet.shown(warning)));
+  }
+
+  final void tell(String text) {
+    err().println("martlet: " + text);
+    err().flush();
+  }
+
+  final void carryOut(Plan plan, PrintWriter out) throws Refused {
+    warn(plan.warnings());
+    List<Step> steps = plan.steps();
+    for (Step step : steps) {
+      try {
+        if (!dryRun) {
+          step.action().run();
+        }
+      } catch (Refused e) {
+        throw new Refused(
+            e.status(),
+            "%s%s: %s%nThe changes before this one are made; repeat the command for the rest."
+                .formatted(plan.place(step.line()), title(step), e.getMessage()));
+      }
+      print(step, out);
+      out.flush();
+    }
+    if (!json) {
+      String changes = steps.size() + (steps.size() == 1 ? " change" : " changes");
+      out.println(
+          steps.isEmpty()
+              ? "Nothing to change."
+              : changes + (dryRun ? " to make; none was made." : " made."));
+    }
+  }
+
+  private static String title(Step step) {
+    return Sheet.shown(step.subject() + (step.setting().isEmpty() ? "" : ": " + step.setting()));
+  }
+
+  private void print(Step step, PrintWriter out) {
+    if (json) {
+      ObjectNode line = JsonMapper.shared().createObjectNode().put("subject", step.subject());
+      line.put("change", step.setting().isEmpty() ? "create" : "set");
+      line.put("setting", step.setting().isEmpty() ? null : step.setting())
+          .put("line", step.line() == Plan.NO_LINE ? null : step.line());
+      step.before().forEach(line.putArray("before")::add);
+      step.after().forEach(line.putArray("after")::add);
+      out.println(line.put("done", !dryRun));
+    } else if (step.setting().isEmpty()) {
+      String more = step.after().isEmpty() ? "" : " (" + String.join(", ", step.after()) + ")";
+      out.println("+ " + title(step) + Sheet.shown(more));
+    } else {
+      out.println("~ " + title(step));
+      only(step.before(), step.after(), "    - ", out);
+      only(step.after(), step.before(), "    + ", out);
+    }
+  }
+
+  private static void only(List<String> these, List<String> others, String mark, PrintWriter out) {
+    these.stream()
+        .filter(line -> !others.contains(line))
+        .forEach(line -> out.println(mark + Sheet.shown(line)));
+  }
+}

@@ -1,0 +1,135 @@
+package org.martlet.cli.encryption;
+
+import com.google.common.primitives.Booleans;
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.move.JobReport;
+import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.NamedLogin;
+import org.martlet.cli.user.StorageAccounts;
+import org.martlet.cli.user.UserApi;
+import org.martlet.common.model.ByteSize;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.jobs.BackfillRequests;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `martlet encryption encrypt`.
+@Command(
+    name = "encrypt",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Encrypt the objects that are already stored, in the background; or show the progress.",
+      "ETags, dates, versions, tags and locks stay. It cannot be undone: back up the master key first."
+    },
+    footer = {
+      "",
+      "Exit code: 0 done; 1 refused, or objects have failed; 2 the command line is wrong, or no answer."
+    })
+final class EncryptCommand extends ApiCommand {
+  private static final String RATE = "32MiB";
+  private static final long OBJECTS = 200;
+
+  @Mixin private NamedLogin login = new NamedLogin();
+
+  @Option(names = "--all", description = "Start or continue the job for all accounts.")
+  private boolean all;
+
+  @Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      description = "The same for one account, such as main.")
+  private @Nullable String account;
+
+  @Option(
+      names = "--bucket",
+      paramLabel = "BUCKET",
+      description = "Only this bucket of the account.")
+  private @Nullable String bucket;
+
+  @Option(
+      names = "--bytes-per-second",
+      paramLabel = "SIZE",
+      description = "The job's budget; default: " + RATE + ".")
+  private @Nullable String rate;
+
+  @Option(
+      names = "--objects-per-second",
+      paramLabel = "N",
+      description = "The same in objects; default: " + OBJECTS + ".")
+  private @Nullable Long objects;
+
+  @Option(names = "--stop", description = "Stop the job. It can be continued.")
+  private boolean stops;
+
+  @Option(names = "--wait", description = "Show the progress until the job ends.")
+  private boolean waits;
+
+  @Override
+  protected void run(PrintWriter out) throws UserApi.Refused {
+    Optional<ObjectNode> order = order();
+    try (UserApi proxy = login.open()) {
+      if (order.isPresent()) {
+        order.get().put("account", account == null ? null : StorageAccounts.named(proxy, account));
+      }
+      JobReport job =
+          order.isPresent()
+              ? EncryptJob.ask(proxy, "PUT", order.get().toString())
+              : EncryptJob.ask(proxy, stops ? "DELETE" : "GET", "");
+      if (order.isPresent() && !job.fields().path("encrypts_new_objects").asBoolean(true)) {
+        err()
+            .println(
+                "warning: new objects need a bucket's default, or objects = \"all\" in [encryption]");
+        err().flush();
+      }
+      if (waits) {
+        job = job.awaitEnd(proxy, BackfillRequests.PATH, out);
+      }
+      out.print(job.addTo(new Sheet()));
+      out.flush();
+      conclude(job, out);
+    }
+  }
+
+  private void conclude(JobReport job, PrintWriter out) throws UserApi.Refused {
+    if (job.is("done") && job.failed() > 0) {
+      throw new UserApi.Refused(
+          409,
+          "objects have failed; the proxies' logs name all. Remove the cause, and start the job again");
+    }
+    if (job.is("done")) {
+      out.println("'martlet encryption compact' removes the old plaintext from the devices.");
+    } else if (waits && !stops) {
+      throw new UserApi.Refused(409, "no job has come to its end");
+    }
+  }
+
+  /// The request that starts a job, without the account; empty if none is to start.
+  private Optional<ObjectNode> order() {
+    if (Booleans.countTrue(all, account != null, stops) > 1) {
+      throw new UserMistake("give only one of --all, --account and --stop");
+    }
+    if (bucket != null && account == null) {
+      throw new UserMistake("--bucket needs --account");
+    }
+    if (!all && account == null) {
+      if (rate != null || objects != null) {
+        throw new UserMistake("a budget needs --all or --account, also for a job that is running");
+      }
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          UserApi.object()
+              .put("bucket", bucket)
+              .put("bytes_per_second", ByteSize.parse(rate == null ? RATE : rate).bytes())
+              .put("objects_per_second", objects == null ? OBJECTS : objects));
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
+    }
+  }
+}

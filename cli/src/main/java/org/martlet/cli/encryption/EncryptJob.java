@@ -1,0 +1,31 @@
+package org.martlet.cli.encryption;
+
+import org.martlet.cli.move.JobReport;
+import org.martlet.cli.user.UserApi;
+import org.martlet.proxyserver.jobs.BackfillRequests;
+
+/// Asks a proxy about the job that encrypts stored objects.
+final class EncryptJob {
+  private static final JobReport.Kind KIND =
+      new JobReport.Kind(
+          "Encryption of stored objects",
+          "encrypting",
+          "encrypted",
+          "no job: 'martlet encryption encrypt --all' starts one");
+
+  private EncryptJob() {}
+
+  static JobReport ask(UserApi proxy, String method, String body) throws UserApi.Refused {
+    return KIND.ask(proxy, method, BackfillRequests.PATH, body);
+  }
+
+  /// The state is `unknown` if the proxy cannot read the job.
+  static JobReport ifKnown(UserApi proxy) {
+    try {
+      return ask(proxy, "GET", "");
+    } catch (UserApi.Refused e) {
+      return new JobReport(
+          KIND, UserApi.object().put("state", "unknown").put("waiting", e.getMessage()));
+    }
+  }
+}

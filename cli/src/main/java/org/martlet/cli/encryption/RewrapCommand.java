@@ -1,0 +1,30 @@
+package org.martlet.cli.encryption;
+
+import java.io.PrintWriter;
+import java.util.List;
+import org.martlet.cli.user.UserApi;
+import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet encryption rewrap`.
+@Command(
+    name = "rewrap",
+    description = {
+      "Wrap every scope key with the newest version of the master key that the settings name.",
+      "Run it after rotating a master key or changing the key manager. It touches no object, and can be repeated."
+    })
+final class RewrapCommand extends ScopeKeyCommand {
+  @Override
+  void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
+    List<JsonNode> pages = api.pages("POST", "/rewrap", "");
+    List<ListedKey> keys = ScopeKeyApi.keysIn(pages);
+    say(out, "rewrapped " + count(keys, ListedKey::isChanged));
+    requireNoProblem(
+        keys,
+        ScopeKeyApi.problemsIn(pages.getFirst()),
+        "the rewrap is not complete: keep the old master keys, and run it again");
+    say(
+        out,
+        "All scope keys are up to date. Earlier backups need the old master keys: make a new one with 'martlet encryption backup'.");
+  }
+}

@@ -1,0 +1,54 @@
+package org.martlet.cli.encryption;
+
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.StorageAccounts;
+import org.martlet.cli.user.UserApi;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
+import org.martlet.storageservice.keystore.StoredScopeKeys;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet encryption rotate`.
+@Command(
+    name = "rotate",
+    description = {
+      "Give new objects a new scope key.",
+      "Stored objects keep theirs. For master keys, see rewrap."
+    })
+final class RotateCommand extends ScopeKeyCommand {
+  @Parameters(paramLabel = "ACCOUNT", arity = "0..1", description = "Such as main.")
+  private @Nullable String account;
+
+  @Option(names = "--all", description = "All accounts.")
+  private boolean all;
+
+  @Override
+  void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
+    if (all == (account != null)) {
+      throw new UserMistake("name either an ACCOUNT or --all");
+    }
+    String stored = account == null ? "" : StorageAccounts.named(api.proxy(), account);
+    JsonNode body =
+        all ? UserApi.object().put("all", true) : UserApi.object().put("account", stored);
+    long scopes =
+        api.pages("POST", "/rotate", body.toString()).stream()
+            .mapToLong(page -> page.path("scopes").asLong(0))
+            .sum();
+    if (scopes == 0
+        && !all
+        && api.keys("GET", "/keys").stream().noneMatch(key -> key.account().equals(stored))) {
+      throw refused(account + " has no scope key; martlet accounts lists the accounts");
+    }
+    say(
+        out,
+        "rotated %s %s: the next write to a scope makes its new key, and all proxies follow within %d seconds"
+            .formatted(
+                Words.count(scopes),
+                scopes == 1 ? "scope" : "scopes",
+                StoredScopeKeys.RECHECK.toSeconds()));
+  }
+}

@@ -1,0 +1,156 @@
+package org.martlet.cli.move;
+
+import com.google.common.primitives.Booleans;
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.NamedLogin;
+import org.martlet.cli.user.StorageAccounts;
+import org.martlet.cli.user.UserApi;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ByteSize;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.jobs.MoveRequests;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet storage-policy`.
+@Command(
+    name = "storage-policy",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Change the storage policy of a bucket in place; or show the progress.",
+      "ETags, dates, versions, tags and locks stay. Without a bucket, it lists all jobs."
+    },
+    footer = {
+      "",
+      "Exit code: 0 done; 1 refused, or objects have failed; 2 the command line is wrong, or no answer."
+    })
+public final class StoragePolicyCommand extends ApiCommand {
+  private static final JobReport.Kind KIND =
+      new JobReport.Kind("Bodies that move", "moving", "moved", "nothing is left to move");
+
+  @Mixin private NamedLogin login = new NamedLogin();
+
+  @Option(names = "--account", paramLabel = "ACCOUNT", description = "Such as main.")
+  private @Nullable String account;
+
+  @Option(names = "--bucket", paramLabel = "BUCKET", description = "A bucket of the account.")
+  private @Nullable String bucket;
+
+  @Option(
+      names = "--to",
+      paramLabel = "POLICY",
+      description = "The new storage policy. The old one reverses a change.")
+  private @Nullable String policy;
+
+  @Option(
+      names = "--continue",
+      description = "Continue the job, or start one that checks where all bodies are.")
+  private boolean continues;
+
+  @Option(names = "--stop", description = "Stop the job. New objects still get the new policy.")
+  private boolean stops;
+
+  @Option(
+      names = "--bytes-per-second",
+      paramLabel = "SIZE",
+      description = "The job's budget; at first 32MiB.")
+  private @Nullable String rate;
+
+  @Option(
+      names = "--objects-per-second",
+      paramLabel = "N",
+      description = "The same in objects; at first 200.")
+  private @Nullable Long objects;
+
+  @Option(names = "--wait", description = "Show the progress until the job ends.")
+  private boolean waits;
+
+  @Override
+  protected void run(PrintWriter out) throws UserApi.Refused {
+    Optional<String> order = order();
+    try (UserApi proxy = login.open()) {
+      if (account == null || bucket == null) {
+        list(proxy, out);
+        return;
+      }
+      String target =
+          MoveRequests.PATH
+              + "?account="
+              + PercentCoding.encode(StorageAccounts.named(proxy, account))
+              + "&bucket="
+              + PercentCoding.encode(bucket);
+      JobReport job =
+          KIND.ask(
+              proxy,
+              order.isPresent() ? "PUT" : stops ? "DELETE" : "GET",
+              target,
+              order.orElse(""));
+      if (waits) {
+        job = job.awaitEnd(proxy, target, out);
+      }
+      out.print(job.addTo(new Sheet().section("Storage policy").line(job.text("policy"))));
+      if (job.is("done") && job.failed() > 0) {
+        throw new UserApi.Refused(
+            409,
+            "objects have failed; the proxies' logs name all. Remove the cause, and use --continue");
+      }
+      if (waits && !stops && job.is("stopped")) {
+        throw new UserApi.Refused(409, "the job is stopped: use --continue");
+      }
+    }
+  }
+
+  private static void list(UserApi proxy, PrintWriter out) throws UserApi.Refused {
+    boolean isEmpty = true;
+    String marker = "";
+    do {
+      JsonNode page =
+          proxy.json(
+              proxy.ask("GET", MoveRequests.PATH + "?marker=" + PercentCoding.encode(marker), ""));
+      for (JsonNode fields : page.path("jobs")) {
+        JobReport job = new JobReport(KIND, fields);
+        out.println(Sheet.shown(job.text("scope")) + ": " + job.summary());
+        isEmpty = false;
+      }
+      marker = page.path("next_marker").asString("");
+    } while (!marker.isEmpty());
+    if (isEmpty) {
+      out.println(KIND.none());
+    }
+  }
+
+  /// The request that starts or continues a job; empty if there is to be none.
+  private Optional<String> order() {
+    boolean starts = policy != null || continues;
+    if (Booleans.countTrue(policy != null, continues, stops) > 1) {
+      throw new UserMistake("give only one of --to, --continue and --stop");
+    }
+    if ((account == null) != (bucket == null) || (bucket == null && (starts || stops || waits))) {
+      throw new UserMistake("name the bucket with --account and --bucket");
+    }
+    if (!starts) {
+      if (rate != null || objects != null) {
+        throw new UserMistake("a budget needs --to or --continue, also for a job that is running");
+      }
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          UserApi.object()
+              .put("policy", policy)
+              .put(
+                  "bytes_per_second",
+                  rate == null ? null : Long.valueOf(ByteSize.parse(rate).bytes()))
+              .put("objects_per_second", objects)
+              .toString());
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package org.martlet.cli.status;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.status.Facts;
+import org.martlet.control.status.StorageNodes;
+import org.martlet.control.status.Survey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet finalize`: raises the disk format of all object devices, when all servers know the new
+/// one.
+@Command(
+    name = "finalize",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Raise the disk format of all object devices to the newest.",
+      "Until you run this you can go back to the previous release; afterwards that release refuses"
+          + " the devices. Nothing changes unless every device of the object rings and every"
+          + " container server answers, and knows the format."
+    },
+    footer = {
+      "",
+      "Then set format in cluster.toml, so that new devices have it, too.",
+      "Exit code: 0 all devices have it; 1 some do not; 2 no node answers."
+    })
+public final class FinalizeCommand extends ClusterCommand {
+  private static final String TARGET = "/replication/format";
+
+  @Option(names = "--check", description = "Only show the format of each device; change nothing.")
+  private boolean checkOnly;
+
+  @Override
+  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    Map<StorageNodes.Question, StorageNodes.Reply> answers = nodes.ask(devices(nodes).stream());
+    int silent = 0;
+    int unfit = 0;
+    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply> answer : answers.entrySet()) {
+      StorageNodes.Reply reply = answer.getValue();
+      JsonNode json = reply.json();
+      if (json == null) {
+        err.println("martlet: " + name(answer.getKey()) + ": " + reply.fault());
+        silent++;
+      } else if (json.path("known").asInt(0) < DeviceIdentity.FORMAT_VERSION) {
+        err.println("martlet: " + name(answer.getKey()) + ": its server is of an older release");
+        unfit++;
+      } else if (checkOnly) {
+        out.println(name(answer.getKey()) + ": format " + json.path("format").asInt(0));
+      }
+    }
+    if (silent == answers.size()) {
+      return NO_ANSWER;
+    }
+    if (silent + unfit + unfitContainerServers(nodes, err) > 0) {
+      err.println("martlet: nothing was changed");
+      return UNWELL;
+    }
+    return checkOnly ? WELL : raise(nodes, out, err);
+  }
+
+  /// Older ones would not tell proxies which listings have sealed hashes.
+  private static int unfitContainerServers(StorageNodes nodes, PrintWriter err) {
+    List<Endpoint> servers =
+        nodes.cluster().containerRing().current().devices().stream()
+            .map(device -> new Endpoint(device.ip(), device.port()))
+            .distinct()
+            .toList();
+    int unfit = 0;
+    for (Map.Entry<Endpoint, StorageNodes.Reply> answer :
+        nodes.ask(servers, "GET", Survey.NODE).entrySet()) {
+      StorageNodes.Reply reply = answer.getValue();
+      if (Facts.of(reply).count("known_format") < DeviceIdentity.FORMAT_VERSION) {
+        String why =
+            reply.json() == null ? reply.fault() : "this container server is of an older release";
+        err.println("martlet: " + answer.getKey() + ": " + why);
+        unfit++;
+      }
+    }
+    return unfit;
+  }
+
+  private static int raise(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    int failed = 0;
+    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply> answer :
+        nodes.ask("POST", devices(nodes).stream()).entrySet()) {
+      JsonNode json = answer.getValue().json();
+      if (json == null) {
+        err.println("martlet: " + name(answer.getKey()) + ": " + answer.getValue().fault());
+        failed++;
+      } else {
+        out.println(name(answer.getKey()) + ": format " + json.path("format").asInt(0));
+      }
+    }
+    if (failed > 0) {
+      err.println("martlet: run this again when these devices answer");
+    }
+    return failed == 0 ? WELL : UNWELL;
+  }
+
+  private static List<StorageNodes.Question> devices(StorageNodes nodes) {
+    return nodes.cluster().objectServerRings().stream()
+        .flatMap(ring -> ring.current().devices().stream())
+        .map(FinalizeCommand::question)
+        .distinct()
+        .toList();
+  }
+
+  private static StorageNodes.Question question(RingDevice device) {
+    return new StorageNodes.Question(
+        new Endpoint(device.ip(), device.port()), "/" + device.device() + TARGET);
+  }
+
+  private static String name(StorageNodes.Question question) {
+    return question.server() + question.target().replace(TARGET, "");
+  }
+}

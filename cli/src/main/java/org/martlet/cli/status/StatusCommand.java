@@ -1,0 +1,121 @@
+package org.martlet.cli.status;
+
+import java.io.PrintWriter;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.Paint;
+import org.martlet.cli.terminal.Screen;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.status.ClusterStatus;
+import org.martlet.control.status.Rates;
+import org.martlet.control.status.ReportJson;
+import org.martlet.control.status.StorageNodes;
+import org.martlet.control.status.Survey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `martlet status`: shows whether a cluster is well, and its background work.
+@Command(
+    name = "status",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show whether a cluster is healthy, and for each problem what to do about it. Then its capacity and its machines.",
+      "The command asks all servers that the rings name, and waits at most five seconds for each."
+    },
+    footer = {
+      "",
+      "Exit code: 0 healthy; 1 something needs attention; 2 no server answers, or the command line"
+          + " is wrong. With --watch, the code of the last look."
+    })
+public final class StatusCommand extends ClusterCommand {
+  private static final double DEFAULT_SECONDS = 2;
+
+  @Option(
+      names = "--all",
+      description =
+          "Also show every process, device and ring, and the progress of replication and the other background services.")
+  private boolean all;
+
+  @Option(
+      names = "--json",
+      description = "Print one JSON object (docs/reference/status.md); with --watch one a line.")
+  private boolean json;
+
+  @Option(
+      names = "--watch",
+      arity = "0..1",
+      fallbackValue = "2",
+      paramLabel = "SECONDS",
+      description =
+          "Look again every SECONDS (2 if you give none) until Ctrl-C. A terminal shows a live"
+              + " table; elsewhere each look prints one line.")
+  private @Nullable Double watch;
+
+  @Option(names = "--looks", hidden = true, description = "End --watch after so many looks.")
+  private int looks = Integer.MAX_VALUE;
+
+  @Override
+  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    if (watch != null && !(watch >= 0.1 && watch <= 86_400)) {
+      throw new UserMistake("--watch " + watch + ": give seconds from 0.1 to 86400");
+    }
+    Paint paint = Paint.of(commandLine());
+    if (watch == null) {
+      ClusterStatus status = new Survey(nodes, InstantSource.system()).countingParts().take();
+      out.println(
+          json
+              ? ReportJson.mapper(true).writeValueAsString(status)
+              : text(new StatusSheet(status, null, paint)).stripTrailing());
+      return status.healthy() ? WELL : UNWELL;
+    }
+    try (Screen screen = json ? Screen.none(out) : Screen.of(out)) {
+      return watch(nodes, screen, paint);
+    }
+  }
+
+  private String text(StatusSheet sheet) {
+    return all ? sheet.all() : sheet.text();
+  }
+
+  private static ClusterStatus survey(StorageNodes nodes) {
+    return new Survey(nodes, InstantSource.system()).take();
+  }
+
+  /// Runs until the process ends, or for a number of looks. If no server answers, it says so and
+  /// looks again.
+  private int watch(StorageNodes nodes, Screen screen, Paint paint) {
+    double seconds = watch == null ? DEFAULT_SECONDS : watch;
+    @Nullable ClusterStatus before = null;
+    int code = NO_ANSWER;
+    for (int look = 0; look < looks; look++) {
+      if (look > 0 && !Screen.pause(seconds)) {
+        break;
+      }
+      try {
+        ClusterStatus status = survey(nodes);
+        StatusSheet sheet = new StatusSheet(status, Rates.between(before, status), paint);
+        if (json) {
+          screen.line(ReportJson.mapper(false).writeValueAsString(status));
+        } else if (screen.isLive()) {
+          screen.draw(text(sheet));
+        } else {
+          screen.line(sheet.line());
+        }
+        before = status;
+        code = status.healthy() ? WELL : UNWELL;
+      } catch (UserMistake e) {
+        code = NO_ANSWER;
+        String told =
+            InstantSource.system().instant().truncatedTo(ChronoUnit.SECONDS) + " " + e.getMessage();
+        if (screen.isLive()) {
+          screen.draw(paint.red(told));
+        } else {
+          screen.line(
+              json ? "{\"fault\":\"no storage node answers\"}" : told.replaceAll("\n *", " "));
+        }
+      }
+    }
+    return code;
+  }
+}

@@ -1,0 +1,105 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.control.operator.Sheet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet access explain`.
+@Command(
+    name = "explain",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Tell whether somebody may do something, and which rule decides it.",
+      "Who asks owns the bucket, and logs in with $ST_USER and $ST_KEY. Who can read the cluster's files needs no log-in."
+    },
+    footer = {
+      "",
+      "martlet access explain /photos/cat.jpg --as test:tester3 --do s3:GetObject",
+      "",
+      UserCommand.EXIT_CODES
+    })
+final class AccessExplainCommand extends UserCommand {
+  @Mixin private OperatorLogin login = new OperatorLogin();
+
+  @Parameters(
+      paramLabel = "/BUCKET/KEY",
+      description = "An object, a bucket alone, or / for the list of buckets.")
+  private String path = "";
+
+  @Option(
+      names = "--as",
+      required = true,
+      paramLabel = "WHO",
+      description = "[ACCOUNT:]USER, an access key, or \"*\" for anonymous requests.")
+  private String who = "";
+
+  @Option(
+      names = "--do",
+      required = true,
+      paramLabel = "ACTION",
+      description = "As policies name it, e.g. s3:GetObject.")
+  private String action = "";
+
+  @Option(
+      names = "--with",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Values of condition keys and variables, e.g. aws:SourceIp=192.0.2.7; default: address"
+              + " and TLS of this command.")
+  private List<String> facts = new ArrayList<>();
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description =
+          "Suppose that the user is in this group, as by a provider's rule, or has this role of Keystone.")
+  private List<String> groups = new ArrayList<>();
+
+  @Option(
+      names = "--policy",
+      paramLabel = "NAME",
+      description = "Suppose that the user has this identity policy, too.")
+  private List<String> policies = new ArrayList<>();
+
+  @Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      description = "The account of the bucket; default: your own, or the only one.")
+  private @Nullable String account;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  Login login() {
+    return login;
+  }
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    StringBuilder query = new StringBuilder("path=").append(PercentCoding.encode(path));
+    query.append("&as=").append(PercentCoding.encode(who));
+    query.append("&do=").append(PercentCoding.encode(action));
+    facts.forEach(fact -> query.append("&with=").append(PercentCoding.encode(fact)));
+    groups.forEach(group -> query.append("&group=").append(PercentCoding.encode(group)));
+    policies.forEach(policy -> query.append("&policy=").append(PercentCoding.encode(policy)));
+    if (account != null || api.isCluster()) {
+      query.append("&account=").append(PercentCoding.encode(new DefaultAccount(api).or(account)));
+    }
+    JsonNode answer = api.explain(query.toString());
+    if (json) {
+      out.println(answer);
+      return;
+    }
+    String verdict = answer.path("allowed").asBoolean(false) ? "allowed: " : "denied: ";
+    out.println(verdict + Sheet.shown(answer.path("rule").asString("")));
+  }
+}

@@ -1,0 +1,78 @@
+package org.martlet.cli.user;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import tools.jackson.databind.JsonNode;
+
+/// The account that a command means if it names none: that of the user who has logged in, or else
+/// the cluster's only one.
+///
+/// - Errors: those of [UserApi]; a [UserMistake] if the account must be named.
+public record DefaultAccount(UserApi api) {
+  /// Lists what belongs to a user or an account.
+  @FunctionalInterface
+  interface Listing {
+    List<JsonNode> of(String whose) throws Refused;
+  }
+
+  /// Empty without a log-in, unless all users are in one account.
+  public Optional<String> find() throws Refused {
+    JsonNode name =
+        api.isCluster()
+            ? api.json(api.ask("GET", UserApi.USERS + "?limit=1", "")).path("only_account")
+            : api.json(api.ask("GET", IdentityRequests.PATH, "")).path("account");
+    return name.stringValueOpt();
+  }
+
+  /// @param option the value of `--account`
+  public String or(@Nullable String option) throws Refused {
+    return option != null ? option : find().orElseThrow(() -> unclear("say --account ACCOUNT"));
+  }
+
+  /// The login for `USER` or `ACCOUNT:USER`.
+  public String login(String name) throws Refused {
+    return name.contains(":")
+        ? name
+        : find().orElseThrow(() -> unclear("write ACCOUNT:" + name)) + ":" + name;
+  }
+
+  /// All are found before a command changes any of them.
+  List<String> logins(List<String> names) throws Refused {
+    List<String> logins = new ArrayList<>();
+    for (String name : names) {
+      logins.add(login(name));
+    }
+    return logins;
+  }
+
+  private static UserMistake unclear(String remedy) {
+    return new UserMistake("the cluster has users in several accounts, or in none: " + remedy);
+  }
+
+  /// Takes a name without a colon for an account, or else for a user of the default account.
+  List<JsonNode> list(String whose, Listing listing) throws Refused {
+    if (whose.isEmpty() || whose.contains(":")) {
+      return listing.of(whose);
+    }
+    try {
+      List<JsonNode> all = listing.of(whose);
+      return all.isEmpty() ? ofUser(whose, listing) : all;
+    } catch (Refused e) {
+      List<JsonNode> all = e.status() == 403 ? ofUser(whose, listing) : List.of();
+      if (all.isEmpty()) {
+        throw e;
+      }
+      return all;
+    }
+  }
+
+  private List<JsonNode> ofUser(String name, Listing listing) throws Refused {
+    Optional<String> account = find();
+    return account.isEmpty() ? List.of() : listing.of(account.get() + ":" + name);
+  }
+}

@@ -1,0 +1,151 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.martlet.control.operator.Sheet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `martlet groups`.
+@Command(
+    name = "groups",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = {
+      "List, disable and enable the groups of an account.",
+      "A group is a name that users have: 'martlet users set-groups' changes its members."
+    },
+    subcommands = {
+      GroupsCommand.ListCommand.class,
+      GroupsCommand.Disable.class,
+      GroupsCommand.Enable.class
+    })
+public final class GroupsCommand implements Runnable {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  /// A command about the groups of one account.
+  abstract static class OfAccount extends LoginCommand {
+    @Option(
+        names = "--account",
+        paramLabel = "ACCOUNT",
+        description = "The account of the members; default: your own, or the only one.")
+    private @Nullable String account;
+
+    final String account(UserApi api) throws UserApi.Refused {
+      return new DefaultAccount(api).or(account);
+    }
+
+    /// The stored users of each group.
+    static Map<String, List<String>> members(UserApi api, String account) throws UserApi.Refused {
+      Map<String, List<String>> members = new TreeMap<>();
+      for (JsonNode user : api.users(account)) {
+        for (String group : PolicyApi.texts(user, "groups")) {
+          members
+              .computeIfAbsent(group, first -> new ArrayList<>())
+              .add(user.path("user").asString(""));
+        }
+      }
+      return members;
+    }
+  }
+
+  /// `martlet groups list`.
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      description = "List the groups that have stored users as members, or are disabled.",
+      footer = {"", UserCommand.EXIT_CODES})
+  static final class ListCommand extends OfAccount {
+    @Option(names = "--json", description = "Print one JSON object per line, one for each group.")
+    private boolean json;
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+      String account = account(api);
+      Set<String> disabled = Set.copyOf(api.disabledGroups(account));
+      Map<String, List<String>> members = members(api, account);
+      disabled.forEach(group -> members.putIfAbsent(group, List.of()));
+      List<List<String>> rows = new ArrayList<>();
+      rows.add(List.of("group", "state", "members"));
+      members.forEach(
+          (group, users) -> {
+            boolean isDisabled = disabled.contains(group);
+            rows.add(List.of(group, isDisabled ? "disabled" : "enabled", String.join(" ", users)));
+            if (json) {
+              ObjectNode line = UserApi.object().put("group", group).put("disabled", isDisabled);
+              users.forEach(line.putArray("members")::add);
+              out.println(line);
+            }
+          });
+      if (!json) {
+        out.print(members.isEmpty() ? "No groups.\n" : new Sheet().table(rows).toString());
+      }
+    }
+  }
+
+  /// A command that disables or enables groups.
+  abstract static class Switch extends OfAccount {
+    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The groups.")
+    private List<String> groups = new ArrayList<>();
+
+    final void set(UserApi api, boolean disabled, PrintWriter out) throws UserApi.Refused {
+      String account = account(api);
+      Set<String> known = new HashSet<>(members(api, account).keySet());
+      known.addAll(api.disabledGroups(account));
+      for (String group : groups) {
+        api.setGroupDisabled(account, group, disabled);
+        if (!known.contains(group)) {
+          warn(
+              group, List.of("no stored user of " + account + " is in this group: check the name"));
+        }
+        out.println(
+            Sheet.shown(group + (disabled ? " is disabled in " : " is enabled in ") + account));
+      }
+    }
+  }
+
+  /// `martlet groups disable`.
+  @Command(
+      name = "disable",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Disable groups until you enable them.",
+        "At once, their members lose what ACLs and policies grant to these groups. What policies deny to them stays denied."
+      },
+      footer = {"", UserCommand.EXIT_CODES})
+  static final class Disable extends Switch {
+    @Override
+    void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+      set(api, true, out);
+    }
+  }
+
+  /// `martlet groups enable`.
+  @Command(
+      name = "enable",
+      mixinStandardHelpOptions = true,
+      description = "Enable groups that are disabled.",
+      footer = {"", UserCommand.EXIT_CODES})
+  static final class Enable extends Switch {
+    @Override
+    void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+      set(api, false, out);
+    }
+  }
+}

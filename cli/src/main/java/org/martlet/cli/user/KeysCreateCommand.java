@@ -1,0 +1,139 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.config.DurationText;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.rights.OwnUsers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `martlet keys create`.
+@Command(
+    name = "create",
+    mixinStandardHelpOptions = true,
+    description = "Make an access key. Its secret is shown this once.",
+    footer = {"", UserCommand.EXIT_CODES})
+final class KeysCreateCommand extends LoginCommand {
+  private static final Duration MAX_LIFE = Duration.ofDays(36_500);
+
+  @Parameters(
+      paramLabel = "[ACCOUNT:]USER",
+      arity = "0..1",
+      description =
+          "The user of the key; default: you. Admins can make keys for users of their account.")
+  private @Nullable String user;
+
+  @Option(names = "--description", paramLabel = "TEXT", description = "What the key is for.")
+  private @Nullable String description;
+
+  @Option(
+      names = "--expires",
+      paramLabel = "TIME",
+      description = "How long the key is valid, e.g. \"90 d\"; default: for ever.")
+  private @Nullable String expires;
+
+  @Option(names = "--read-only", description = "The key can only read, whatever its user may do.")
+  private boolean readOnly;
+
+  @Option(
+      names = "--policy",
+      paramLabel = "NAME|FILE",
+      description =
+          "The key can only do what both this policy and its user may. A file has a slash in its name or ends in .json; - is standard input. The key keeps a copy.")
+  private @Nullable String policy;
+
+  @Option(names = "--disabled", description = "The key is refused until you enable it.")
+  private boolean disabled;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    if (user == null && api.isCluster()) {
+      throw new UserMistake(
+          "whose key? Name the user, or log in: --as ACCOUNT:USER, or ST_USER and ST_KEY");
+    }
+    if (user != null) {
+      user = new DefaultAccount(api).login(user);
+    }
+    JsonNode key = api.create(wanted(api));
+
+    if (json) {
+      out.println(key);
+      return;
+    }
+    warn("--policy", PolicyApi.texts(key, "warnings"));
+    String end = key.path("expires").asString("");
+    out.printf(
+        "# key of %s%s%s%s%s; the secret is shown only this once%n",
+        Sheet.shown(key.path("user").asString("")),
+        key.path("read_only").asBoolean(false) ? ", read-only" : "",
+        disabled ? ", disabled" : "",
+        key.has("policy") ? ", limited by a policy" : "",
+        end.isEmpty() ? "" : ", until " + Sheet.shown(end));
+    Exports.key(UserApi.pair(key), out);
+  }
+
+  private String document(UserApi api, String given) throws UserApi.Refused {
+    if (given.equals("-") || given.contains("/") || given.endsWith(".json")) {
+      IdentityPolicy policy = MinioExport.one(given);
+      // The cluster has the warnings of the document, but not those of its translation.
+      List<String> ofDocument = IdentityPolicy.read(policy.text()).warnings();
+      warn(
+          "--policy", policy.warnings().stream().filter(one -> !ofDocument.contains(one)).toList());
+      return policy.text();
+    }
+    IdentityPolicy builtIn = NamedPolicy.BUILT_IN.get(given);
+    return builtIn != null
+        ? builtIn.text()
+        : new PolicyApi(api, Optional.ofNullable(user).map(OwnUsers::tenantOf))
+            .get(given)
+            .path("policy")
+            .asString("");
+  }
+
+  private String wanted(UserApi api) throws UserApi.Refused {
+    ObjectNode wanted = UserApi.object();
+    if (policy != null) {
+      wanted.put("policy", document(api, policy));
+    }
+    if (user != null) {
+      wanted.put("user", user);
+    }
+    if (description != null) {
+      wanted.put("description", description);
+    }
+    if (expires != null) {
+      wanted.put("expires", Instant.now().plus(life(expires)).toString());
+    }
+    if (disabled) {
+      wanted.put("disabled", true);
+    }
+    return wanted.put("read_only", readOnly).toString();
+  }
+
+  private static Duration life(String text) {
+    Duration life;
+    try {
+      life = DurationText.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--expires: " + e.getMessage(), e);
+    }
+    if (life.compareTo(MAX_LIFE) > 0) {
+      throw new UserMistake("--expires: for a key that never ends, leave it out");
+    }
+    return life;
+  }
+}

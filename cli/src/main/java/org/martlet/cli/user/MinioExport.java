@@ -1,0 +1,172 @@
+package org.martlet.cli.user;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.TreeMultimap;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.martlet.common.config.TextFile;
+import org.martlet.common.runtime.Failures;
+import org.martlet.common.runtime.JsonFaults;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The policies that MinIO's tools have written: the archive of `mc admin cluster iam export`, its
+/// `policies.json`, or the output of `mc admin policy info`.
+///
+/// - Errors: a [UserMistake] that names the place.
+///
+/// @param users by the name of a policy, the users to whom it is attached
+/// @param groups the same for groups
+/// @param disabled the users and groups that MinIO gives no rights, in words; they are left out
+record MinioExport(
+    Map<String, IdentityPolicy> policies,
+    SetMultimap<String, String> users,
+    SetMultimap<String, String> groups,
+    List<String> disabled) {
+  private static final int MAX_BYTES = 16 << 20;
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+  static MinioExport read(String file) {
+    String source = GivenFile.name(file);
+    if (!file.toLowerCase(Locale.ROOT).endsWith(".zip")) {
+      return new MinioExport(
+          policies(GivenFile.text(file, source), source),
+          TreeMultimap.create(),
+          TreeMultimap.create(),
+          List.of());
+    }
+    try (ZipFile zip = new ZipFile(file)) {
+      List<String> disabled = new ArrayList<>();
+      return new MinioExport(
+          policies(entry(zip, "policies.json"), source),
+          enabledHolders(zip, "user", source, disabled),
+          enabledHolders(zip, "group", source, disabled),
+          disabled);
+    } catch (IOException e) {
+      throw new UserMistake(source + ": " + Failures.reason(e), e);
+    }
+  }
+
+  /// Reads a file with one policy: a document in Amazon's language, or MinIO's wrapper around one.
+  static IdentityPolicy one(String file) {
+    String source = GivenFile.name(file);
+    String text = GivenFile.text(file, source);
+    List<JsonNode> values = values(text, source);
+    return checked(
+        source,
+        () ->
+            values.size() == 1 && info(values.getFirst()).has("Policy")
+                ? MinioPolicy.read(info(values.getFirst()).path("Policy"))
+                : IdentityPolicy.read(text));
+  }
+
+  static Map<String, IdentityPolicy> policies(String text, String source) {
+    Map<String, JsonNode> documents = new TreeMap<>();
+    for (JsonNode value : values(text, source)) {
+      if (info(value).has("PolicyName")) {
+        documents.put(info(value).path("PolicyName").asString(""), info(value).path("Policy"));
+      } else if (value.has("Statement")) {
+        documents.put(source.replaceAll("^.*/|\\.json$", ""), value);
+      } else {
+        value
+            .properties()
+            .forEach(
+                one ->
+                    documents.put(
+                        one.getKey(), one.getValue().optional("Policy").orElse(one.getValue())));
+      }
+    }
+    if (documents.isEmpty()) {
+      throw new UserMistake(source + " has no policy");
+    }
+    Map<String, IdentityPolicy> policies = new TreeMap<>();
+    documents.forEach(
+        (name, document) ->
+            policies.put(
+                PolicyApi.checkedName(name),
+                checked(source + ", policy " + name, () -> MinioPolicy.read(document))));
+    return policies;
+  }
+
+  static IdentityPolicy checked(String place, Supplier<IdentityPolicy> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(place + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static JsonNode info(JsonNode value) {
+    return value.optional("policyInfo").orElse(value);
+  }
+
+  /// @param kind `user` or `group`
+  /// @param disabled gets those that are left out
+  private static SetMultimap<String, String> enabledHolders(
+      ZipFile zip, String kind, String source, List<String> disabled) throws IOException {
+    SetMultimap<String, String> holders = holders(entry(zip, kind + "_mappings.json"), source);
+    Set<String> off = new TreeSet<>();
+    for (JsonNode all : values(entry(zip, kind + "s.json"), source)) {
+      all.forEachEntry(
+          (name, one) -> {
+            if (one.has("status")
+                && !Set.of("enabled", "on").contains(one.path("status").asString(""))) {
+              off.add(name);
+            }
+          });
+    }
+    off.retainAll(new HashSet<>(holders.values()));
+    holders.values().removeAll(off);
+    off.forEach(name -> disabled.add(kind + " " + name));
+    return holders;
+  }
+
+  private static SetMultimap<String, String> holders(String text, String source) {
+    SetMultimap<String, String> holders = TreeMultimap.create();
+    for (JsonNode value : values(text, source)) {
+      for (Map.Entry<String, JsonNode> one : value.properties()) {
+        Splitter.on(',')
+            .trimResults()
+            .omitEmptyStrings()
+            .split(one.getValue().path("policy").asString(""))
+            .forEach(policy -> holders.put(policy, one.getKey()));
+      }
+    }
+    return holders;
+  }
+
+  private static String entry(ZipFile zip, String name) throws IOException {
+    ZipEntry entry = zip.getEntry("iam-assets/" + name);
+    if (entry == null) {
+      return "";
+    }
+    try (InputStream in = zip.getInputStream(entry)) {
+      return TextFile.read(in, MAX_BYTES);
+    }
+  }
+
+  private static List<JsonNode> values(String text, String source) {
+    try {
+      return JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+    } catch (JacksonException e) {
+      throw new UserMistake(source + " is no JSON: " + JsonFaults.inWords(e), e);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package org.martlet.cli.user;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.PolicyReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Writes out what a policy means at MinIO and not at Amazon, whose rules Martlet follows. The
+/// result allows nothing that MinIO denies, also together with other policies. Its warnings name
+/// what only MinIO allows.
+public final class MinioPolicy {
+  private static final String STATEMENT = "Statement";
+
+  private MinioPolicy() {}
+
+  /// @throws IllegalArgumentException with a text for the policy's author
+  public static IdentityPolicy read(JsonNode document) {
+    String valid = IdentityPolicy.read(document.toString()).text();
+    ObjectNode policy = (ObjectNode) JsonMapper.shared().readTree(valid);
+    JsonNode given = policy.path(STATEMENT);
+    List<JsonNode> statements = given.isArray() ? given.valueStream().toList() : List.of(given);
+    // Each statement keeps its number: what it needs besides comes at the end.
+    ArrayNode all = policy.putArray(STATEMENT);
+    List<ObjectNode> further = new ArrayList<>();
+    List<ObjectNode> ofTags = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    for (JsonNode written : statements) {
+      String sid = written.path("Sid").asString("");
+      String name = sid.isEmpty() ? Integer.toString(all.size() + 1) : sid;
+      MinioStatement statement =
+          new MinioStatement(
+              (ObjectNode) written, note -> notes.add("Statement " + name + ": " + note));
+      List<ObjectNode> parts = statement.translated();
+      all.add(parts.isEmpty() ? givingNothing(name) : parts.getFirst());
+      for (int i = 1; i < parts.size(); i++) {
+        further.add(parts.get(i).put("Sid", name + "-" + (i + 1)));
+      }
+      statement.tagsOfUploads().forEach(part -> ofTags.add(part.put("Sid", name + "-tags")));
+    }
+    all.addAll(further);
+    String withoutTags = policy.toString();
+    all.addAll(ofTags);
+    boolean fits = policy.toString().getBytes(UTF_8).length <= PolicyReader.MAX_BYTES;
+    if (!fits) {
+      notes.add("Uploads and copies with tags need the rights to tags: there is no room for them.");
+    }
+    return IdentityPolicy.read(fits ? policy.toString() : withoutTags).warningOf(notes);
+  }
+
+  private static ObjectNode givingNothing(String name) {
+    return UserApi.object()
+        .put("Sid", name)
+        .put("Effect", "Allow")
+        .put("NotAction", "*")
+        .put("Resource", "*");
+  }
+}

@@ -1,0 +1,20 @@
+package org.martlet.cli.user;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// An [OperatorLogin] with an option for the user.
+public final class NamedLogin extends OperatorLogin {
+  @Option(
+      names = "--as",
+      paramLabel = "[ACCOUNT:]USER",
+      description =
+          "Who logs in; default: $ST_USER. The key comes from $ST_KEY, or you type it. Who can read"
+              + " the cluster's files needs no log-in, and is an operator.")
+  private @Nullable String user;
+
+  @Override
+  public UserApi open() throws UserApi.Refused {
+    return open(user, "Say --as ACCOUNT:USER, or set ST_USER and ST_KEY.");
+  }
+}

@@ -1,0 +1,376 @@
+package org.martlet.cli.user;
+
+import com.google.common.base.Enums;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.ProxyClient.Call;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ClusterSecret;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.operator.AccountKeys;
+import org.martlet.proxyserver.auth.policy.GroupRequests;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A proxy's API for users, with the rights of one user or of an operator.
+///
+/// - Errors: [Refused] if the proxy refuses; a [UserMistake] if it does not answer.
+/// - Threads: one.
+public final class UserApi implements AutoCloseable {
+  static final String USERS = "/api/v1/users";
+  private static final String KEYS = "/api/v1/keys";
+  private static final String ACCESS = "/api/v1/access";
+
+  private final ProxyClient proxy;
+  private final Sender sender;
+
+  private UserApi(ProxyClient proxy, Sender sender) {
+    this.proxy = proxy;
+    this.sender = sender;
+  }
+
+  /// The server refuses a request.
+  public static final class Refused extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+
+    public Refused(int status, String message) {
+      super(message);
+      this.status = status;
+    }
+
+    /// That of HTTP.
+    public int status() {
+      return status;
+    }
+  }
+
+  /// @throws UserMistake if there is no server, or it is not a Martlet proxy
+  static UserApi logIn(ProxyAddress address, URI auth, String user, String key) throws Refused {
+    ProxyClient proxy = new ProxyClient(address);
+    try {
+      return new UserApi(proxy, new Sender.WithToken(proxy, auth, user, key));
+    } catch (Refused | RuntimeException e) {
+      proxy.close();
+      throw e;
+    }
+  }
+
+  /// Signs with the secret of a cluster, at this machine's proxy or else at another one.
+  public static UserApi asCluster(Path clusterFile) {
+    Cluster cluster = ServerFiles.cluster(clusterFile);
+    return asCluster(ProxyAddress.of(clusterFile, cluster), cluster.secret());
+  }
+
+  /// Signs with that secret, at the first proxy that answers.
+  public static UserApi asCluster(List<ProxyAddress> proxies, ClusterSecret secret) {
+    List<UserMistake> faults = new ArrayList<>();
+    for (ProxyAddress address : proxies) {
+      ProxyClient proxy = new ProxyClient(address);
+      try {
+        return new UserApi(proxy, new Sender.WithSecret(proxy, secret));
+      } catch (UserMistake e) {
+        proxy.close();
+        faults.add(e);
+      }
+    }
+    if (faults.isEmpty()) {
+      throw new UserMistake("the cluster's files name no proxy");
+    }
+    throw new UserMistake(
+        faults.stream().map(UserMistake::getMessage).collect(Collectors.joining("; ")),
+        faults.getFirst());
+  }
+
+  /// For requests that bring their own signature.
+  public ProxyClient proxy() {
+    return proxy;
+  }
+
+  /// Whether nobody has logged in, so that there are no keys of one's own.
+  boolean isCluster() {
+    return sender instanceof Sender.WithSecret;
+  }
+
+  public static ObjectNode object() {
+    return JsonMapper.shared().createObjectNode();
+  }
+
+  JsonNode create(String body) throws Refused {
+    return json(ask("POST", KEYS, body));
+  }
+
+  /// Makes an access key.
+  public KeyPair createKey(String login, String description) throws Refused {
+    return pair(create(object().put("user", login).put("description", description).toString()));
+  }
+
+  static KeyPair pair(JsonNode key) {
+    try {
+      return new KeyPair(
+          key.path("access_key_id").asString(""), key.path("secret_access_key").asString(""));
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(
+          "the proxy's answer could not be read; does it run another version?", e);
+    }
+  }
+
+  /// Stores a given access key, unless the user has it.
+  public AccessKeys.Change importKey(String login, KeyPair pair, boolean replace) throws Refused {
+    AccessKeys.Wanted wanted = new AccessKeys.Wanted(login, "", Optional.empty(), false);
+    return importKey(new AccessKeys.Import(pair, wanted, replace, false));
+  }
+
+  public AccessKeys.Change importKey(AccessKeys.Import key) throws Refused {
+    ObjectNode body =
+        object()
+            .put("user", key.wanted().user())
+            .put("description", key.wanted().description())
+            .put("read_only", key.wanted().readOnly())
+            .put("access_key_id", key.pair().id())
+            .put("secret_access_key", key.pair().secret())
+            .put("replace", key.replace())
+            .put("dry_run", key.dryRun());
+    if (key.wanted().disabled()) {
+      body.put("disabled", true);
+    }
+    key.wanted().policy().ifPresent(policy -> body.put("policy", policy.text()));
+    key.wanted().expires().ifPresent(end -> body.put("expires", end.toString()));
+    String change = create(body.toString()).path("change").asString("");
+    return Enums.getIfPresent(AccessKeys.Change.class, change.toUpperCase(Locale.ROOT))
+        .toJavaUtil()
+        .orElseThrow(() -> new UserMistake(strange()));
+  }
+
+  /// Whether the cluster stores such a user.
+  public boolean hasUser(String login) throws Refused {
+    return groupsOf(login).isPresent();
+  }
+
+  /// Empty if the cluster stores no such user.
+  public Optional<List<String>> groupsOf(String login) throws Refused {
+    return users(login).stream()
+        .filter(user -> user.path("user").asString("").equals(login))
+        .findFirst()
+        .map(user -> user.path("groups").valueStream().map(name -> name.asString("")).toList());
+  }
+
+  /// Creates a user, whose name must have no access keys.
+  ///
+  /// @param key empty to make one
+  /// @return the key with which the user logs in
+  public String createUser(String login, List<String> groups, Optional<String> key) throws Refused {
+    return createUser(login, groups, key, false);
+  }
+
+  /// @param keepAccessKeys whether the keys of an earlier user of that name may work again
+  public String createUser(
+      String login, List<String> groups, Optional<String> key, boolean keepAccessKeys)
+      throws Refused {
+    ObjectNode wanted = withGroups(groups, keepAccessKeys).put("user", login);
+    key.ifPresent(given -> wanted.put("key", given));
+    JsonNode user = createUser(wanted.toString());
+    return key.orElseGet(() -> user.path("key").asString(""));
+  }
+
+  public static ObjectNode withGroups(List<String> groups, boolean keepAccessKeys) {
+    ObjectNode wanted = object().put("keep_access_keys", keepAccessKeys);
+    groups.forEach(wanted.putArray("groups")::add);
+    return wanted;
+  }
+
+  /// Whether a stored user logs in with this key.
+  public boolean hasKey(String login, String key) throws Refused {
+    String body = object().put("key", key).toString();
+    return json(ask("POST", user(login) + "/check-key", body)).path("matches").asBoolean(false);
+  }
+
+  /// Gives a stored user this key to log in with.
+  public void setKey(String login, String key) throws Refused {
+    changeKey(login, object().put("key", key).toString());
+  }
+
+  /// The storage policies that new buckets can have; empty if the proxy does not tell.
+  public List<String> storagePolicies() {
+    return info().at("/swift/policies").findValuesAsString("name");
+  }
+
+  /// The proxy's features and limits; empty if it does not tell.
+  public JsonNode info() {
+    HttpResponse<String> info = proxy.send(new Call("GET", "/info"));
+    return info.statusCode() == 200 ? json(info.body()) : object();
+  }
+
+  /// A key with which an operator reaches an account's buckets for some minutes.
+  public JsonNode accountKey(String account) throws Refused {
+    return json(ask("POST", AccountKeys.PATH, object().put("account", account).toString()));
+  }
+
+  /// All keys of a user or an account.
+  ///
+  /// @param whose null for the caller's own
+  public List<JsonNode> keys(@Nullable String whose) throws Refused {
+    return all(KEYS, "keys", whose);
+  }
+
+  /// The most keys that a user can have, as far as the proxy tells.
+  public int maxKeys(String login) throws Refused {
+    return json(ask("GET", KEYS + "?limit=1&of=" + PercentCoding.encode(login), ""))
+        .path("max_per_user")
+        .asInt(Integer.MAX_VALUE);
+  }
+
+  /// All users that the cluster stores.
+  ///
+  /// @param whose one of them, or an account; null for all
+  public List<JsonNode> users(@Nullable String whose) throws Refused {
+    return all(USERS, "users", whose);
+  }
+
+  public JsonNode createUser(String body) throws Refused {
+    return json(ask("POST", USERS, body));
+  }
+
+  /// @param keepAccessKeys whether the user's access keys may get the rights of new groups
+  public JsonNode changeGroups(String login, List<String> groups, boolean keepAccessKeys)
+      throws Refused {
+    String body = withGroups(groups, keepAccessKeys).toString();
+    return json(ask("PUT", user(login) + "/groups", body));
+  }
+
+  JsonNode changeKey(String login, String body) throws Refused {
+    return json(ask("POST", user(login) + "/key", body));
+  }
+
+  /// @param force whether to do it even if the server's variables name the user
+  public void removeUser(String login, boolean force) throws Refused {
+    ask("DELETE", user(login) + forced(force), "");
+  }
+
+  /// Disables or enables a stored user.
+  public void setUserDisabled(String login, boolean disabled) throws Refused {
+    ask("POST", user(login) + verb(disabled), "");
+  }
+
+  /// Disables or enables an access key.
+  ///
+  /// @param force as for [#revoke(String, boolean)]
+  public void setKeyDisabled(String id, boolean disabled, boolean force) throws Refused {
+    ask("POST", KEYS + "/" + PercentCoding.encode(id) + verb(disabled) + forced(force), "");
+  }
+
+  /// Disables or enables a group for the users of an account.
+  public void setGroupDisabled(String account, String group, boolean disabled) throws Refused {
+    ask("POST", groups("/" + PercentCoding.encode(group) + verb(disabled), account), "");
+  }
+
+  public List<String> disabledGroups(String account) throws Refused {
+    return PolicyApi.texts(json(ask("GET", groups("", account), "")), "disabled");
+  }
+
+  private static String groups(String path, String account) {
+    return GroupRequests.PATH + path + "?account=" + PercentCoding.encode(account);
+  }
+
+  private static String verb(boolean disabled) {
+    return disabled ? "/disable" : "/enable";
+  }
+
+  private static String forced(boolean force) {
+    return force ? "?force=true" : "";
+  }
+
+  private static String user(String login) {
+    return USERS + "/" + PercentCoding.encode(login);
+  }
+
+  private List<JsonNode> all(String path, String name, @Nullable String whose) throws Refused {
+    List<JsonNode> all = new ArrayList<>();
+    String of = whose == null ? "" : "&of=" + PercentCoding.encode(whose);
+    String after = "";
+    do {
+      // A thousand keys with policies would not fit into a response.
+      JsonNode page =
+          json(ask("GET", path + "?limit=100&after=" + PercentCoding.encode(after) + of, ""));
+      page.path(name).forEach(all::add);
+      after = page.path("next").asString("");
+    } while (!after.isEmpty());
+    return all;
+  }
+
+  /// Revokes a key that the caller replaces.
+  public void revoke(String id) throws Refused {
+    revoke(id, true);
+  }
+
+  /// @param force whether to do it even if the server's variables name the key, or if its secret is
+  ///     also a password
+  void revoke(String id, boolean force) throws Refused {
+    ask("DELETE", KEYS + "/" + PercentCoding.encode(id) + forced(force), "");
+  }
+
+  JsonNode identity(String verb, JsonNode body) throws Refused {
+    return json(ask("POST", IdentityRequests.PATH + "/" + verb, body.toString()));
+  }
+
+  /// Asks which rule decides whether somebody may do something.
+  ///
+  /// @param query percent-encoded, without question mark
+  JsonNode explain(String query) throws Refused {
+    return json(ask("GET", ACCESS + "?" + query, ""));
+  }
+
+  /// Sends any request with the rights of the caller.
+  public HttpResponse<String> send(Call call) throws Refused {
+    return sender.send(proxy, call);
+  }
+
+  public String ask(String method, String target, String body) throws Refused {
+    return body(send(new Call(method, target, new Headers(), body)));
+  }
+
+  /// The body of a successful response.
+  public static String body(HttpResponse<String> answer) throws Refused {
+    int status = answer.statusCode();
+    if (status / 100 == 2) {
+      return answer.body();
+    }
+    boolean isText =
+        answer.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")
+            && !answer.body().isBlank();
+    throw new Refused(status, isText ? answer.body().strip() : "the proxy answers " + status);
+  }
+
+  public JsonNode json(String body) {
+    try {
+      return JsonMapper.shared().readTree(body);
+    } catch (JacksonException e) {
+      throw new UserMistake(strange(), e);
+    }
+  }
+
+  private String strange() {
+    return proxy.address().url().getAuthority() + " does not answer like a Martlet proxy";
+  }
+
+  @Override
+  public void close() {
+    proxy.close();
+  }
+}

@@ -1,0 +1,35 @@
+package org.martlet.cli.user;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `martlet users`.
+@Command(
+    name = "users",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = {
+      "Create, list, change, disable and remove users while the cluster runs.",
+      "Run them on a machine of the cluster as root, or log in as an operator, a member of"
+          + " .reseller_admin. Users of proxy-server.toml stay in that file: these commands neither"
+          + " show nor change them."
+    },
+    subcommands = {
+      UsersCreateCommand.class,
+      UsersListCommand.class,
+      UsersSetGroupsCommand.class,
+      UsersNewKeyCommand.class,
+      UsersPasswordCommand.class,
+      UsersSwitchCommand.Disable.class,
+      UsersSwitchCommand.Enable.class,
+      UsersRemoveCommand.class
+    })
+public final class UsersCommand implements Runnable {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+}

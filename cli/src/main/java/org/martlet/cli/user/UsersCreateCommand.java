@@ -1,0 +1,117 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.keys.KeyPair;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `martlet users create`.
+@Command(
+    name = "create",
+    mixinStandardHelpOptions = true,
+    description = "Create a user, who can log in at once through every proxy.",
+    footer = {
+      "",
+      "eval \"$(martlet users create photos:ann --owner --s3-key)\"",
+      "",
+      UserCommand.EXIT_CODES
+    })
+final class UsersCreateCommand extends LoginCommand {
+  @Parameters(
+      paramLabel = "[ACCOUNT:]USER",
+      description = "The name for logging in. A new account needs to be named.")
+  private String name = "";
+
+  @Option(
+      names = "--group",
+      paramLabel = "NAME",
+      description =
+          ".admin owns the account, .reseller_admin all accounts; .reseller_reader reads all. Other"
+              + " names are for ACLs. Can be repeated.")
+  private List<String> groups = new ArrayList<>();
+
+  @Option(
+      names = "--keep-access-keys",
+      description = "If there was a user of this name before, the user's access keys work again.")
+  private boolean keepAccessKeys;
+
+  @Option(names = "--owner", description = "The user owns the account: the group .admin.")
+  private boolean owner;
+
+  @Option(
+      names = "--operator",
+      description = "The user owns all accounts, and manages users: the group .reseller_admin.")
+  private boolean operator;
+
+  @Option(
+      names = "--s3-key",
+      description = "Also make an access key, and print the variables of S3 clients for eval.")
+  private boolean s3Key;
+
+  @Option(names = "--disabled", description = "The user is refused until you enable it.")
+  private boolean disabled;
+
+  @Mixin private GivenKey key = new GivenKey();
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    String user = new DefaultAccount(api).login(name);
+    warnOf(groups);
+    List<String> all = new ArrayList<>(groups);
+    if (owner) {
+      all.add(".admin");
+    }
+    if (operator) {
+      all.add(".reseller_admin");
+    }
+    ObjectNode wanted = UserApi.withGroups(all, keepAccessKeys).put("user", user);
+    if (disabled) {
+      wanted.put("disabled", true);
+    }
+    key.addTo(wanted);
+    if (!s3Key) {
+      key.print(
+          api.createUser(wanted.toString()),
+          disabled ? "is created, and disabled" : "is created",
+          out);
+      return;
+    }
+    if (api.hasUser(user)) {
+      throw new UserApi.Refused(
+          409,
+          "There is a user %s already. For another S3 key: martlet keys create %s"
+              .formatted(user, user));
+    }
+    printWithS3Key(api, user, api.createUser(wanted.toString()), out);
+  }
+
+  /// The log-in key goes to standard error, where it is seen although a shell evaluates the rest.
+  private void printWithS3Key(UserApi api, String user, JsonNode created, PrintWriter out)
+      throws UserApi.Refused {
+    if (!key.isJson()) {
+      String state = disabled ? "disabled" : "logs in to the console and Swift's API";
+      key.print(created, "is created, and " + state, err());
+    }
+    KeyPair pair = api.createKey(user, "");
+    ProxyAddress proxy = api.proxy().address();
+    if (key.isJson()) {
+      out.println(
+          created
+              .asObject()
+              .put("access_key_id", pair.id())
+              .put("secret_access_key", pair.secret())
+              .put("endpoint", proxy.url().toString()));
+      return;
+    }
+    out.println("# key of " + Sheet.shown(user) + "; the secret is shown only this once");
+    Exports.key(pair, out);
+    Exports.endpoint(proxy, out);
+  }
+}

@@ -1,0 +1,67 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.martlet.control.operator.Sheet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet users list`.
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = "List users with their groups.",
+    footer = {"", UserCommand.EXIT_CODES})
+final class UsersListCommand extends LoginCommand {
+  @Parameters(
+      paramLabel = "WHOSE",
+      arity = "0..1",
+      description = "[ACCOUNT:]USER, or ACCOUNT for all its users; default: all users.")
+  private @Nullable String whose;
+
+  @Option(names = "--json", description = "Print one JSON object per line, one for each user.")
+  private boolean json;
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("user", "groups", "created", "key since", "can log in"));
+    for (JsonNode user :
+        whose == null ? api.users(null) : new DefaultAccount(api).list(whose, api::users)) {
+      if (json) {
+        out.println(user);
+      } else {
+        rows.add(row(user));
+      }
+    }
+    if (!json) {
+      out.print(rows.size() == 1 ? "No users.\n" : new Sheet().table(rows).toString());
+    }
+  }
+
+  private static List<String> row(JsonNode user) {
+    return List.of(
+        user.path("user").asString(""),
+        groups(user),
+        user.path("created").asString(""),
+        user.path("key_created").asString(""),
+        canLogIn(user));
+  }
+
+  private static String canLogIn(JsonNode user) {
+    if (!user.path("valid").asBoolean(false)) {
+      return "no";
+    }
+    return user.path("disabled").asBoolean(false) ? "no, disabled" : "yes";
+  }
+
+  static String groups(JsonNode user) {
+    List<String> names = new ArrayList<>();
+    user.path("groups").forEach(name -> names.add(name.asString("")));
+    return String.join(" ", names);
+  }
+}

@@ -1,0 +1,34 @@
+package org.martlet.cli.user;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.martlet.control.operator.Sheet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet users remove`.
+@Command(
+    name = "remove",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Remove users with all their access keys.",
+      "Within seconds, no proxy accepts them any more. What they have stored stays."
+    },
+    footer = {"", UserCommand.EXIT_CODES})
+final class UsersRemoveCommand extends LoginCommand {
+  @Parameters(paramLabel = "[ACCOUNT:]USER", arity = "1..*", description = "The users.")
+  private List<String> users = new ArrayList<>();
+
+  @Option(names = "--force", description = "Also a user who has the key of MARTLET_ACCESS_KEY.")
+  private boolean force;
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    for (String user : new DefaultAccount(api).logins(users)) {
+      api.removeUser(user, force);
+      out.println(Sheet.shown(user) + " is removed");
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.martlet.cli.where;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.terminal.Paint;
+import org.martlet.cli.user.ProxyAccounts;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.log.Logging;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.status.ReportJson;
+import org.martlet.control.where.Asking;
+import org.martlet.control.where.Search;
+import org.martlet.control.where.Wanted;
+import org.martlet.control.where.WhereReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `martlet where`: shows which devices have something, and whether that is right.
+@Command(
+    name = "where",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Find an object, a bucket or an account: ask every replica, and the same number of"
+          + " handoffs, what they have. Show their timestamps, which replica is the newest, whether"
+          + " all checksums are right and whether it is listed, and explain the result.",
+      "Each device reads and verifies the whole object, or its fragment. Nothing is changed."
+    },
+    footer = {
+      "",
+      "Exit code: 0 all is well; 1 something is wrong, or no device has it; 2 no device answers, or"
+          + " the command line is wrong."
+    })
+public final class WhereCommand implements Callable<Integer> {
+  private static final int WELL = 0;
+  private static final int UNWELL = 1;
+  private static final int NO_ANSWER = 2;
+
+  @Parameters(
+      paramLabel = "PATH",
+      description = Wanted.FORMS + "; or only a bucket, or an account.")
+  private String name = "";
+
+  @Mixin private ClusterFile cluster = new ClusterFile();
+
+  @Option(
+      names = "--policy",
+      paramLabel = "INDEX",
+      description = "The object's storage policy; default: its bucket's.")
+  private @Nullable Integer policyIndex;
+
+  @Option(
+      names = "--handoffs",
+      paramLabel = "N",
+      description = "How many handoffs to ask; default: as many as there are primaries.")
+  private @Nullable Integer handoffs;
+
+  @Option(names = "--all", description = "Ask all devices of the ring.")
+  private boolean all;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description =
+          "How long to wait for a device, which reads the whole object; ${DEFAULT-VALUE}.")
+  private int timeout = 60;
+
+  @Option(names = "--json", description = "Print one JSON object (docs/reference/status.md).")
+  private boolean json;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public Integer call() {
+    Logging.quiet();
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
+    try {
+      WhereReport report = report(ServerFiles.cluster(cluster.path()));
+      out.println(
+          json
+              ? ReportJson.mapper(true).writeValueAsString(report)
+              : new WhereSheet(report, Paint.of(spec.commandLine())).text().stripTrailing());
+      return report.healthy() ? WELL : UNWELL;
+    } catch (UserMistake e) {
+      err.println("martlet: " + e.getMessage());
+      return NO_ANSWER;
+    } finally {
+      out.flush();
+      err.flush();
+    }
+  }
+
+  private WhereReport report(Cluster known) {
+    if (timeout < 1 || timeout > 86_400 || (handoffs != null && handoffs < 0)) {
+      throw new UserMistake("--timeout is from 1 to 86400 seconds, --handoffs 0 or more");
+    }
+    @Nullable Integer asked = all ? (Integer) Integer.MAX_VALUE : handoffs;
+    try (Asking asking = new Asking(known, Duration.ofSeconds(timeout))) {
+      return new Search(known, asking, asked).find(name, ProxyAccounts.of(known), policyIndex);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

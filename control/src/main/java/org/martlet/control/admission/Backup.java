@@ -1,0 +1,71 @@
+package org.martlet.control.admission;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.martlet.common.ring.AtomicFile;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.machine.Home;
+import org.martlet.control.operator.UserMistake;
+
+/// The backup of a cluster's secrets: a [Welcome] in a file.
+public final class Backup {
+  private Backup() {}
+
+  /// Replaces only a backup with the same secrets: another one may have the last copy of a key.
+  ///
+  /// @throws UserMistake if another file is there, or the backup would be of no use
+  public static Welcome write(Home home, Path file) throws IOException {
+    Welcome welcome = Welcome.from(home);
+    if (!ServerFiles.clusterId(home.clusterFile()).equals(welcome.cluster())) {
+      throw new UserMistake(
+          "hash_prefix or hash_suffix in %s does not fit the disks: make the backup on another machine"
+              .formatted(home.clusterFile()));
+    }
+    Path directory = file.toAbsolutePath().getParent();
+    if (directory == null || !Files.isDirectory(directory) || Files.isDirectory(file)) {
+      throw new UserMistake(file + " is not a file in a directory that exists");
+    }
+    if (Files.exists(file)
+        && !(Files.isRegularFile(file) && (Files.size(file) == 0 || hasSecretsOf(file, welcome)))) {
+      throw new UserMistake(
+          file
+              + " exists, and is not a backup of the same secrets: keep it, and name another file");
+    }
+    byte[] json = welcome.toJson();
+    AtomicFile.writeSecret(file, out -> out.write(json));
+    return welcome;
+  }
+
+  private static boolean hasSecretsOf(Path file, Welcome welcome) {
+    try {
+      Welcome other = read(file);
+      return other.clusterFile().reveal().equals(welcome.clusterFile().reveal())
+          && other.authorityKey().reveal().equals(welcome.authorityKey().reveal())
+          && other.encryption().keys().reveal().equals(welcome.encryption().keys().reveal());
+    } catch (UserMistake e) {
+      return false;
+    }
+  }
+
+  /// @param file a backup, or a copy of a home
+  /// @throws UserMistake if it is neither
+  public static Welcome read(Path file) {
+    try {
+      if (Files.isDirectory(file)) {
+        return Welcome.from(new Home(file));
+      }
+      try (InputStream in = Files.newInputStream(file)) {
+        return Welcome.parse(in.readNBytes(Welcome.MAX_BYTES));
+      }
+    } catch (IOException e) {
+      throw new UserMistake("cannot read the backup: " + Failures.inWords(e), e);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(
+          file + " is not a file of martlet cluster backup, is damaged, or is of a later release",
+          e);
+    }
+  }
+}

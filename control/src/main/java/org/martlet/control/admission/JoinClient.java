@@ -1,0 +1,145 @@
+package org.martlet.control.admission;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Objects;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.martlet.common.http.Endpoint;
+import org.martlet.control.audit.OperatorName;
+import org.martlet.control.operator.Sheet;
+
+/// Asks a machine of a cluster to admit this one. The first request carries nothing, and fetches
+/// the authority from whoever answers. The second carries the credential, and is sent only if that
+/// authority is the right one, and has signed the server's certificate.
+///
+/// - Threads: one; blocks.
+public final class JoinClient {
+  private static final Duration CONNECT = Duration.ofSeconds(5);
+  private static final Duration READ = Duration.ofSeconds(30);
+  private static final int MAX_AUTHORITY_BYTES = 16 << 10;
+  private static final int MAX_REFUSAL_BYTES = 300;
+
+  private final Endpoint member;
+
+  /// @param member a storage port of it
+  public JoinClient(Endpoint member) {
+    this.member = member;
+  }
+
+  /// The end of an attempt.
+  public sealed interface Outcome {}
+
+  /// This machine has the cluster's secrets now.
+  public record Admitted(Welcome welcome) implements Outcome {}
+
+  /// No machine of a cluster answers there; one may do so later.
+  public record Absent(String why) implements Outcome {}
+
+  /// A machine of a cluster answers, and one side does not accept the other.
+  public record Denied(String why) implements Outcome {}
+
+  public Outcome ask(Credential credential) {
+    try {
+      Reply shown = send(PinnedTrust.anybody(), "GET", "", MAX_AUTHORITY_BYTES);
+      if (shown.status() != 200) {
+        return new Absent(
+            "it admits no machines there: name a machine of the cluster without a port, or with"
+                + " its --storage-port");
+      }
+      X509Certificate authority = certificate(shown.body());
+      if (!credential.recognises(authority, shown.voucher())) {
+        return new Denied(credential.stranger());
+      }
+      return outcome(
+          send(
+              PinnedTrust.signedBy(authority),
+              "POST",
+              credential.authorization(authority),
+              Welcome.MAX_BYTES));
+    } catch (CertificateException e) {
+      return new Absent("it is not a machine of a Martlet cluster");
+    } catch (IOException e) {
+      return failure(e);
+    }
+  }
+
+  private static Outcome outcome(Reply reply) {
+    if (reply.status() != 200) {
+      String text = Sheet.shown(new String(reply.body(), UTF_8).strip());
+      return reply.status() == 403 ? new Denied(text) : new Absent(text);
+    }
+    try {
+      return new Admitted(Welcome.parse(reply.body()));
+    } catch (IllegalArgumentException e) {
+      return new Denied(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Outcome failure(IOException e) {
+    if (e.getCause() instanceof CertificateException refused) {
+      return new Denied(refused.getMessage() + "; nothing was sent to it");
+    }
+    return new Absent(
+        switch (e) {
+          case UnknownHostException unknown -> "there is no address for this name";
+          case ConnectException refused ->
+              "nothing listens there: is the address right, and does its server run?";
+          case SocketTimeoutException late -> "no answer in time: is a firewall in between?";
+          case SSLException plain ->
+              "it does not speak TLS at this port: has martlet cluster init run there?";
+          default -> "no answer: " + e.getMessage();
+        });
+  }
+
+  private static X509Certificate certificate(byte[] pem) throws CertificateException {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // read once, and never compared
+  private record Reply(int status, String voucher, byte[] body) {}
+
+  /// @param most bytes of the body; the rest is not read
+  private Reply send(SSLContext trust, String method, String authorization, int most)
+      throws IOException {
+    HttpsURLConnection connection =
+        (HttpsURLConnection)
+            URI.create("https://" + member + JoinPage.PATH).toURL().openConnection(Proxy.NO_PROXY);
+    try {
+      connection.setSSLSocketFactory(trust.getSocketFactory());
+      // Every machine of the cluster will do, under whichever name it was reached.
+      connection.setHostnameVerifier((host, session) -> true);
+      connection.setInstanceFollowRedirects(false);
+      connection.setConnectTimeout((int) CONNECT.toMillis());
+      connection.setReadTimeout((int) READ.toMillis());
+      connection.setRequestMethod(method);
+      if (!authorization.isEmpty()) {
+        connection.setRequestProperty("Authorization", authorization);
+        connection.setRequestProperty(OperatorName.HEADER, OperatorName.own());
+      }
+      int status = connection.getResponseCode();
+      String voucher = Objects.toString(connection.getHeaderField(JoinPage.VOUCHER), "");
+      try (InputStream body =
+          status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+        int wanted = status == 200 ? most : MAX_REFUSAL_BYTES;
+        return new Reply(status, voucher, body == null ? new byte[0] : body.readNBytes(wanted));
+      }
+    } finally {
+      connection.disconnect();
+    }
+  }
+}

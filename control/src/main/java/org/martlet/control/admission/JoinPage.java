@@ -1,0 +1,129 @@
+package org.martlet.control.admission;
+
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.Refused;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.ServerRequest;
+import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.machine.Home;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Admits machines, at the storage ports: `GET /join` shows the authority, and `POST /join` gives
+/// the [Welcome] to a machine with a [Credential].
+///
+/// - Threads: any; files are read on the executor's, and only for an admitted machine.
+public final class JoinPage {
+  static final String PATH = "/join";
+  static final String VOUCHER = "X-Martlet-Voucher";
+
+  private static final Logger LOG = LoggerFactory.getLogger(JoinPage.class);
+
+  private final Home home;
+  private final Authority authority;
+  private final ClusterSecret secret;
+  private final Optional<JoinSecret> joinSecret;
+  private final InstantSource clock;
+  private final HttpHandler welcome;
+
+  /// @param executor may block on the disk
+  public JoinPage(
+      Home home,
+      ClusterSecret secret,
+      Optional<JoinSecret> joinSecret,
+      InstantSource clock,
+      Executor executor)
+      throws IOException {
+    this.home = home;
+    this.authority = Authority.of(home);
+    this.secret = secret;
+    this.joinSecret = joinSecret;
+    this.clock = clock;
+    this.welcome = BlockingHandlers.on(executor, this::welcome);
+  }
+
+  public HttpHandler before(HttpHandler behind) {
+    return server ->
+        server.request().rawPath().equals(PATH) ? answer(server) : behind.handle(server);
+  }
+
+  private CompletableFuture<Response> answer(ServerRequest server) {
+    try {
+      return switch (server.request().method()) {
+        case "GET" -> CompletableFuture.completedFuture(introduction());
+        case "POST" -> {
+          admit(server);
+          yield welcome.handle(server);
+        }
+        default ->
+            throw new Refused(
+                405, "The method is not allowed here", Headers.of("Allow", "GET, POST"));
+      };
+    } catch (Refused refused) {
+      return CompletableFuture.completedFuture(refused.response());
+    }
+  }
+
+  private Response introduction() {
+    Response response = Response.text(200, authority.certificatePem());
+    joinSecret.ifPresent(
+        known -> response.headers().set(VOUCHER, known.voucher(authority.certificate())));
+    return response;
+  }
+
+  private void admit(ServerRequest server) {
+    if (!server.isSecure()) {
+      throw new Refused(403, "machines join only over TLS");
+    }
+    String given = server.request().headers().getOr("Authorization", "");
+    X509Certificate own = authority.certificate();
+    if (given.startsWith(JoinToken.SCHEME)) {
+      check(given.substring(JoinToken.SCHEME.length()));
+    } else if (joinSecret.filter(known -> known.accepts(given, own)).isEmpty()) {
+      throw new Refused(403, "the request has neither a join token nor the join secret");
+    }
+  }
+
+  private void check(String text) {
+    JoinToken token;
+    try {
+      token = JoinToken.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new Refused(403, String.valueOf(e.getMessage()));
+    }
+    if (!token.isSignedWith(secret)) {
+      throw new Refused(
+          403,
+          "the token was not made with the cluster's present secret: get a new one with martlet"
+              + " cluster invite");
+    }
+    if (!clock.instant().isBefore(token.expiry())) {
+      throw new Refused(
+          403,
+          "the token expired at %s: get a new one with martlet cluster invite"
+              .formatted(token.expiry()));
+    }
+  }
+
+  private Response welcome(ServerRequest server) {
+    try {
+      byte[] json = Welcome.from(home).toJson();
+      LOG.info(
+          "gave the cluster's secrets to {}, which joins", server.remoteAddress().getHostString());
+      return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(json));
+    } catch (IOException e) {
+      LOG.error("cannot admit a machine: {}", Failures.inWords(e));
+      return Response.text(500, "it cannot read its own files: " + Failures.inWords(e));
+    }
+  }
+}

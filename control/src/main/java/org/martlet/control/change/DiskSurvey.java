@@ -1,0 +1,95 @@
+package org.martlet.control.change;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.Disk;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.LayoutRing;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Presence;
+import tools.jackson.databind.JsonNode;
+
+/// What the object servers say about the disks of a record.
+///
+/// @param data by ring, the bytes of one replica of all objects
+/// @param offline in words, each disk that a change needs and that its server does not serve
+public record DiskSurvey(Map<String, Long> data, List<String> offline) {
+  private static final List<String> SERVING = List.of("online", "low_space", "full");
+
+  public static DiskSurvey of(Cluster cluster, NodeClient client, Layout layout) {
+    Map<Endpoint, JsonNode> reports = reports(client, layout.living());
+    Map<String, Long> data = new TreeMap<>();
+    for (StoragePolicy policy : cluster.policies().all()) {
+      policy.ringNames().stream()
+          .flatMap(name -> layout.ring(name).stream())
+          .forEach(ring -> data.put(ring.name(), data(layout, ring, policy, reports)));
+    }
+    List<String> offline = new ArrayList<>();
+    for (Member member : layout.living()) {
+      JsonNode report = reports.get(member.endpoint());
+      for (Disk disk : member.disks()) {
+        boolean needed =
+            member.presenceOf(disk) == Presence.STAYING
+                || (member.presenceOf(disk) == Presence.DRAINING && layout.isInRings(member, disk));
+        // A disk that has only listings is no device of the object server.
+        boolean hasObjects =
+            layout.rings().stream()
+                .filter(LayoutRing::hasObjects)
+                .anyMatch(ring -> disk.weights().getOrDefault(ring.name(), 1.0) > 0);
+        boolean answers = report != null && report.has("devices");
+        if (needed && hasObjects && answers && online(reports, member, disk).isEmpty()) {
+          offline.add(
+              "the disk %2$s of %1$s is not online: see martlet status. If it is sound, mount it in any machine, and run martlet disk add DIR there. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
+                  .formatted(member.name(), disk.name()));
+        }
+      }
+    }
+    return new DiskSurvey(data, offline);
+  }
+
+  /// Whether a machine says that it serves one of its disks.
+  static boolean serves(NodeClient client, Member member, Disk disk) {
+    return online(reports(client, List.of(member)), member, disk).isPresent();
+  }
+
+  private static Map<Endpoint, JsonNode> reports(NodeClient client, List<Member> members) {
+    return Reports.of(client, members.stream().map(Member::endpoint).toList(), "martlet/devices");
+  }
+
+  /// From the disks that answer, by their share of the partitions.
+  private static long data(
+      Layout layout, LayoutRing ring, StoragePolicy policy, Map<Endpoint, JsonNode> reports) {
+    double bytes = 0;
+    double shares = 0;
+    for (Member member : layout.living()) {
+      for (Disk disk : member.disks()) {
+        JsonNode device = online(reports, member, disk).orElse(null);
+        if (device != null) {
+          JsonNode stored = device.path("policies").path("" + policy.index());
+          long fragments =
+              policy.erasure().isPresent() ? stored.path("fragment_bytes").asLong(0) : 0;
+          bytes +=
+              ring.scheme().isPresent() ? fragments : stored.path("bytes").asLong(0) - fragments;
+          shares += ring.shareOf(member, disk);
+        }
+      }
+    }
+    return shares == 0 ? 0 : Math.round(bytes / shares);
+  }
+
+  private static Optional<JsonNode> online(
+      Map<Endpoint, JsonNode> reports, Member member, Disk disk) {
+    return Optional.ofNullable(reports.get(member.endpoint())).stream()
+        .flatMap(report -> report.path("devices").valueStream())
+        .filter(device -> device.path("device").asString("").equals(disk.name()))
+        .filter(device -> SERVING.contains(device.path("state").asString("")))
+        .findFirst();
+  }
+}

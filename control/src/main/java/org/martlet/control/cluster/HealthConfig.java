@@ -1,0 +1,19 @@
+package org.martlet.control.cluster;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.martlet.common.config.ConfigTable;
+
+/// The table `[health]` of `cluster.toml`.
+///
+/// @param disablingFile while this file exists, servers report that they should not be used
+/// @param fillWarningPercent a device that is fuller needs attention
+public record HealthConfig(Optional<Path> disablingFile, double fillWarningPercent) {
+  public static final HealthConfig DEFAULT = new HealthConfig(Optional.empty(), 95);
+
+  public static HealthConfig read(ConfigTable table) {
+    return new HealthConfig(
+        table.optionalPath("disable_path"),
+        table.decimal("fill_warning_percent", DEFAULT.fillWarningPercent, 1, 100));
+  }
+}

@@ -1,0 +1,93 @@
+package org.martlet.control.health;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+
+/// Which devices serve and vote (ADR 25), as their servers said at one moment. A server of an older
+/// release does not tell who votes, and its devices count.
+public final class Votes {
+  private final List<Quorum> quorums;
+  private final Map<Endpoint, Report> reports;
+
+  private Votes(List<Quorum> quorums, NodeClient client, Collection<Endpoint> servers) {
+    this.quorums = quorums;
+    this.reports = Report.ask(client, servers, Report.Page.DEVICES);
+  }
+
+  /// Asks all servers of the rings, and blocks.
+  public static Votes ask(Cluster cluster, NodeClient client) {
+    List<Quorum> quorums = Quorum.of(cluster);
+    return new Votes(quorums, client, Quorum.servers(quorums));
+  }
+
+  /// Asks these servers, and blocks. The devices of others have no vote.
+  public static Votes ask(Cluster cluster, NodeClient client, Collection<Endpoint> servers) {
+    return new Votes(Quorum.of(cluster), client, servers);
+  }
+
+  boolean haveAllTold() {
+    return reports.values().stream().allMatch(Report::tellsDevices);
+  }
+
+  /// Whether a server has a disk of this name, and all that have one serve it.
+  public boolean isServed(String disk) {
+    List<Report> having = reports.values().stream().filter(report -> report.has(disk)).toList();
+    return !having.isEmpty() && having.stream().allMatch(report -> report.serves(disk));
+  }
+
+  /// Whether devices vote in all present rings that have them, which they do once they are filled.
+  public boolean areWhole(Predicate<RingDevice> devices) {
+    return quorums.stream()
+        .allMatch(
+            quorum ->
+                quorum.ring().devices().stream()
+                    .filter(devices)
+                    .allMatch(device -> votes(device, quorum)));
+  }
+
+  /// What requests for the partitions of a disk would lack without it, in words; empty if nothing.
+  public Optional<String> lostWithout(Predicate<RingDevice> disk) {
+    return quorums.stream()
+        .flatMap(quorum -> inForce(quorum).flatMap(ring -> lost(quorum, ring, disk).stream()))
+        .findFirst();
+  }
+
+  /// While records move, requests need a majority by each ring. A fragment counts in its new place.
+  private static Stream<Ring> inForce(Quorum quorum) {
+    return quorum.of() instanceof Quorum.Of.Fragments
+        ? Stream.of(quorum.ring())
+        : quorum.versions();
+  }
+
+  private Optional<String> lost(Quorum quorum, Ring ring, Predicate<RingDevice> disk) {
+    IntStream own =
+        IntStream.range(0, ring.partitionCount())
+            .filter(one -> ring.primaries(new PartitionId(one)).stream().anyMatch(disk));
+    Shortfall shortfall = Shortfall.of(quorum, ring, own, disk, other -> whyAbsent(other, quorum));
+    return shortfall.dependsOnLeavers()
+        ? Optional.of("there are fewer than three replicas")
+        : shortfall.absences().stream().findFirst();
+  }
+
+  private Optional<String> whyAbsent(RingDevice device, Quorum quorum) {
+    return votes(device, quorum)
+        ? Optional.empty()
+        : Optional.of(device.address() + " " + device.device() + " is offline, or not filled yet");
+  }
+
+  private boolean votes(RingDevice device, Quorum quorum) {
+    Report report = reports.get(Quorum.server(device));
+    return report != null && report.whyNoVote(device, quorum).isEmpty();
+  }
+}

@@ -1,0 +1,170 @@
+package org.martlet.control.layout;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.operator.Words;
+
+/// What the failure of some devices costs.
+///
+/// @param withoutMajority the share of partitions that cannot be read or written meanwhile
+/// @param withoutReplica the share that is lost if the devices do not come back
+public record Outage(double withoutMajority, double withoutReplica) {
+  private static final Outage NONE = new Outage(0, 0);
+
+  /// The worst that the failure of one disk does.
+  public static Outage ofDisk(Layout layout) {
+    return worst(layout, (member, device) -> device.id());
+  }
+
+  /// The worst that the failure of one machine does.
+  public static Outage ofMachine(Layout layout) {
+    return worst(layout, (member, device) -> member.endpoint());
+  }
+
+  /// The worst that the failure of one zone does.
+  public static Outage ofZone(Layout layout) {
+    return worst(layout, (member, device) -> member.zone());
+  }
+
+  /// The worst that the failure of one machine and of a disk of another does.
+  public static Outage ofDiskAndMachine(Layout layout) {
+    return layout.rings().stream()
+        .map(ring -> ofDiskAndMachine(layout, ring))
+        .reduce(NONE, Outage::max);
+  }
+
+  /// The same for the data of one ring.
+  public static Outage ofDiskAndMachine(Layout layout, LayoutRing ring) {
+    Optional<Integer> k = ring.scheme().map(Scheme::data);
+    return domains(layout, ring, (member, device) -> member.address()).stream()
+        .map(
+            machine ->
+                new Outage(
+                    withWorstDisk(ring.ring(), machine, all -> k.orElse(all / 2 + 1)),
+                    withWorstDisk(ring.ring(), machine, all -> k.orElse(1))))
+        .reduce(NONE, Outage::max);
+  }
+
+  /// The share of partitions with too few devices, if one more fails besides these.
+  ///
+  /// @param needed by the number of a partition's devices
+  private static double withWorstDisk(Ring ring, Set<DeviceId> failed, IntUnaryOperator needed) {
+    int anyway = 0;
+    Map<DeviceId, Integer> dependent = new HashMap<>();
+    for (int part = 0; part < ring.partitionCount(); part++) {
+      List<DeviceId> primaries = ring.assigned(new PartitionId(part));
+      List<DeviceId> left = primaries.stream().filter(one -> !failed.contains(one)).toList();
+      int spare = left.size() - needed.applyAsInt(primaries.size());
+      if (spare < 0) {
+        anyway++;
+      } else if (spare == 0) {
+        left.forEach(device -> dependent.merge(device, 1, Integer::sum));
+      }
+    }
+    int worst = dependent.values().stream().max(Integer::compare).orElse(0);
+    return (double) (anyway + worst) / ring.partitionCount();
+  }
+
+  /// The same for a ring without a record, whose machines are its addresses.
+  public static Outage ofAddress(Ring ring, Optional<Scheme> scheme) {
+    return ring.devices().stream()
+        .collect(
+            Collectors.groupingBy(
+                RingDevice::ip, Collectors.mapping(RingDevice::id, Collectors.toSet())))
+        .values()
+        .stream()
+        .map(devices -> of(ring, scheme, devices))
+        .reduce(NONE, Outage::max);
+  }
+
+  /// The worst that the failure of one machine does at any time of a change. At its beginning, the
+  /// replicas of lost disks are missing, too.
+  public static Outage ofMachineDuring(Layout from, List<Layout> steps) {
+    Outage worst = steps.stream().map(Outage::ofMachine).reduce(NONE, Outage::max);
+    for (LayoutRing ring : from.rings()) {
+      Set<DeviceId> lost = Forecast.lostIn(from, ring);
+      for (Set<DeviceId> devices : domains(from, ring, (member, device) -> member.endpoint())) {
+        Set<DeviceId> failed = new HashSet<>(devices);
+        failed.addAll(lost);
+        worst = worst.max(of(ring, failed));
+      }
+    }
+    return worst;
+  }
+
+  private Outage max(Outage other) {
+    return new Outage(
+        Math.max(withoutMajority, other.withoutMajority),
+        Math.max(withoutReplica, other.withoutReplica));
+  }
+
+  public String inWords() {
+    if (withoutMajority == 0) {
+      return "nothing is lost, and all requests are served";
+    }
+    String away = share(withoutMajority) + " is unavailable until it is back";
+    if (withoutReplica == 0) {
+      return "nothing is lost, but " + away;
+    }
+    return away + "; if it stays away, " + share(withoutReplica) + " is lost";
+  }
+
+  private static String share(double share) {
+    return share == 1 ? "all data" : Words.percent(share) + " of the data";
+  }
+
+  /// @param domain equal for devices that fail together
+  private static Outage worst(Layout layout, BiFunction<Member, RingDevice, Object> domain) {
+    Outage worst = NONE;
+    for (LayoutRing ring : layout.rings()) {
+      for (Set<DeviceId> devices : domains(layout, ring, domain)) {
+        worst = worst.max(of(ring, devices));
+      }
+    }
+    return worst;
+  }
+
+  private static Collection<Set<DeviceId>> domains(
+      Layout layout, LayoutRing ring, BiFunction<Member, RingDevice, Object> domain) {
+    return layout.members().stream()
+        .flatMap(
+            member ->
+                ring.devicesOf(member).stream()
+                    .map(device -> Map.entry(domain.apply(member, device), device.id())))
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())))
+        .values();
+  }
+
+  static Outage of(LayoutRing ring, Set<DeviceId> failed) {
+    return of(ring.ring(), ring.scheme(), failed);
+  }
+
+  /// @param scheme that of a fragment ring, whose bodies need k fragments instead of a majority
+  private static Outage of(Ring ring, Optional<Scheme> scheme, Set<DeviceId> failed) {
+    int withoutMajority = 0;
+    int withoutReplica = 0;
+    for (int part = 0; part < ring.partitionCount(); part++) {
+      List<DeviceId> primaries = ring.assigned(new PartitionId(part));
+      long left = primaries.stream().filter(device -> !failed.contains(device)).count();
+      withoutMajority += left < scheme.map(Scheme::data).orElse(primaries.size() / 2 + 1) ? 1 : 0;
+      withoutReplica += left < scheme.map(Scheme::data).orElse(1) ? 1 : 0;
+    }
+    double all = ring.partitionCount();
+    return new Outage(withoutMajority / all, withoutReplica / all);
+  }
+}

@@ -1,0 +1,12 @@
+package org.martlet.control.log;
+
+import org.jspecify.annotations.Nullable;
+
+/// What a warning or an error says. Equal ones can be counted together.
+///
+/// @param level `warn` or `error`
+/// @param message without the stack trace
+/// @param error the exception and its causes, without their places; null if there is none
+/// @param txn the transaction id of the request; null if it is about none
+public record LogEvent(
+    String level, String logger, String message, @Nullable String error, @Nullable String txn) {}

@@ -1,0 +1,113 @@
+package org.martlet.control.machine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A TOML file in which Martlet and the operator both write. Martlet's lines end with a mark, and
+/// it changes no others: a key without the mark is the operator's.
+public final class ManagedToml {
+  private static final String MARK = "  # managed";
+  private static final Pattern TABLE =
+      Pattern.compile("\\s*\\[+\\s*([\\w.\" -]+?)\\s*]+\\s*(#.*)?");
+
+  private final List<String> lines;
+
+  ManagedToml(String text) {
+    this.lines = new ArrayList<>(text.lines().toList());
+  }
+
+  /// Sets a key, unless the operator has set it.
+  ///
+  /// @param value a text, a number, a boolean or a list of them, which TOML writes as JSON does
+  public ManagedToml set(String table, String key, Object value) {
+    String line = key + " = " + JsonMapper.shared().writeValueAsString(value) + MARK;
+    int known = find(table, key);
+    if (known < 0) {
+      lines.add(endOfManaged(table), line);
+    } else if (isManaged(known)) {
+      lines.set(known, line);
+    }
+    return this;
+  }
+
+  /// Removes a key, unless the operator has set it.
+  public ManagedToml remove(String table, String key) {
+    int known = find(table, key);
+    if (known >= 0 && isManaged(known)) {
+      lines.remove(known);
+    }
+    return this;
+  }
+
+  /// Whether the operator has set a key.
+  boolean isOwn(String table, String key) {
+    int known = find(table, key);
+    return known >= 0 && !isManaged(known);
+  }
+
+  /// The lines of a table and of those below it; empty if there is none.
+  String tables(String top) {
+    Pattern name = Pattern.compile("[\\s\\[]*[\"']?" + Pattern.quote(top) + "[\"']?\\s*[].]");
+    List<String> found = new ArrayList<>();
+    boolean isInside = false;
+    for (String line : lines) {
+      if (line.stripLeading().startsWith("[")) {
+        isInside = name.matcher(line).lookingAt();
+      }
+      if (isInside) {
+        found.add(line);
+      }
+    }
+    return String.join("\n", found).strip();
+  }
+
+  /// Adds such lines as the operator's, unless the file has its own.
+  void offerTables(String top, String text) {
+    if (!text.isEmpty() && tables(top).isEmpty()) {
+      lines.add("");
+      lines.addAll(text.lines().toList());
+    }
+  }
+
+  String text() {
+    return String.join("\n", lines) + "\n";
+  }
+
+  private boolean isManaged(int line) {
+    return lines.get(line).stripTrailing().endsWith(MARK.strip());
+  }
+
+  private int find(String table, String key) {
+    Pattern assignment = Pattern.compile("\\s*[\"']?" + Pattern.quote(key) + "[\"']?\\s*=");
+    String current = "";
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher header = TABLE.matcher(lines.get(i));
+      if (header.matches()) {
+        current = header.group(1);
+      } else if (current.equals(table) && assignment.matcher(lines.get(i)).lookingAt()) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /// The place after the header of a table and the managed lines that follow it. A missing table is
+  /// added.
+  private int endOfManaged(String table) {
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher header = TABLE.matcher(lines.get(i));
+      if (header.matches() && header.group(1).equals(table)) {
+        int end = i + 1;
+        while (end < lines.size() && isManaged(end)) {
+          end++;
+        }
+        return end;
+      }
+    }
+    lines.addAll(List.of("", "[" + table + "]"));
+    return lines.size();
+  }
+}

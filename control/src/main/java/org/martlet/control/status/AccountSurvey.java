@@ -1,0 +1,252 @@
+package org.martlet.control.status;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Quotas;
+import org.martlet.storageservice.usage.OpenParts;
+import org.martlet.storageservice.usage.OpenPartsCount;
+
+/// Finds out what the accounts of the cluster use, for people who use the web console.
+///
+/// - Bound: a result serves ten times as long as it took, up to a minute;
+///   20 seconds, and 200,000 accounts.
+/// - Threads: any; callers at the same time share one result.
+public final class AccountSurvey {
+  private static final Duration FRESH = Duration.ofMinutes(1);
+
+  /// After this time, no server is asked for another page.
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static final int MOST = 400_000;
+  private static final int SHOWN = 1_000;
+  private static final String QUOTA = Quotas.accountField(Quotas.Kind.BYTES, null);
+  private static final String COUNT = Quotas.accountField(Quotas.Kind.COUNT, null);
+  private static final String QUERY =
+      "/replication/accounts?show=" + QUOTA + "," + COUNT + "," + Quotas.OLD_ACCOUNT_BYTES;
+
+  private final Cluster cluster;
+  private final InstantSource clock;
+  private byte[] last = {};
+  private Instant stale = Instant.EPOCH;
+
+  public AccountSurvey(Cluster cluster, InstantSource clock) {
+    this.cluster = cluster;
+    this.clock = clock;
+  }
+
+  /// @param quotaBytes null for none
+  /// @param quotaCount of objects; null for none
+  public record Account(
+      String account,
+      long containers,
+      long objects,
+      long bytes,
+      @Nullable Long quotaBytes,
+      @Nullable Long quotaCount) {
+    private Account with(OpenParts parts) {
+      return new Account(
+          account, containers, objects, bytes + parts.bytes(), quotaBytes, quotaCount);
+    }
+  }
+
+  /// @param complete whether every device has told all its accounts
+  /// @param count of all accounts
+  /// @param objects the current ones of all accounts together
+  /// @param bytes of all accounts together, with earlier versions and open uploads
+  /// @param accounts those that use the most space, the largest first
+  public record Report(
+      String time, boolean complete, int count, long objects, long bytes, List<Account> accounts) {}
+
+  /// What a replica says of an account.
+  ///
+  /// @param rank 0 for the first primary; that of the lowest rank counts
+  private record Told(int rank, Account account) {}
+
+  /// A [Report] as JSON.
+  ///
+  /// @throws IOException if no server answers
+  public synchronized byte[] accounts() throws IOException {
+    Instant start = clock.instant();
+    if (stale.isBefore(start)) {
+      try (StorageNodes nodes = new StorageNodes(cluster)) {
+        last = ReportJson.mapper(false).writeValueAsBytes(take(nodes));
+      }
+      Instant end = clock.instant();
+      stale = end.plus(Comparators.min(FRESH, Duration.between(start, end).multipliedBy(10)));
+    }
+    return last.clone();
+  }
+
+  /// @throws IOException if no server answers
+  public Report take(StorageNodes nodes) throws IOException {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    Map<String, Told> found = new HashMap<>();
+    boolean complete = collect(nodes, device -> true, end, found);
+    boolean counted = addOpenParts(nodes, found, end);
+    return report(found, complete && counted);
+  }
+
+  /// All accounts by their names, also those with the parts of uploads, as their listings are.
+  ///
+  /// @param end a moment of [System#nanoTime] after which it asks for no further page
+  /// @throws IOException unless each of these devices tells all its accounts in time
+  Map<String, Account> stored(StorageNodes nodes, Predicate<RingDevice> asked, long end)
+      throws IOException {
+    Map<String, Told> found = new HashMap<>();
+    if (!collect(nodes, asked, end, found)) {
+      throw new IOException("Some accounts are unknown.");
+    }
+    return Maps.transformValues(found, Told::account);
+  }
+
+  /// @return whether each of these devices has told all its accounts
+  private boolean collect(
+      StorageNodes nodes, Predicate<RingDevice> devices, long end, Map<String, Told> found)
+      throws IOException {
+    Ring ring = cluster.accountRing().current();
+    Map<RingDevice, String> next = new HashMap<>();
+    ring.devices().stream().filter(devices).forEach(device -> next.put(device, ""));
+    boolean complete = true;
+    boolean answered = false;
+    while (!next.isEmpty() && found.size() < MOST && System.nanoTime() - end < 0) {
+      Map<RingDevice, StorageNodes.Question> questions = new HashMap<>();
+      next.forEach((device, from) -> questions.put(device, question(device, from)));
+      next.clear();
+      Map<StorageNodes.Question, StorageNodes.Reply> replies =
+          nodes.ask(questions.values().stream());
+      for (Map.Entry<RingDevice, StorageNodes.Question> asked : questions.entrySet()) {
+        Facts page = Facts.of(replies.get(asked.getValue()));
+        complete &= page.isThere();
+        answered |= page.isThere();
+        page.list("accounts").forEach(account -> note(account, ring, asked.getKey(), found));
+        String from = page.text("next");
+        if (from.matches("[0-9a-f]{32}")) {
+          next.put(asked.getKey(), from);
+        }
+      }
+    }
+    if (!answered) {
+      throw new IOException("No account server answers.");
+    }
+    return complete && next.isEmpty();
+  }
+
+  private static StorageNodes.Question question(RingDevice device, String from) {
+    return new StorageNodes.Question(
+        new Endpoint(device.ip(), device.port()),
+        "/" + device.device() + QUERY + (from.isEmpty() ? "" : "&from=" + from));
+  }
+
+  /// Leaves out accounts that belong to the cluster itself, except those with the parts of uploads.
+  private void note(Facts told, Ring ring, RingDevice device, Map<String, Told> found) {
+    String name = told.text("account");
+    String owner = UploadNames.ownerOf(name).orElse(name);
+    if (owner.isEmpty() || owner.startsWith(".") || owner.indexOf('/') >= 0) {
+      return;
+    }
+    int primary =
+        ring.assigned(ring.partition(cluster.hasher().hash(ObjectPath.account(name))))
+            .indexOf(device.id());
+    int rank = primary < 0 ? Integer.MAX_VALUE : primary;
+    Told known = found.get(name);
+    if (known == null || rank < known.rank()) {
+      Account account =
+          new Account(
+              name,
+              told.count("containers"),
+              told.count("objects"),
+              told.count("bytes"),
+              quota(told.at("attributes")),
+              number(told.at("attributes").text(COUNT.toLowerCase(Locale.ROOT))));
+      found.put(name, new Told(rank, account));
+    }
+  }
+
+  private static @Nullable Long quota(Facts attributes) {
+    String newer = attributes.text(QUOTA.toLowerCase(Locale.ROOT));
+    String value =
+        newer.isEmpty()
+            ? attributes.text(Quotas.OLD_ACCOUNT_BYTES.toLowerCase(Locale.ROOT))
+            : newer;
+    return number(value);
+  }
+
+  private static @Nullable Long number(String value) {
+    return value.matches("[0-9]{1,18}") ? Long.valueOf(value) : null;
+  }
+
+  /// Adds the parts of open uploads to the accounts that have any parts.
+  ///
+  /// @param end a moment of [System#nanoTime] after which it begins no account
+  /// @return whether all were counted
+  private static boolean addOpenParts(StorageNodes nodes, Map<String, Told> found, long end) {
+    boolean complete = true;
+    for (Map.Entry<String, Told> entry : found.entrySet()) {
+      Told uploads = found.get(UploadNames.account(entry.getKey()));
+      if (uploads == null || uploads.account().bytes() == 0) {
+        continue;
+      }
+      if (System.nanoTime() - end >= 0) {
+        return false;
+      }
+      try {
+        OpenParts parts = new OpenPartsCount(nodes::list).of(ObjectPath.account(entry.getKey()));
+        entry.setValue(new Told(entry.getValue().rank(), entry.getValue().account().with(parts)));
+      } catch (Failure unknown) {
+        complete = false;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+    return complete;
+  }
+
+  /// Leaves out the accounts with the parts of uploads.
+  static long currentObjects(Collection<Account> accounts) {
+    return accounts.stream()
+        .filter(one -> UploadNames.ownerOf(one.account()).isEmpty())
+        .mapToLong(Account::objects)
+        .sum();
+  }
+
+  private Report report(Map<String, Told> found, boolean complete) {
+    List<Account> accounts = new ArrayList<>();
+    found.forEach(
+        (name, told) -> {
+          if (UploadNames.ownerOf(name).isEmpty()) {
+            accounts.add(told.account());
+          }
+        });
+    accounts.sort(
+        Comparator.comparingLong(Account::bytes).reversed().thenComparing(Account::account));
+    return new Report(
+        clock.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
+        complete,
+        accounts.size(),
+        currentObjects(accounts),
+        accounts.stream().mapToLong(Account::bytes).sum(),
+        List.copyOf(accounts.subList(0, Math.min(SHOWN, accounts.size()))));
+  }
+}

@@ -1,0 +1,156 @@
+package org.martlet.control.status;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Pending;
+import org.martlet.control.recon.ProxyPage;
+import org.martlet.storageservice.keystore.KeyWatch;
+
+/// Collects the [Clues] from the answers of a survey.
+record ClueReading(Survey survey, Cluster cluster) {
+  /// Operators paste a path into a shell, and a server may say anything.
+  private static final String HARMLESS_PATH = "/[A-Za-z0-9/._@+=:,-]{1,200}";
+
+  Clues clues(List<ClusterStatus.Device> devices) {
+    Optional<Layout> layout = cluster.layout();
+    return new Clues(
+        silences(),
+        barriers(),
+        directories(),
+        withoutVote(),
+        formats(),
+        keys(),
+        SharedFileSystems.of(devices, survey.objectServerRings()),
+        layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
+        layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND);
+  }
+
+  private List<Clues.Silence> silences() {
+    List<Clues.Silence> found = new ArrayList<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              Clues.Silence.Of of =
+                  switch (question.target()) {
+                    case Survey.DEVICES -> Clues.Silence.Of.DEVICES;
+                    case Survey.OUTBOX -> Clues.Silence.Of.LISTING_UPDATES;
+                    case Survey.RINGS -> Clues.Silence.Of.RINGS;
+                    case Survey.REPLICATION -> Clues.Silence.Of.REPLICATION;
+                    default -> null;
+                  };
+              if (of != null && reply.json() == null && survey.isNode(question.server())) {
+                found.add(
+                    new Clues.Silence(
+                        question.server().toString(), of, String.valueOf(reply.fault())));
+              }
+            });
+    return found;
+  }
+
+  private Map<String, Clues.Barrier> barriers() {
+    Map<String, Clues.Barrier> found = new HashMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) ->
+                reply
+                    .barrier()
+                    .ifPresent(barrier -> found.put(question.server().toString(), barrier)));
+    return found;
+  }
+
+  private Map<String, Clues.Directory> directories() {
+    Map<String, Clues.Directory> found = new HashMap<>();
+    for (Ring ring : rings()) {
+      for (RingDevice device : ring.devices()) {
+        Facts disk = survey.diskOf(server(device), device.device());
+        String path = disk.text("directory");
+        found.put(
+            name(device),
+            new Clues.Directory(
+                path.matches(HARMLESS_PATH) ? path : Clues.Directory.UNKNOWN.path(),
+                disk.isTrue("empty")));
+      }
+    }
+    return found;
+  }
+
+  private Map<String, Long> formats() {
+    Map<String, Long> found = new HashMap<>();
+    for (Ring ring : survey.objectServerRings()) {
+      for (RingDevice device : ring.devices()) {
+        long format = survey.deviceOf(server(device), device.device()).count("format");
+        if (format > 0) {
+          found.put(name(device), format);
+        }
+      }
+    }
+    return found;
+  }
+
+  private Map<String, KeyWatch.Report> keys() {
+    Map<String, KeyWatch.Report> found = new TreeMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              Facts told = Facts.of(reply).at("encryption");
+              if (question.target().equals(ProxyPage.PATH) && told.isThere()) {
+                found.put(
+                    question.server().toString(),
+                    new KeyWatch.Report(
+                        told.text("settings"), told.text("unusedKey"), told.texts("problems")));
+              }
+            });
+    return found;
+  }
+
+  private List<Ring> rings() {
+    return Stream.concat(survey.objectServerRings().stream(), listingRings()).toList();
+  }
+
+  private Stream<Ring> listingRings() {
+    return Stream.of(cluster.containerRing().current(), cluster.accountRing().current());
+  }
+
+  private Set<String> withoutVote() {
+    Set<String> found = new HashSet<>();
+    Filling.of(survey).stream()
+        .filter(filling -> hasObjects(filling.policy()))
+        .forEach(filling -> found.add(name(filling.device())));
+    listingRings()
+        .flatMap(ring -> ring.devices().stream())
+        .filter(device -> survey.deviceOf(server(device), device.device()).isTrue("filling"))
+        .forEach(device -> found.add(name(device)));
+    return found;
+  }
+
+  /// In a new storage policy, no device votes before the last node has been restarted.
+  private boolean hasObjects(int policy) {
+    return survey.objectRings().values().stream()
+        .flatMap(ring -> ring.devices().stream())
+        .map(device -> survey.deviceOf(server(device), device.device()))
+        .anyMatch(facts -> facts.at("policies").at(Integer.toString(policy)).count("objects") > 0);
+  }
+
+  private static Endpoint server(RingDevice device) {
+    return new Endpoint(device.ip(), device.port());
+  }
+
+  private static String name(RingDevice device) {
+    return device.address() + " " + device.device();
+  }
+}

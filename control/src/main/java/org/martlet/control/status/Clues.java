@@ -1,0 +1,65 @@
+package org.martlet.control.status;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.martlet.storageservice.keystore.KeyWatch;
+
+/// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
+///
+/// @param barriers by the address of a process
+/// @param directories by `address device`, as far as servers tell
+/// @param withoutVote devices, as `address device`, that do not count towards majorities yet
+/// @param formats the disk formats of object devices, by `address device`, as far as servers tell
+/// @param keys by the address of a proxy, as far as proxies tell
+/// @param together the devices of each file system that has several replicas of one object
+/// @param pending the changes that wait for `martlet cluster apply`
+public record Clues(
+    List<Silence> silences,
+    Map<String, Barrier> barriers,
+    Map<String, Directory> directories,
+    Set<String> withoutVote,
+    Map<String, Long> formats,
+    Map<String, KeyWatch.Report> keys,
+    List<List<ClusterStatus.Device>> together,
+    List<String> pending,
+    Remedies remedies) {
+
+  /// Information that a server fails to give although it answers other requests.
+  ///
+  /// @param fault the reason as a text
+  public record Silence(String node, Of of, String fault) {
+    /// The kinds of information.
+    public enum Of {
+      DEVICES("the state of its devices"),
+      RINGS("which rings it has"),
+      LISTING_UPDATES("which listing updates are due"),
+      REPLICATION("how replication is doing");
+
+      private final String words;
+
+      Of(String words) {
+        this.words = words;
+      }
+
+      String words() {
+        return words;
+      }
+    }
+  }
+
+  /// What keeps this machine from a server that runs.
+  public enum Barrier {
+    /// This machine does not accept the server's certificate.
+    CERTIFICATE,
+    /// The server does not accept this machine's signature: the secrets or the clocks differ.
+    SIGNATURE
+  }
+
+  /// Where a disk is mounted on its machine.
+  ///
+  /// @param isEmpty whether no device is there
+  public record Directory(String path, boolean isEmpty) {
+    static final Directory UNKNOWN = new Directory("DIR", false);
+  }
+}

@@ -1,0 +1,68 @@
+package org.martlet.control.status;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.storageservice.container.ListingPart;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
+/// inventories. Devices count them like all others, but no client has stored them.
+///
+/// @param asked the devices of listings that answer
+record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
+  private static final List<String> ACCOUNTS =
+      List.of(".users", ".inventories", ".encryption", ".moves");
+  private static final int MAX_CONTAINERS = 10;
+  private static final int MAX_BYTES = 64 << 10;
+
+  /// Objects and bytes, each object counted once. What no server tells counts as nothing.
+  Map<Integer, long[]> byPolicy() {
+    Map<Integer, long[]> own = new HashMap<>();
+    for (String account : ACCOUNTS) {
+      for (String container : containers(account)) {
+        // An account learns the figures of its containers seconds later.
+        Response head =
+            nodes.list(ObjectPath.container(account, container), ListingPart.first(1), asked);
+        head.body().close();
+        long[] sums =
+            own.computeIfAbsent(
+                (int) number(head, BackendHeaders.POLICY_INDEX), first -> new long[2]);
+        sums[0] += number(head, "X-Container-Object-Count");
+        sums[1] += number(head, "X-Container-Bytes-Used");
+      }
+    }
+    return own;
+  }
+
+  private List<String> containers(String account) {
+    Response page =
+        nodes.list(ObjectPath.account(account), ListingPart.first(MAX_CONTAINERS), asked);
+    try {
+      byte[] json = BlockingHandlers.await(Bodies.readAll(page.body(), MAX_BYTES));
+      return JsonMapper.shared()
+          .readTree(json)
+          .valueStream()
+          .limit(MAX_CONTAINERS)
+          .map(row -> Facts.of(row).text("name"))
+          .filter(name -> name.matches("[a-z_-]{1,64}"))
+          .toList();
+    } catch (HttpFault | JacksonException e) {
+      return List.of();
+    }
+  }
+
+  private static long number(Response response, String header) {
+    String value = response.headers().getOr(header, "");
+    return value.matches("[0-9]{1,15}") ? Long.parseLong(value) : 0;
+  }
+}

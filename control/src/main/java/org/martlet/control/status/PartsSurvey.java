@@ -1,0 +1,177 @@
+package org.martlet.control.status;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.usage.OpenPartsCount;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Finds out from the listings how many bytes of parts belong to open uploads, and how many to
+/// nothing. Each part counts once, without its replicas.
+///
+/// What belongs to nothing is what remains of an account's parts without those of its uploads and
+/// its multipart objects. If an account has too many objects to tell these apart in time, all count
+/// as multipart objects, so that the result is a lower bound.
+///
+/// - Bound: it begins no request after [#PATIENCE].
+/// - Threads: one; for one survey.
+final class PartsSurvey {
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int PAGE = 1_000;
+  private static final int MAX_PAGE_BYTES = 8 << 20;
+
+  /// The objects of a larger account are not listed.
+  private static final int MAX_LISTED = 20_000;
+
+  private final StorageNodes nodes;
+  private final Predicate<RingDevice> asked;
+  private final long end = System.nanoTime() + PATIENCE.toNanos();
+
+  /// @param asked the devices of listings that answer
+  PartsSurvey(StorageNodes nodes, Predicate<RingDevice> asked) {
+    this.nodes = nodes;
+    this.asked = asked;
+  }
+
+  /// @param open the bytes of open uploads
+  /// @param unneeded the bytes that nothing refers to, at least
+  record Bytes(long open, long unneeded) {}
+
+  /// All accounts by their names; empty if the listings do not tell in time.
+  Optional<Map<String, AccountSurvey.Account>> accounts() {
+    try {
+      return Optional.of(
+          new AccountSurvey(nodes.cluster(), InstantSource.system()).stored(nodes, asked, end));
+    } catch (IOException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  /// Empty if the listings do not tell in time.
+  Optional<Bytes> take(Map<String, AccountSurvey.Account> accounts) {
+    long open = 0;
+    long unneeded = 0;
+    try {
+      for (String account : accounts.keySet()) {
+        Optional<String> name = UploadNames.ownerOf(account);
+        if (name.isPresent()) {
+          List<ObjectPath> containers = containers(account);
+          long parts = storedParts(containers);
+          long ofUploads = parts == 0 ? 0 : ofUploads(containers);
+          open += ofUploads;
+          // A deleted account needs no parts.
+          AccountSurvey.Account owner = accounts.get(name.get());
+          long ofObjects = parts <= ofUploads || owner == null ? 0 : ofObjects(owner);
+          unneeded += Math.max(0, parts - ofUploads - ofObjects);
+        }
+      }
+      return Optional.of(new Bytes(open, unneeded));
+    } catch (IOException | Failure | JacksonException | IllegalArgumentException unknown) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  /// An account learns the figures of its containers seconds later, so this asks those.
+  private long storedParts(List<ObjectPath> containers) {
+    long bytes = 0;
+    for (ObjectPath container : containers) {
+      if (UploadNames.containerOfParts(container).isPresent()) {
+        Response head = list(container, ListingPart.first(0));
+        head.body().close();
+        bytes += ContainerInfo.number(head.headers(), "X-Container-Bytes-Used");
+      }
+    }
+    return bytes;
+  }
+
+  private long ofUploads(List<ObjectPath> containers) throws InterruptedException {
+    long bytes = 0;
+    for (ObjectPath container : containers) {
+      Optional<ObjectPath> bucket = UploadNames.containerOfUploads(container);
+      if (bucket.isPresent()) {
+        bytes += new OpenPartsCount(this::list).of(bucket.get()).bytes();
+      }
+    }
+    return bytes;
+  }
+
+  /// The bytes of an account's multipart objects, at most.
+  private long ofObjects(AccountSurvey.Account owner) throws IOException {
+    if (owner.objects() + owner.containers() * (PAGE / 10) > MAX_LISTED) {
+      return owner.bytes();
+    }
+    long bytes = 0;
+    for (ObjectPath container : containers(owner.account())) {
+      List<Facts> page = List.of();
+      do {
+        String after = page.isEmpty() ? "" : page.getLast().text("name");
+        String version = page.isEmpty() ? "" : page.getLast().text("version_id");
+        String query = ListingPart.first(PAGE).after(after).query() + "&versions=true";
+        page =
+            rows(
+                container,
+                version.isEmpty()
+                    ? query
+                    : query + "&version_marker=" + PercentCoding.encode(version));
+        bytes +=
+            page.stream().filter(PartsSurvey::isOfParts).mapToLong(row -> row.count("bytes")).sum();
+      } while (page.size() == PAGE);
+    }
+    return bytes;
+  }
+
+  private static boolean isOfParts(Facts row) {
+    return !row.text("s3_etag").isEmpty();
+  }
+
+  private List<ObjectPath> containers(String account) throws IOException {
+    List<ObjectPath> all = new ArrayList<>();
+    List<Facts> page;
+    do {
+      String after = all.isEmpty() ? "" : String.valueOf(all.getLast().container());
+      page = rows(ObjectPath.account(account), ListingPart.first(PAGE).after(after).query());
+      page.forEach(row -> all.add(ObjectPath.container(account, row.text("name"))));
+    } while (page.size() == PAGE);
+    return all;
+  }
+
+  private List<Facts> rows(ObjectPath path, String query) throws IOException {
+    Response page = list(path, query);
+    if (page.status() == 404) {
+      return List.of();
+    }
+    byte[] json = BlockingHandlers.await(Bodies.readAll(page.body(), MAX_PAGE_BYTES));
+    return JsonMapper.shared().readTree(json).valueStream().map(Facts::of).toList();
+  }
+
+  private Response list(ObjectPath path, ListingPart part) {
+    return list(path, part.query());
+  }
+
+  private Response list(ObjectPath path, String query) {
+    Response response = System.nanoTime() - end < 0 ? nodes.list(path, query, asked) : null;
+    if (response == null || !(response.isSuccess() || response.status() == 404)) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+    return response;
+  }
+}

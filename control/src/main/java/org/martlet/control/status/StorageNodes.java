@@ -1,0 +1,235 @@
+package org.martlet.control.status;
+
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.storageservice.container.ListingPart;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Sends requests to the storage servers in a cluster's rings, many at a time.
+///
+/// - Bound: 64 running requests. An answer has five seconds until its last byte, at most 8 MiB, and
+///   JSON with a depth of 20. Anything beyond that counts as a fault of the server.
+/// - Threads: one.
+public final class StorageNodes implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final int AT_ONCE = 64;
+  private static final int MAX_ANSWER = 8 << 20;
+  private static final int MAX_DEPTH = 20;
+  private static final int UNAUTHORIZED = 401;
+  private static final int MAX_FAULT = 300;
+  private static final String NOT_UNDERSTOOD =
+      "its answer could not be read; does it run another version?";
+
+  private final Cluster cluster;
+  private final Duration patience;
+  private final NodeClient client;
+  private final JsonMapper json =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(MAX_DEPTH)
+                          .maxStringLength(64 << 10)
+                          .build())
+                  .build())
+          .build();
+
+  public StorageNodes(Cluster cluster) {
+    this(cluster, PATIENCE);
+  }
+
+  /// @param patience the time for one answer, and for all requests of one call
+  public StorageNodes(Cluster cluster, Duration patience) {
+    this.cluster = cluster;
+    this.patience = patience;
+    this.client = new NodeClient(cluster, patience);
+  }
+
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  /// The servers of the object rings, in the order of their addresses.
+  public List<Endpoint> objectServers() {
+    return services().entrySet().stream()
+        .filter(entry -> entry.getValue().contains("object"))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /// All servers with their services by the rings: `object`, `container`, `account`.
+  SortedMap<Endpoint, Set<String>> services() {
+    SortedMap<Endpoint, Set<String>> services =
+        new TreeMap<>(Comparator.comparing(Endpoint::toString));
+    cluster.objectServerRings().forEach(ring -> add(services, ring.current(), "object"));
+    add(services, cluster.containerRing().current(), "container");
+    add(services, cluster.accountRing().current(), "account");
+    return services;
+  }
+
+  private static void add(Map<Endpoint, Set<String>> services, Ring ring, String service) {
+    ring.devices()
+        .forEach(
+            device ->
+                services
+                    .computeIfAbsent(
+                        new Endpoint(device.ip(), device.port()), first -> new TreeSet<>())
+                    .add(service));
+  }
+
+  /// @param target path and query
+  public record Question(Endpoint server, String target) {}
+
+  /// A server's answer.
+  ///
+  /// @param status 0 if there is no answer
+  /// @param json null if there is a fault
+  /// @param fault why there is no answer; null if there is one
+  /// @param barrier the kind of the fault, if it is one of these
+  public record Reply(
+      int status,
+      @Nullable JsonNode json,
+      @Nullable String fault,
+      Optional<Clues.Barrier> barrier) {
+    Reply(int status, @Nullable JsonNode json, @Nullable String fault) {
+      this(status, json, fault, Optional.empty());
+    }
+  }
+
+  /// All servers' answers to one request, in their order.
+  public Map<Endpoint, Reply> ask(Collection<Endpoint> servers, String method, String target) {
+    Map<Endpoint, Reply> answers = new LinkedHashMap<>();
+    ask(method, servers.stream().map(server -> new Question(server, target)))
+        .forEach((question, reply) -> answers.put(question.server(), reply));
+    return answers;
+  }
+
+  /// The answers to different requests.
+  public Map<Question, Reply> ask(Stream<Question> questions) {
+    return ask("GET", questions);
+  }
+
+  /// The same with another method.
+  public Map<Question, Reply> ask(String method, Stream<Question> questions) {
+    List<Question> all = questions.distinct().toList();
+    Map<Question, Reply> answers = new LinkedHashMap<>();
+    for (int from = 0; from < all.size(); from += AT_ONCE) {
+      List<Question> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
+      List<HttpClient.Call> calls = new ArrayList<>();
+      some.forEach(
+          question -> calls.add(client.send(question.server(), method, question.target())));
+      long deadline = System.nanoTime() + patience.toNanos();
+      for (int i = 0; i < some.size(); i++) {
+        answers.put(some.get(i), reply(calls.get(i), deadline));
+      }
+    }
+    return answers;
+  }
+
+  /// The body of a successful answer that is not JSON; otherwise empty.
+  byte[] bytes(Question question) {
+    HttpClient.Call call = client.send(question.server(), "GET", question.target());
+    NodeClient.Reply reply =
+        NodeClient.reply(call, System.nanoTime() + patience.toNanos(), MAX_ANSWER);
+    return reply.fault() == null ? reply.body() : new byte[0];
+  }
+
+  /// A part of the listing of an account or a container, from the first primary that has it. The
+  /// status is 404 if one has none, otherwise 503.
+  Response list(ObjectPath path, ListingPart part) {
+    return list(path, part, device -> true);
+  }
+
+  /// The same from those primaries that are worth asking.
+  Response list(ObjectPath path, ListingPart part, Predicate<RingDevice> asked) {
+    return list(path, part.query(), asked);
+  }
+
+  /// The same with a query as on the wire.
+  Response list(ObjectPath path, String query, Predicate<RingDevice> asked) {
+    Ring ring =
+        (path.container() == null ? cluster.accountRing() : cluster.containerRing()).current();
+    PartitionId partition = ring.partition(cluster.hasher().hash(path));
+    String place = partition.value() + PercentCoding.encodePath(path.toString());
+    boolean isMissing = false;
+    for (RingDevice device : ring.primaries(partition).stream().filter(asked).toList()) {
+      HttpClient.Call call =
+          client.send(
+              new Endpoint(device.ip(), device.port()),
+              "GET",
+              "/" + device.device() + "/" + place + "?" + query);
+      NodeClient.Reply reply =
+          NodeClient.reply(call, System.nanoTime() + patience.toNanos(), MAX_ANSWER);
+      if (reply.fault() == null) {
+        return new Response(reply.status(), reply.headers(), Body.of(reply.body()));
+      }
+      isMissing |= reply.status() == 404;
+    }
+    return Response.empty(isMissing ? 404 : 503);
+  }
+
+  private static Optional<Clues.Barrier> barrier(HttpClient.Call call, int status) {
+    if (call.response().state() == Future.State.FAILED) {
+      for (@Nullable Throwable e = call.response().exceptionNow(); e != null; e = e.getCause()) {
+        if (e instanceof CertificateException) {
+          return Optional.of(Clues.Barrier.CERTIFICATE);
+        }
+      }
+    }
+    return status == UNAUTHORIZED ? Optional.of(Clues.Barrier.SIGNATURE) : Optional.empty();
+  }
+
+  private Reply reply(HttpClient.Call call, long deadline) {
+    NodeClient.Answer answer = NodeClient.await(call, deadline, MAX_ANSWER);
+    if (answer.fault() != null) {
+      return new Reply(
+          answer.status(),
+          null,
+          Facts.shortened(answer.fault(), MAX_FAULT),
+          barrier(call, answer.status()));
+    }
+    try {
+      JsonNode root = json.readTree(answer.body());
+      return root.isObject()
+          ? new Reply(answer.status(), root, null)
+          : new Reply(answer.status(), null, NOT_UNDERSTOOD);
+    } catch (JacksonException e) {
+      return new Reply(answer.status(), null, NOT_UNDERSTOOD);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

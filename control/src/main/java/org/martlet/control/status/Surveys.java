@@ -1,0 +1,203 @@
+package org.martlet.control.status;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Endpoint;
+import org.martlet.control.capacity.CapacityHistory;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.log.LogPage;
+import org.martlet.control.operator.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the state of the cluster for everybody who watches it on a page: at most every five
+/// seconds while somebody asks, and every minute otherwise, for the history. The history begins
+/// when somebody first looks, or with [#watch].
+///
+/// - Threads: any; callers at the same time share one result.
+public final class Surveys implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Surveys.class);
+  private static final Duration FRESH = Duration.ofSeconds(5);
+
+  /// Also before the first sample: devices that have just started may not have reported yet.
+  private static final int CAPACITY_MINUTES = 15;
+
+  private final Cluster cluster;
+  private final InstantSource clock;
+  private final LogPage log;
+  private final Traffic traffic;
+  private final History history;
+  private final CapacityHistory capacity;
+  private final CopyMeters copies;
+  private final ScheduledExecutorService minutes =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("surveys").factory());
+  private @Nullable StorageNodes nodes;
+  private byte[] last = {};
+  private List<ClusterStatus.Proxy> proxies = List.of();
+  private Instant taken = Instant.EPOCH;
+  private @Nullable LogSurvey lastLog;
+  private String lastText = "";
+  private Instant logTaken = Instant.EPOCH;
+  private boolean watching;
+
+  /// @param registry with the proxy's requests; gets the number of copies that are online
+  /// @param instance identifies this process
+  /// @param log that of this process
+  public Surveys(
+      Cluster cluster,
+      MeterRegistry registry,
+      UUID instance,
+      LogPage log,
+      InstantSource clock,
+      CapacityHistory capacity) {
+    this.capacity = capacity;
+    this.cluster = cluster;
+    this.log = log;
+    this.clock = clock;
+    this.traffic = new Traffic(registry, instance.toString());
+    this.history = new History();
+    this.copies = new CopyMeters(cluster.policies(), registry);
+  }
+
+  /// Starts to look at the cluster every minute.
+  @SuppressWarnings("FutureReturnValueIgnored") // the thread ends with this
+  public synchronized void watch() {
+    if (!watching) {
+      watching = true;
+      history.begin(clock.instant());
+      traffic.since(List.of());
+      minutes.scheduleAtFixedRate(this::minute, 1, 1, TimeUnit.MINUTES);
+      minutes.scheduleWithFixedDelay(
+          this::keepCapacity, CAPACITY_MINUTES, CAPACITY_MINUTES, TimeUnit.MINUTES);
+    }
+  }
+
+  /// The output of `martlet status --json`.
+  ///
+  /// @throws IOException if no server answers
+  public synchronized byte[] status() throws IOException {
+    watch();
+    if (taken.plus(FRESH).isBefore(clock.instant())) {
+      try {
+        ClusterStatus status = new Survey(nodes(), clock).take();
+        history.looked(status);
+        proxies = status.proxies();
+        copies.set(status.copies());
+        last = ReportJson.mapper(false).writeValueAsString(status).getBytes(StandardCharsets.UTF_8);
+      } catch (UserMistake e) {
+        history.silent(clock.instant());
+        copies.set(null);
+        proxies = List.of(); // Then the history has the requests to this proxy, at least.
+        throw new IOException(e.getMessage(), e);
+      }
+      taken = clock.instant();
+    }
+    return last.clone();
+  }
+
+  private StorageNodes nodes() {
+    StorageNodes found = nodes == null ? new StorageNodes(cluster) : nodes;
+    nodes = found;
+    return found;
+  }
+
+  /// The output of `martlet log --json`.
+  ///
+  /// @param text that the events contain; may be empty
+  public synchronized byte[] log(String text) {
+    LogSurvey survey = lastLog;
+    if (survey == null
+        || !text.equals(lastText)
+        || logTaken.plus(FRESH).isBefore(clock.instant())) {
+      Facts own = Facts.of(JsonMapper.shared().readTree(log.recent()));
+      survey = LogSurvey.take(nodes(), List.of(), own, text);
+      lastText = text;
+      lastLog = survey;
+      logTaken = clock.instant();
+    }
+    return ReportJson.mapper(false).writeValueAsBytes(survey.report());
+  }
+
+  /// The events and figures of the last 24 hours, and the history of the capacity.
+  public byte[] lately() {
+    watch();
+    List<CapacityHistory.Trend> trends = space().stream().map(capacity::trend).toList();
+    synchronized (this) {
+      return ReportJson.mapper(false).writeValueAsBytes(history.lately(trends));
+    }
+  }
+
+  private synchronized List<CapacityHistory.Reading> space() {
+    return history.space(clock.instant());
+  }
+
+  private void keepCapacity() {
+    try {
+      for (CapacityHistory.Reading now : space()) {
+        capacity.add(now);
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.warn("cannot add to the history of the capacity", e);
+    }
+  }
+
+  /// Does what `martlet replication resume` does.
+  ///
+  /// @param user who wants it, for the log
+  /// @throws IOException if a server does not do so
+  public void resumeReplication(String user) throws IOException {
+    LOG.info("{} resumes replication in the web console", user);
+    try (StorageNodes asked = new StorageNodes(cluster)) {
+      Map<Endpoint, StorageNodes.Reply> answers =
+          asked.ask(asked.objectServers(), "POST", "/replication/resume");
+      String silent =
+          answers.entrySet().stream()
+              .filter(answer -> answer.getValue().fault() != null)
+              .map(answer -> answer.getKey() + ": " + answer.getValue().fault())
+              .collect(Collectors.joining("; "));
+      if (!silent.isEmpty()) {
+        throw new IOException("It did not work everywhere. " + silent);
+      }
+    }
+    synchronized (this) {
+      taken = Instant.EPOCH;
+    }
+  }
+
+  private synchronized void minute() {
+    try {
+      status();
+    } catch (IOException e) {
+      LOG.debug("no survey of the cluster", e);
+    } catch (RuntimeException e) {
+      LOG.warn("cannot read the state of the cluster for the web console", e);
+    }
+    history.minute(clock.instant(), traffic.since(proxies));
+  }
+
+  @Override
+  public void close() {
+    minutes.shutdownNow();
+    synchronized (this) {
+      if (nodes != null) {
+        nodes.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package org.martlet.control.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.control.cluster.HealthConfig;
+import org.martlet.control.operator.Words;
+import org.martlet.control.status.ClusterStatus.Level;
+import org.martlet.control.status.ClusterStatus.Warning;
+
+/// The problems that an operator should act on: one for each cause, with one remedy. The rules run
+/// from causes to effects.
+public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant now) {
+  /// What warnings call the machine on which the survey runs.
+  static final String HERE = "this machine";
+
+  private static final Duration OUTBOX_WARNING = Duration.ofMinutes(10);
+
+  /// The status with its warnings.
+  public ClusterStatus added() {
+    Findings found = new Findings(status);
+    MachineWarnings machines = new MachineWarnings(status, clues, found);
+    machines.find();
+    new DiskWarnings(status, clues, health, found).find();
+    machines.findUnready();
+    FormatWarnings.find(clues, !status.erasure().isEmpty(), found);
+    new RingWarnings(status, clues, found).find();
+    new ReplicationWarnings(status, now, found).find();
+    lostObjects(found);
+    new ErasureWarnings(status, clues.remedies(), found).find();
+    new KeyWarnings(clues.keys(), found).find();
+    if (!found.isHindered()) {
+      services(found);
+      outbox(found);
+    }
+    List<Warning> warnings = new ArrayList<>(found.warnings());
+    warnings.addAll(ConsistencyReading.notes(status.consistency()));
+    return new ClusterStatus(
+        status.format(),
+        status.time(),
+        warnings.stream().allMatch(warning -> warning.level() == Level.NOTE),
+        List.copyOf(warnings),
+        status.nodes(),
+        status.proxies(),
+        status.devices(),
+        status.listingDevices(),
+        status.rings(),
+        status.replication(),
+        status.repairs(),
+        status.services(),
+        status.outbox(),
+        status.capacity(),
+        status.copies(),
+        status.remaining(),
+        status.consistency(),
+        status.erasure());
+  }
+
+  private void lostObjects(Findings found) {
+    for (ClusterStatus.Repairs repairs : status.repairs()) {
+      if (repairs.lost() > 0) {
+        found.add(
+            Problem.OBJECTS_LOST,
+            Level.CRITICAL,
+            repairs.node() + " " + repairs.device(),
+            Words.count(repairs.lost())
+                + " damaged objects have no other replica on their primaries",
+            Remedy.of(
+                "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
+                    + " If there is none, store them again from a backup. Then a restart of the server clears this"));
+      }
+    }
+  }
+
+  private void services(Findings found) {
+    Findings.grouped(
+            status.services().stream().filter(service -> service.errors() > 0),
+            ClusterStatus.Service::service)
+        .forEach(
+            (name, failing) ->
+                found.add(
+                    Problem.SERVICE_ERRORS,
+                    Level.NOTE,
+                    Findings.some(failing.stream().map(ClusterStatus.Service::node).toList())
+                        + " "
+                        + name,
+                    Words.count(failing.stream().mapToLong(ClusterStatus.Service::errors).sum())
+                        + " errors in its last pass"
+                        + Optional.ofNullable(failing.getFirst().lastError())
+                            .map(", the last: "::concat)
+                            .orElse(""),
+                    Remedy.of("it will try again; look at what the error names")));
+  }
+
+  private void outbox(Findings found) {
+    ClusterStatus.Outbox outbox = status.outbox();
+    if (outbox.due() > 0 && outbox.oldestSeconds() > OUTBOX_WARNING.toSeconds()) {
+      found.add(
+          Problem.LISTINGS_LATE,
+          Level.WARNING,
+          "listings",
+          Words.count(outbox.due())
+              + " listing updates are due, the oldest for "
+              + Words.duration((long) outbox.oldestSeconds())
+              + ": new objects may not be listed yet",
+          Remedy.of(
+              "container servers do not take them, and martlet log says why. Correct that: the updates are sent again by themselves"));
+    }
+  }
+}

@@ -1,6 +1,0 @@
-/// The audit log of a process: its queues, files and receiver, and the entries about operators'
-/// requests. The proxy and the console make their own entries.
-@NullMarked
-package org.martlet.launcher.audit;
-
-import org.jspecify.annotations.NullMarked;

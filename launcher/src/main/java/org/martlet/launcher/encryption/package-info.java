@@ -1,6 +1,0 @@
-/// `martlet encryption`: the commands for encryption at rest. Proxies do the work, so no unwrapped
-/// scope key comes here.
-@NullMarked
-package org.martlet.launcher.encryption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// Reads the archives that MinIO exports, and says what their settings are in Martlet's terms. It
-/// sends no requests: `martlet import` is in `declare`.
-///
-/// What has no counterpart is narrowed or left out, and each time the caller gets a note in words.
-@NullMarked
-package org.martlet.launcher.minio;
-
-import org.jspecify.annotations.NullMarked;

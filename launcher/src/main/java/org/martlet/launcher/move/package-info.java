@@ -1,5 +1,0 @@
-/// `martlet storage-policy`, and how commands show the proxies' jobs that rewrite stored objects.
-@NullMarked
-package org.martlet.launcher.move;
-
-import org.jspecify.annotations.NullMarked;

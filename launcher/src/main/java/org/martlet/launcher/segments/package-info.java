@@ -1,8 +1,0 @@
-/// `martlet segments`: unreferenced segments of large objects.
-///
-/// Not here: how they are found and removed
-/// (`org.martlet.background.segments.SegmentScan`).
-@NullMarked
-package org.martlet.launcher.segments;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package org.martlet.launcher.serve;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import org.martlet.common.http.HttpHandler;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.admission.JoinPage;
+import org.martlet.control.admission.JoinSecret;
+import org.martlet.control.admission.MachineCertificate;
+import org.martlet.control.machine.Home;
+import org.martlet.control.operator.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// In the server of a machine in a cluster: keeps its certificate valid, and admits new machines.
+public final class Admission implements MachineService {
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+
+  /// Before the server reads the certificate, which may have expired while the machine was off.
+  @Override
+  public void prepare(Home home) throws IOException {
+    if (home.hasAuthority()) {
+      new MachineCertificate(home, InstantSource.system()).renew();
+    }
+  }
+
+  @Override
+  public HttpHandler before(HttpHandler behind, Context context) {
+    if (!context.home().hasAuthority()) {
+      return behind;
+    }
+    try {
+      return new JoinPage(
+              context.home(),
+              context.cluster().secret(),
+              JoinSecret.in(System.getenv()),
+              context.runtime().clock(),
+              context.runtime().files())
+          .before(behind);
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+
+  /// The ports notice a new file by themselves. Every minute, so that a clock that is set right
+  /// does not leave the machine without a valid certificate for long.
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
+  public void start(Context context) {
+    if (context.home().hasAuthority()) {
+      MachineCertificate certificate =
+          new MachineCertificate(context.home(), context.runtime().clock());
+      context
+          .runtime()
+          .timer()
+          .scheduleWithFixedDelay(() -> renew(certificate), 1, 1, TimeUnit.MINUTES);
+    }
+  }
+
+  private static void renew(MachineCertificate certificate) {
+    try {
+      certificate.renew();
+    } catch (IOException | RuntimeException e) {
+      LOG.error("cannot renew this machine's certificate: {}", Failures.inWords(e));
+    }
+  }
+}

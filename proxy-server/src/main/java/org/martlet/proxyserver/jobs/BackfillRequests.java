@@ -1,0 +1,54 @@
+package org.martlet.proxyserver.jobs;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.martlet.common.http.Response;
+import org.martlet.jobs.Backfill;
+import org.martlet.jobs.Job;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.front.Filter;
+import org.martlet.proxyserver.front.JsonApi;
+import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.scope.ScopeKeys;
+
+/// Lets operators show (GET), start (PUT) and stop (DELETE) the job. The sender is known.
+public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cache)
+    implements Filter.Next {
+  public static final String PATH = "/api/v1/encrypt-stored";
+
+  @Override
+  public Response handle(RequestContext request) throws IOException, InterruptedException {
+    Principal sender = request.manager("encrypt-stored");
+    if (request.method().equals("GET") ? !sender.readsAllAccounts() : !sender.isResellerAdmin()) {
+      throw new ApiException(403, "Only operators may encrypt stored objects.");
+    }
+    if (!request.rawPath().equals(PATH)) {
+      throw new ApiException(404);
+    }
+    if (!keys.isConfigured()) {
+      throw new ApiException(409, "This proxy has no master key. Set key in [encryption] first.");
+    }
+    try {
+      Optional<Job> job =
+          switch (request.method()) {
+            case "GET" -> backfill.show();
+            case "PUT" -> backfill.start(JobJson.existing(JobJson.order(request), cache));
+            case "DELETE" -> backfill.stop();
+            default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
+          };
+      return JsonApi.answer(200, job.map(this::shown).orElse(Map.of("state", "none")));
+    } catch (Failure failure) {
+      throw JobJson.refusal(failure);
+    }
+  }
+
+  private Map<String, Object> shown(Job job) {
+    Map<String, Object> shown = JobJson.shown(job, "encrypted");
+    shown.put("encrypts_new_objects", keys.encryptsAll());
+    return shown;
+  }
+}

@@ -1,7 +1,0 @@
-/// Objects that consist of others: static ones with a list of segments, dynamic ones with a prefix.
-/// [LargeObjects] creates static ones, [StaticLargeObjects] and [DynamicLargeObjects] read them
-/// piece by piece.
-@NullMarked
-package org.martlet.proxyserver.service.large;
-
-import org.jspecify.annotations.NullMarked;

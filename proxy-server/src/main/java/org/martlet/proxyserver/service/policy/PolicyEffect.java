@@ -1,7 +1,0 @@
-package org.martlet.proxyserver.service.policy;
-
-/// The `Effect` of a bucket policy's statement on the requests that match it.
-public enum PolicyEffect {
-  ALLOW,
-  DENY
-}

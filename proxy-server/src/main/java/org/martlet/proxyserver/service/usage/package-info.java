@@ -1,6 +1,0 @@
-/// The usage that no container or account server counts: the parts of open multipart uploads.
-/// [OpenPartsCount] finds them in listings, [OpenPartsCache] keeps the results for a proxy.
-@NullMarked
-package org.martlet.proxyserver.service.usage;
-
-import org.jspecify.annotations.NullMarked;

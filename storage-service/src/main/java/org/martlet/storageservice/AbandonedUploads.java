@@ -1,0 +1,89 @@
+package org.martlet.storageservice;
+
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerListener;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.object.Objects;
+
+/// Aborts the open uploads of a deleted container, so that a new container of that name has none.
+///
+/// It does so after the deletion, and again before the name is used anew: a deletion can be cut
+/// off, and an upload may begin while it runs.
+///
+/// - Errors: none; containers can be created and deleted while their uploads cannot be reached.
+/// - Threads: any; blocks.
+public final class AbandonedUploads implements ContainerListener {
+  private static final int PAGE = 1000;
+  private static final int AT_ONCE = 16;
+
+  private final Objects objects;
+  private final Containers containers;
+
+  /// @param containers containers whose changes do not call this object
+  public AbandonedUploads(Objects objects, Containers containers) {
+    this.objects = objects;
+    this.containers = containers;
+  }
+
+  @Override
+  public void changing(Caller caller, ObjectPath container, Headers attributes)
+      throws InterruptedException {
+    try {
+      if (!containers.info(container).exists()) {
+        abortAll(new FollowUp(caller), container);
+      }
+    } catch (Failure unreachable) {
+      // They stay open, and their owner can list and abort them.
+    }
+  }
+
+  @Override
+  public void deleted(Caller caller, ObjectPath container) throws InterruptedException {
+    try {
+      abortAll(new FollowUp(caller), container);
+    } catch (Failure unreachable) {
+      // The next creation of the container tries again.
+    }
+  }
+
+  /// Another request may create the container meanwhile, and clocks may differ. So an upload is
+  /// aborted only if the container was missing after the upload was listed.
+  private void abortAll(Caller caller, ObjectPath container) throws InterruptedException {
+    ObjectPath records = UploadNames.uploads(container);
+    for (List<String> page = page(caller, records, "");
+        !page.isEmpty() && !containers.current(caller, container).exists();
+        page = page(caller, records, page.getLast())) {
+      List<String> open = page.stream().filter(name -> UploadNames.open(name).isPresent()).toList();
+      FewAtOnce.each(open, AT_ONCE, name -> abort(caller, records, name));
+    }
+  }
+
+  private List<String> page(Caller caller, ObjectPath records, String after)
+      throws InterruptedException {
+    ListingPart part = new ListingPart(PAGE, after, "", "", "", Optional.empty(), false);
+    return ContainerUploads.list(containers, caller, records, part).stream()
+        .map(UploadStore.Row::name)
+        .toList();
+  }
+
+  private void abort(Caller caller, ObjectPath records, String name) throws InterruptedException {
+    try {
+      objects.delete(
+          caller, ObjectPath.object(records.account(), String.valueOf(records.container()), name));
+    } catch (Failure failure) {
+      // Somebody else has ended it.
+      if (failure.kind() != Failure.Kind.MISSING) {
+        throw failure;
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package org.martlet.storageservice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
+import tools.jackson.databind.JsonNode;
+
+/// Stores the containers of uploads in the cluster.
+final class ContainerUploads implements UploadStore {
+  private final Containers containers;
+  private final PartHolds holds;
+
+  ContainerUploads(Containers containers, PartHolds holds) {
+    this.containers = containers;
+    this.holds = holds;
+  }
+
+  @Override
+  @SuppressWarnings("try") // the hold only has to last
+  public <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException {
+    try (PartHolds.Hold hold = holds.hold(upload.text())) {
+      return work.run();
+    }
+  }
+
+  @Override
+  public void open(Caller caller, ObjectPath container, int policy) throws InterruptedException {
+    make(caller, UploadNames.uploads(container), new Headers(), OptionalInt.empty());
+    make(
+        caller,
+        UploadNames.parts(container, policy),
+        Headers.of(ListingAttributes.REMOVE_PARTS, "True"),
+        OptionalInt.of(policy));
+  }
+
+  private void make(Caller caller, ObjectPath path, Headers attributes, OptionalInt policy)
+      throws InterruptedException {
+    if (!containers.info(path).exists()) {
+      containers.putOwn(caller, path, attributes, policy);
+    }
+  }
+
+  @Override
+  public List<Row> list(Caller caller, ObjectPath container, ListingPart part)
+      throws InterruptedException {
+    return list(containers, caller, container, part);
+  }
+
+  static List<Row> list(
+      Containers containers, Caller caller, ObjectPath container, ListingPart part)
+      throws InterruptedException {
+    Listing listing;
+    try {
+      listing = containers.read(caller, container, Optional.of(part), false);
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.MISSING) {
+        return List.of();
+      }
+      throw failure;
+    }
+    List<Row> rows = new ArrayList<>();
+    for (JsonNode row : listing.parsed()) {
+      boolean isPrefix = row.has("subdir");
+      String name = row.path(isPrefix ? "subdir" : "name").asString("");
+      rows.add(
+          new Row(
+              name,
+              isPrefix,
+              row.path("content_type").asString(""),
+              row.path("storage_class").asString(StoragePolicy.STANDARD)));
+    }
+    return rows;
+  }
+}

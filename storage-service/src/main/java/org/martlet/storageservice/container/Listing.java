@@ -1,0 +1,31 @@
+package org.martlet.storageservice.container;
+
+import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// An account or a container with a part of its listing.
+///
+/// @param facts its counts, clocks and metadata, as header fields from servers
+/// @param rows as servers send them, in JSON unless another form was requested; empty if no rows
+///     were requested. Read it to its end or close it
+public record Listing(Headers facts, Body rows) {
+  /// The longest page: 1,000 names, each of the greatest length and escaped.
+  private static final int MAX_PAGE = 16 << 20;
+
+  /// Reads a page of up to 1,000 rows into memory; blocks.
+  ///
+  /// @throws Failure `UNAVAILABLE` if it breaks off
+  public JsonNode parsed() {
+    try {
+      return JsonMapper.shared().readTree(BlockingHandlers.await(Bodies.readAll(rows, MAX_PAGE)));
+    } catch (HttpFault | JacksonException e) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+  }
+}

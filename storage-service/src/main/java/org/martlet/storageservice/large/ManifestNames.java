@@ -1,0 +1,42 @@
+package org.martlet.storageservice.large;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import org.martlet.common.http.BlockingBody;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ManifestAppendix;
+import org.martlet.common.protocol.SegmentNames;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Found;
+
+/// Reads the names in the stored manifest of a static large object. Without the key of an encrypted
+/// one, it goes by its [ManifestAppendix].
+final class ManifestNames {
+  private ManifestNames() {}
+
+  /// @param manifest its body is read to the end, or closed
+  /// @param isOpened whether it was read with its key, if it has one
+  static void read(Found manifest, boolean isOpened, Consumer<SegmentNames.Name> to) {
+    boolean isAppendix =
+        !isOpened && manifest.isEncrypted() && !Attributes.isMadeOfParts(manifest.attributes());
+    readList(manifest, isAppendix, to);
+  }
+
+  /// The same below [StaticLargeObjects], where the manifest of an upload names its parts, too.
+  static void readWithoutKeys(Found manifest, Consumer<SegmentNames.Name> to) {
+    readList(manifest, manifest.isEncrypted(), to);
+  }
+
+  private static void readList(Found manifest, boolean isAppendix, Consumer<SegmentNames.Name> to) {
+    long length = manifest.body().length() - (isAppendix ? ManifestAppendix.FOOTER_BYTES : 0);
+    try (InputStream text = new BlockingBody(manifest.body()).stream()) {
+      SegmentNames.read(text, length, to);
+      // Reads the end, so that the connection can be reused.
+      text.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+  }
+}

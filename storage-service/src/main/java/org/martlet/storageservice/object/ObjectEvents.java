@@ -1,0 +1,64 @@
+package org.martlet.storageservice.object;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.martlet.common.event.EventKind;
+import org.martlet.common.event.EventNote;
+import org.martlet.common.event.EventRules;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.S3Etags;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Origin;
+
+/// Tells devices to store an event with a change, if the container's rules ask for one.
+///
+/// @param rules the container's rules
+/// @param origin the origin of the change
+/// @param request the request's id
+record ObjectEvents(EventRules rules, Origin origin, String request) {
+  /// For containers without rules for events.
+  static final ObjectEvents NONE = new ObjectEvents(EventRules.NONE, Origin.CLUSTER, "");
+
+  static ObjectEvents of(ContainerInfo container, Caller caller) {
+    String rules = container.header(ListingAttributes.EVENT_RULES);
+    return rules == null
+        ? NONE
+        : new ObjectEvents(EventRules.parse(rules), caller.origin(), caller.transactionId());
+  }
+
+  /// The event for the devices; empty if no rule asks for one.
+  Optional<String> text(EventKind kind, ObjectPath object) {
+    return note(kind, object).map(EventNote::text);
+  }
+
+  /// The same for making a version current, which counts as a copy.
+  ///
+  /// @param version its attributes as they are stored
+  /// @param seal hides the ETag of an encrypted version, because devices store the event
+  Optional<String> textOfChoice(ObjectPath object, Headers version, UnaryOperator<String> seal) {
+    return note(EventKind.CREATED_BY_COPY, object)
+        .map(note -> note.showing(shown(version, seal)).text());
+  }
+
+  private static EventNote.Shown shown(Headers version, UnaryOperator<String> seal) {
+    String name = ObjectVersions.nameIn(version);
+    return new EventNote.Shown(
+        ContainerInfo.number(
+            version.getOr(Attributes.SLO_SIZE, version.getOr("Content-Length", ""))),
+        seal.apply(S3Etags.ofRow(version.getOr(Attributes.LISTED_ETAG, version.getOr("ETag", "")))),
+        name.equals(ObjectVersions.UNVERSIONED) ? "" : name);
+  }
+
+  private Optional<EventNote> note(EventKind kind, ObjectPath object) {
+    return rules
+        .find(kind, String.valueOf(object.object()))
+        .map(
+            rule ->
+                new EventNote(
+                    kind, rule.id(), rule.receiver(), origin.user(), origin.address(), request));
+  }
+}

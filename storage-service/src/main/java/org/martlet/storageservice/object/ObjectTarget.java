@@ -1,0 +1,108 @@
+package org.martlet.storageservice.object;
+
+import java.util.Optional;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.object.Target;
+import org.martlet.common.event.EventKind;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.LockableVersion;
+import org.martlet.common.protocol.Selection;
+import org.martlet.common.protocol.Versioning;
+
+/// An object in the storage policy of its container.
+///
+/// @param path the object's path
+/// @param policy the storage policy's index
+/// @param transactionId the id of the client's request
+/// @param opensExpired whether it counts as existing after it has expired
+/// @param versioning whether writes and deletions keep the current version
+/// @param events the events to store with changes
+/// @param isLockable whether a new version can be locked
+/// @param isForDeletion whether a new body is a copy that a deletion needs
+record ObjectTarget(
+    ObjectPath path,
+    int policy,
+    String transactionId,
+    boolean opensExpired,
+    Versioning versioning,
+    ObjectEvents events,
+    boolean isLockable,
+    boolean isForDeletion)
+    implements Target {
+  /// A target whose changes store no events.
+  ObjectTarget(
+      ObjectPath path,
+      int policy,
+      String transactionId,
+      boolean opensExpired,
+      Versioning versioning) {
+    this(path, policy, transactionId, opensExpired, versioning, ObjectEvents.NONE, false, false);
+  }
+
+  /// The same target for a new body, which can be locked. Delete markers cannot.
+  ObjectTarget lockable() {
+    return new ObjectTarget(
+        path, policy, transactionId, opensExpired, versioning, events, true, isForDeletion);
+  }
+
+  /// The same target for a deletion that leaves a delete marker only in front of versions.
+  ObjectTarget unversioned() {
+    return new ObjectTarget(
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        Versioning.NEVER,
+        events,
+        isLockable,
+        isForDeletion);
+  }
+
+  /// The event to store with a new body.
+  Optional<String> creationEvent() {
+    return events.text(events.origin().creation(), path);
+  }
+
+  /// The event to store with the deletion of the current version.
+  Optional<String> deletionEvent() {
+    return events.text(versioning == Versioning.NEVER ? EventKind.REMOVED : EventKind.HIDDEN, path);
+  }
+
+  /// The event to store with the removal of a version.
+  Optional<String> removalEvent() {
+    return events.text(EventKind.REMOVED, path);
+  }
+
+  @Override
+  public Timestamp unique(Timestamp at) {
+    return new Timestamp(at.ticks(), LockableVersion.offset(transactionId.hashCode(), isLockable));
+  }
+
+  @Override
+  public BackendRequest request(DeviceChange change) {
+    BackendRequest request =
+        BackendRequest.of(change.withOpenExpired(opensExpired), path, policy, transactionId);
+    if (isForDeletion) {
+      request.headers().set(BackendHeaders.FOR_DELETION, "true");
+    }
+    return request;
+  }
+
+  /// The same target, also if it has expired.
+  ObjectTarget openingExpired() {
+    return new ObjectTarget(
+        path, policy, transactionId, true, versioning, events, isLockable, isForDeletion);
+  }
+
+  /// A GET or HEAD for the devices.
+  ///
+  /// @param now decides whether the object has expired
+  BackendRequest request(boolean withBody, Selection selection, Timestamp now) {
+    Headers headers = selection.encode(now, opensExpired, versioning);
+    return BackendRequest.read(withBody, headers, path, policy, transactionId);
+  }
+}

@@ -1,0 +1,182 @@
+package org.martlet.storageservice.object;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.hashes.ListedHashes;
+import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.seal.Encryption;
+
+/// Operations on single versions of objects. A version's name is its timestamp, or `null` if it was
+/// written without versioning.
+///
+/// - Errors: see [Objects].
+/// - Threads: any; blocks.
+public final class ObjectVersions {
+  /// The name of a version that was written without versioning.
+  public static final String UNVERSIONED = "null";
+
+  /// Removes a version for good.
+  @FunctionalInterface
+  public interface Removal {
+    void remove(Caller caller, ObjectPath object, String version) throws InterruptedException;
+  }
+
+  /// Returns if the caller may show what a version refers to under the object's name.
+  @FunctionalInterface
+  public interface ReferenceCheck {
+    void mustAllow(Caller caller, ObjectPath object, Found version) throws InterruptedException;
+  }
+
+  private final ObjectAccess access;
+  private final PlainObjects objects;
+  private final ObjectWriter writer;
+  private final VersionLocks locks;
+  private final ScopeKeys keys;
+  private final ReferenceCheck references;
+
+  public ObjectVersions(
+      ObjectAccess access,
+      PlainObjects objects,
+      ObjectWriter writer,
+      VersionLocks locks,
+      ScopeKeys keys,
+      ReferenceCheck references) {
+    this.access = access;
+    this.objects = objects;
+    this.writer = writer;
+    this.locks = locks;
+    this.keys = keys;
+    this.references = references;
+  }
+
+  /// Whether the container of an object keeps versions.
+  public Versioning of(ObjectPath object) {
+    return ContainerVersioning.of(access.containerOf(object));
+  }
+
+  /// The version that a client names.
+  ///
+  /// @throws Failure `INVALID` if no version can have that name
+  public static VersionId id(String name) {
+    try {
+      return VersionId.parse(name);
+    } catch (IllegalArgumentException e) {
+      throw new Failure(Failure.Kind.INVALID);
+    }
+  }
+
+  /// The name of the version that was read or changed.
+  public static String nameIn(Headers attributes) {
+    return ObjectHead.of(attributes).versionName();
+  }
+
+  /// Translates a refusal by storage servers. The failure names the delete marker, if there is one.
+  static Failure failure(BackendAnswer answer) {
+    return answer.status() == 404 && answer.head().isMarker()
+        ? Failure.deleted(answer.head().versionName())
+        : Failure.ofStatus(answer.status());
+  }
+
+  /// The name of the current version; [#UNVERSIONED] also if there is none.
+  public String current(Caller caller, ObjectPath object) throws InterruptedException {
+    try {
+      Found found =
+          objects.read(new FollowUp(caller), object, Reading.head().newest().withoutKeys());
+      found.discard();
+      return nameIn(found.attributes());
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.MISSING) {
+        return UNVERSIONED;
+      }
+      throw failure;
+    }
+  }
+
+  /// Returns if the caller may remove a version.
+  public void mustBeRemovable(Caller caller, ObjectPath object, String version) {
+    access.removable(caller, object, version);
+  }
+
+  /// Removes a version for good, unless it is locked.
+  ///
+  /// @return whether it was a delete marker
+  @CanIgnoreReturnValue
+  public boolean delete(Caller caller, ObjectPath object, String version)
+      throws InterruptedException {
+    return delete(caller, object, version, false);
+  }
+
+  /// The same.
+  ///
+  /// @param bypass whether to ignore a retention in governance mode, if the caller may
+  public boolean delete(Caller caller, ObjectPath object, String version, boolean bypass)
+      throws InterruptedException {
+    ContainerInfo container = access.removable(caller, object, version);
+    ObjectTarget target = PlainObjects.target(caller, object, container);
+    VersionId id = id(version);
+    if (id.isLockable()) {
+      locks.remove(target, id, bypass && VersionLocks.mayBypass(caller, object, container));
+      return false;
+    }
+    return writer.deleteVersion(target, id).marker().isPresent();
+  }
+
+  /// Makes an older version the current one.
+  ///
+  /// @return its attributes
+  public Headers makeCurrent(Caller caller, ObjectPath object, String version)
+      throws InterruptedException {
+    ContainerInfo container = access.writable(caller, object);
+    VersionId id = id(version);
+    Found found =
+        objects.read(
+            new FollowUp(caller), object, Reading.head().withVersion(id).withoutCustomerKey());
+    found.discard();
+    Tags tags = ObjectTags.in(found.attributes());
+    ObjectAccess.allowed(
+        caller, ObjectEffects.ofRestoring(object, version, tags), container.forObject(tags));
+    references.mustAllow(caller, object, found);
+    ObjectTarget target = PlainObjects.target(caller, object, container);
+    UnaryOperator<String> seal =
+        found.encryption() instanceof Encryption.None
+            ? etag -> etag
+            : etag ->
+                new ListedHashes(keys.forWriting(object, Optional.empty()), object).seal(etag);
+    writer.makeCurrent(target, id, target.events().textOfChoice(object, found.attributes(), seal));
+    return found.attributes();
+  }
+
+  /// Returns if the storage servers of a container can keep versions.
+  ///
+  /// @throws Failure `OLD_FORMAT` if their devices cannot store them
+  public void mustBeKept(Caller caller, ObjectPath container, int policy)
+      throws InterruptedException {
+    ObjectPath none =
+        ObjectPath.object(container.account(), String.valueOf(container.container()), "-");
+    writer.requireFormat2(
+        new ObjectTarget(none, policy, caller.transactionId(), false, Versioning.NEVER));
+  }
+
+  /// Whether the storage servers of a container can keep versions.
+  public boolean canBeKept(Caller caller, ObjectPath container, int policy)
+      throws InterruptedException {
+    try {
+      mustBeKept(caller, container, policy);
+      return true;
+    } catch (Failure failure) {
+      return false;
+    }
+  }
+}

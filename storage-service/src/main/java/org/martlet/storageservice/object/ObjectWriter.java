@@ -1,0 +1,294 @@
+package org.martlet.storageservice.object;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.object.ExclusiveWriter;
+import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
+import org.martlet.clusterclient.object.Herald;
+import org.martlet.clusterclient.object.PlainWriter;
+import org.martlet.clusterclient.object.PlainWriter.Write;
+import org.martlet.clusterclient.object.Refusal;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
+import org.martlet.common.protocol.DeviceCommand.Post;
+import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.DeviceCommand.SetRegisters;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Objects.Deleted;
+
+/// Changes the records of objects on their replicas. A [BodyStore] brings the bodies.
+///
+/// - Durability: a success means what [org.martlet.clusterclient.quorum.WriteDecision] says.
+/// - Threads: any; blocks.
+public final class ObjectWriter {
+  /// The name of a version that is older than all others.
+  private static final VersionId NO_MOMENT =
+      new VersionId(Timestamp.ofTicks(Timestamp.TICKS_PER_SECOND));
+
+  /// How often a change of metadata or registers reads the object again.
+  private static final int AMENDS_AGAIN = 4;
+
+  private final StorageCluster cluster;
+  private final ObjectReader reader;
+  private final PlainWriter plain;
+  private final ExclusiveWriter exclusive;
+  private final TimestampSource timestamps;
+
+  /// Policies whose devices are known to store versions and tags. They never lose that ability.
+  private final Set<Integer> withFormat2 = ConcurrentHashMap.newKeySet();
+
+  public ObjectWriter(
+      StorageCluster cluster,
+      ObjectReader reader,
+      ExclusiveWriter exclusive,
+      TimestampSource timestamps,
+      ObjectConfig config) {
+    this.cluster = cluster;
+    this.reader = reader;
+    this.plain = new PlainWriter(cluster, timestamps, config.rounds());
+    this.exclusive = exclusive;
+    this.timestamps = timestamps;
+  }
+
+  private Write begin(ObjectTarget target, DeviceCommand command, Optional<String> event)
+      throws InterruptedException {
+    return begin(target, command, event, Optional.empty());
+  }
+
+  private Write begin(
+      ObjectTarget target, DeviceCommand command, Optional<String> event, Optional<Herald> herald)
+      throws InterruptedException {
+    try {
+      return plain.begin(target, command, event, herald);
+    } catch (Refusal refusal) {
+      throw Failure.of(refusal);
+    }
+  }
+
+  /// Stores a record.
+  ///
+  /// @param body is called again for a further round, unless the command says that it is streamed
+  /// @return the record's timestamp
+  /// @throws Failure if it is not stored
+  Timestamp put(
+      ObjectTarget target, Put put, Optional<WriteCondition> condition, Round.Delivery body)
+      throws InterruptedException {
+    boolean isStreamed = put.transfer().hasTrailers();
+    if (condition.isPresent()) {
+      return exclusively(
+          target,
+          condition.get(),
+          !isStreamed,
+          claim -> {
+            BackendRequest request = claimed(target, claim, condition.get(), put);
+            if (body.herald().isPresent()) {
+              body.herald().get().announce(claim.at());
+            }
+            Round round = new Round.Claimed(cluster.exclusiveWrites(), claim, request);
+            return new Sent<>(claim.at(), body.in(round));
+          });
+    }
+    if (isStreamed && ObjectRegisters.areIn(put.attributes())) {
+      // Devices would report this only after they have received the whole body.
+      requireFormat2(target);
+    }
+    Write write = begin(target, put, target.creationEvent(), body.herald());
+    body.in(new Round.Plain(write));
+    return write.at();
+  }
+
+  /// The second step of a conditional write or deletion.
+  private static BackendRequest claimed(
+      ObjectTarget target, Claim claim, WriteCondition condition, DeviceCommand command) {
+    Optional<String> event =
+        command instanceof Put ? target.creationEvent() : target.deletionEvent();
+    return target.request(
+        claim.change(command).withEvent(event).withIfDeleteAt(condition.deleteAt()));
+  }
+
+  /// Returns if devices have disk format 2, which stores versions and tags. It tries to change a
+  /// version that cannot exist: only a device that can store versions answers that it is missing.
+  ///
+  /// @throws Failure `OLD_FORMAT` if they cannot
+  void requireFormat2(ObjectTarget target) throws InterruptedException {
+    if (withFormat2.contains(target.policy())) {
+      return;
+    }
+    try {
+      Post none = new Post(Optional.of(NO_MOMENT), new Headers());
+      Write write = plain.above(Timestamp.ZERO, target, none);
+      succeeded(write, write.send(Body::empty));
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.MISSING) {
+        throw failure;
+      }
+      withFormat2.add(target.policy());
+      return;
+    }
+    // Servers without versioning would have changed the object itself.
+    throw Failure.ofStatus(501);
+  }
+
+  /// Replaces an object's metadata.
+  ///
+  /// @param seen the version to change, if the caller has just read it
+  /// @return attributes, among them those that belong to the body and stay
+  Headers post(ObjectTarget target, Post post, Optional<ObjectHead> seen)
+      throws InterruptedException {
+    if (seen.isEmpty() && cluster.place(target.path(), target.policy()).members().size() == 1) {
+      return change(target, post, Optional.empty());
+    }
+    ObjectHead body = seen.isPresent() ? seen.get() : existing(target, Optional.empty());
+    amend(target, post, post.version(), body);
+    return body.attributes();
+  }
+
+  private ObjectHead existing(ObjectTarget target, Optional<VersionId> version)
+      throws InterruptedException {
+    BackendAnswer found = read(target, version);
+    if (!found.isSuccess()) {
+      throw ObjectVersions.failure(found);
+    }
+    return found.head();
+  }
+
+  /// Sets the tags or the ACL of one body.
+  ///
+  /// @param seen that body, as the caller has just read it
+  void setRegisters(ObjectTarget target, SetRegisters set, ObjectHead seen)
+      throws InterruptedException {
+    requireFormat2(target);
+    amend(target, set, set.version(), seen);
+  }
+
+  /// Changes a body that a read has shown. A device can take that only if it has the body. If one
+  /// that lacks it is needed now, another read brings the body there, and the same change is sent
+  /// again. If that read finds the body deleted, the change came before the deletion.
+  ///
+  /// Metadata outlives a tombstone with an earlier clock. A majority must get its clock then, or
+  /// the next PUT may take a lower one, and show this metadata.
+  private void amend(
+      ObjectTarget target, DeviceCommand command, Optional<VersionId> version, ObjectHead seen)
+      throws InterruptedException {
+    Timestamp latest = seen.stored();
+    for (Register register : Register.values()) {
+      latest = Timestamp.max(latest, seen.registerClock(register));
+    }
+    Write write = plain.above(latest, target, command);
+    BackendAnswer answer = write.send(Body::empty);
+    for (int again = 0; again < AMENDS_AGAIN && answer.status() == 503; again++) {
+      BackendAnswer found = read(target, version);
+      if (found.isSuccess()) {
+        if (cluster.place(target.path(), target.policy()).isMoving()) {
+          // A read leaves out a former primary without the body, but the change needs its vote.
+          reader.level(target, Reading.head().withVersion(version), found, timestamps.next());
+        }
+        BackendAnswer next = write.send(Body::empty);
+        // A 404 says nothing about the attempts before, which a client may have read.
+        answer = next.status() == 404 ? answer : next;
+      } else if (found.status() != 404 || !found.head().data().isAfter(seen.data())) {
+        break;
+      } else if (command instanceof Post && write.at().isAfter(found.head().stored())) {
+        reader.level(target, Reading.head().withVersion(version), found, timestamps.next());
+      } else {
+        return;
+      }
+    }
+    succeeded(write, answer);
+  }
+
+  private BackendAnswer read(ObjectTarget target, Optional<VersionId> version)
+      throws InterruptedException {
+    BackendAnswer found =
+        reader.read(target, Reading.head().withVersion(version), timestamps.next());
+    found.discard();
+    return found;
+  }
+
+  /// Deletes the current version.
+  Deleted delete(ObjectTarget target, Optional<WriteCondition> condition)
+      throws InterruptedException {
+    Delete delete = new Delete(target.versioning());
+    if (condition.isEmpty()) {
+      return deleted(change(target, delete, target.deletionEvent()));
+    }
+    return exclusively(
+        target,
+        condition.get(),
+        true,
+        claim -> {
+          BackendRequest request = claimed(target, claim, condition.get(), delete);
+          Deleted deleted =
+              switch (target.versioning()) {
+                case NEVER -> Deleted.WITHOUT_MARKER;
+                case ON -> Deleted.marked(new VersionId(claim.at()));
+                case SUSPENDED -> Deleted.marked(VersionId.NULL);
+              };
+          return new Sent<>(deleted, cluster.exclusiveWrites().change(claim, request));
+        });
+  }
+
+  /// Removes one version for good.
+  Deleted deleteVersion(ObjectTarget target, VersionId version) throws InterruptedException {
+    DeleteVersion delete = new DeleteVersion(version);
+    return deleted(change(target, delete, target.removalEvent()));
+  }
+
+  private static Deleted deleted(Headers response) {
+    ObjectHead head = ObjectHead.of(response);
+    return head.isMarker() ? Deleted.marked(head.version()) : Deleted.WITHOUT_MARKER;
+  }
+
+  /// Makes a version the current one. An expiry that would hide it ends, as in Swift.
+  void makeCurrent(ObjectTarget target, VersionId version, Optional<String> event)
+      throws InterruptedException {
+    ObjectHead stored = existing(target, Optional.of(version));
+    if (stored.hideAt() > 0) {
+      amend(target, stored.withoutHideAt(), Optional.of(version), stored);
+    }
+    change(target, new MakeCurrent(version), event);
+  }
+
+  /// Sends a command without a body.
+  private Headers change(ObjectTarget target, DeviceCommand command, Optional<String> event)
+      throws InterruptedException {
+    Write write = begin(target, command, event);
+    return succeeded(write, write.send(Body::empty));
+  }
+
+  @CanIgnoreReturnValue
+  private static Headers succeeded(Write write, BackendAnswer answer) {
+    if (answer.status() != write.done()) {
+      throw ObjectVersions.failure(answer);
+    }
+    return answer.headers();
+  }
+
+  private <T> T exclusively(
+      ObjectTarget target,
+      WriteCondition condition,
+      boolean repeatable,
+      ExclusiveWriter.Change<T> change)
+      throws InterruptedException {
+    try {
+      return exclusive.run(target, condition, repeatable, change);
+    } catch (Refusal refusal) {
+      throw Failure.of(refusal);
+    }
+  }
+}

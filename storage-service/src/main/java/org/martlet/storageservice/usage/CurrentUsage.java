@@ -1,0 +1,202 @@
+package org.martlet.storageservice.usage;
+
+import com.google.common.base.Ticker;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.ListingServers;
+import org.martlet.clusterclient.backend.Settings;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
+import org.martlet.storageservice.container.ListingPart;
+import tools.jackson.databind.JsonNode;
+
+/// The usage of a container or an account that is near its quota, with all acknowledged writes.
+/// Cached counts lack those of the last seconds, and an account hears of them later still.
+///
+/// A proxy takes only a share of the room on cached counts. So a writer who sends one object after
+/// the other does not pass a quota, also through several proxies.
+///
+/// - Cost: near a quota, a request for each write; for an account, two for each container to which
+///   this proxy has just written.
+/// - Bounds: [#MAX_ACCOUNTS], with [#MAX_CONTAINERS] each.
+/// - Errors: none. If servers do not answer, the cached counts apply.
+/// - Threads: any; blocks.
+public final class CurrentUsage {
+  /// Into so many shares the room is divided.
+  private static final int SHARES = 16;
+
+  /// Longer than a write takes to show in the cached counts of its account.
+  private static final Duration DELAY = Duration.ofSeconds(10);
+
+  private static final int MAX_ACCOUNTS = 10_000;
+  private static final int MAX_CONTAINERS = 8;
+
+  /// More than any quota, and far from an overflow.
+  private static final long ENDLESS = 1L << 56;
+
+  private final ListingServers servers;
+  private final StoragePolicies policies;
+  private final Ticker ticker;
+  private final Cache<String, Recent> recent;
+
+  /// A number of objects, and their bytes.
+  public record Amount(long objects, long bytes) {
+    private static final Amount NONE = new Amount(0, 0);
+
+    private Amount plus(Amount other) {
+      return new Amount(objects + other.objects, Math.min(ENDLESS, bytes + other.bytes));
+    }
+  }
+
+  /// What this proxy has stored in an account within one to two [#DELAY]s.
+  private static final class Recent {
+    private final SequencedMap<String, Long> containers = new LinkedHashMap<>();
+    private Amount earlier = Amount.NONE;
+    private Amount latest = Amount.NONE;
+    private long since;
+
+    Recent(long now) {
+      this.since = now;
+    }
+
+    synchronized void add(String container, long bytes, long now) {
+      if (now - since > DELAY.toNanos()) {
+        earlier = latest;
+        latest = Amount.NONE;
+        since = now;
+      }
+      latest = latest.plus(new Amount(1, bytes));
+      containers.putFirst(container, now);
+      if (containers.size() > MAX_CONTAINERS) {
+        containers.pollLastEntry();
+      }
+    }
+
+    synchronized Amount sum() {
+      return earlier.plus(latest);
+    }
+
+    synchronized List<String> containers(long now) {
+      containers.values().removeIf(at -> now - at > DELAY.toNanos());
+      return List.copyOf(containers.keySet());
+    }
+  }
+
+  public CurrentUsage(ListingServers servers, StoragePolicies policies, Ticker ticker) {
+    this.servers = servers;
+    this.policies = policies;
+    this.ticker = ticker;
+    this.recent =
+        CacheBuilder.newBuilder()
+            .maximumSize(MAX_ACCOUNTS)
+            .expireAfterWrite(DELAY)
+            .ticker(ticker)
+            .build();
+  }
+
+  /// Notes a write under a quota.
+  public void add(ObjectPath container, long bytes) {
+    long now = ticker.read();
+    recent
+        .asMap()
+        .compute(container.account(), (name, known) -> known == null ? new Recent(now) : known)
+        .add(String.valueOf(container.container()), bytes, now);
+  }
+
+  /// The room that a quota must have by the cached counts, if they are to decide about a write.
+  ///
+  /// @param size negative if it is not known
+  public Amount margin(String account, long size) {
+    @Nullable Recent known = recent.getIfPresent(account);
+    Amount wanted = new Amount(1, size < 0 ? ENDLESS : Math.min(size, ENDLESS));
+    Amount all = wanted.plus(known == null ? Amount.NONE : known.sum());
+    return new Amount(all.objects * SHARES, all.bytes * SHARES);
+  }
+
+  /// A container with its current counts.
+  public ContainerInfo of(ObjectPath container, ContainerInfo cached) throws InterruptedException {
+    return counted(container)
+        .map(now -> cached.plus(now.objects() - cached.objects(), now.bytes() - cached.bytes()))
+        .orElse(cached);
+  }
+
+  /// The account of a container, with what that and other containers have not reported yet.
+  public AccountInfo ofAccount(ObjectPath container, AccountInfo cached)
+      throws InterruptedException {
+    @Nullable Recent known = recent.getIfPresent(container.account());
+    List<String> names =
+        Stream.concat(
+                Stream.of(String.valueOf(container.container())),
+                known == null ? Stream.of() : known.containers(ticker.read()).stream())
+            .distinct()
+            .toList();
+    @Nullable AccountInfo usage = null;
+    for (String name : names) {
+      ObjectPath path = ObjectPath.container(container.account(), name);
+      Optional<Reported> reported = reported(path);
+      if (reported.isEmpty()) {
+        break;
+      }
+      // The sums are read first: a report that arrives meanwhile must not count twice.
+      usage =
+          withUnreported(usage == null ? reported.get().account : usage, path, reported.get().row);
+    }
+    return usage == null ? cached : usage;
+  }
+
+  private AccountInfo withUnreported(AccountInfo account, ObjectPath container, Amount reported)
+      throws InterruptedException {
+    return counted(container)
+        .map(
+            now ->
+                account.plus(
+                    policies.find(now.policy()).stream().toList(),
+                    now.objects() - reported.objects,
+                    now.bytes() - reported.bytes))
+        .orElse(account);
+  }
+
+  private Optional<ContainerInfo> counted(ObjectPath container) throws InterruptedException {
+    Settings now = servers.settings(container, false);
+    return now.exists() ? Optional.of(ContainerInfo.of(now.headers())) : Optional.empty();
+  }
+
+  /// An account's sums, and the part of one container in them.
+  private record Reported(AccountInfo account, Amount row) {}
+
+  private Optional<Reported> reported(ObjectPath container) throws InterruptedException {
+    String name = String.valueOf(container.container());
+    String query = ListingPart.first(1).withPrefix(name).query();
+    ObjectPath account = ObjectPath.account(container.account());
+    Response page =
+        servers.read(new ListingServers.Ask("GET", account, query, new Headers(), "-"), false);
+    if (!page.isSuccess()) {
+      page.body().close();
+      return Optional.empty();
+    }
+    try {
+      Amount row = Amount.NONE;
+      for (JsonNode first : new Listing(page.headers(), page.body()).parsed()) {
+        if (first.path("name").asString("").equals(name)) {
+          row = new Amount(first.path("count").asLong(0), first.path("bytes").asLong(0));
+        }
+      }
+      return Optional.of(new Reported(AccountInfo.of(page.headers()), row));
+    } catch (Failure broken) {
+      return Optional.empty();
+    }
+  }
+}
