@@ -11,11 +11,13 @@ enum KeyField {
   SECRET("(aws|s3)?secret((access)?key)?"),
   USER("(account)?user(name)?|login"),
   /// A word such as `enabled`.
-  STATUS("(account|user|key)?(status|state)"),
+  STATUS("(account|user|(access)?key)?(status|state)"),
   /// Whether it works.
-  ON("(is)?(active|enabled|valid)"),
+  ON("(account|user|(access)?key)?(is)?(active|enabled|valid)"),
   /// Whether it does not.
-  OFF("(is)?(disabled|inactive|suspended|expired|revoked|ended|deleted|locked|blocked)"),
+  OFF(
+      "(account|user|(access)?key)?(is)?"
+          + "(disabled|inactive|suspended|expired|revoked|ended|deleted|locked|blocked)"),
   EXPIRY(".*(expir|until|notafter).*|validto|end(s|date|time)?"),
   /// That of a temporary key.
   TOKEN("(aws)?(session|security)token"),

@@ -17,12 +17,18 @@ final class KeyLines {
   private static final Pattern WORD =
       Pattern.compile("\"[^\"]*+\"(?!\\S)|'[^']*+'(?!\\S)|[“„][^“”]*+[“”](?!\\S)|[^\\s\\h]++");
   private static final Pattern QUOTED = Pattern.compile("\".*\"|'.*'|[“„].*[“”]");
-  private static final Pattern PUNCTUATION = Pattern.compile("[-–—_.:,;!?()\\[\\]<>/'’*=# ]+");
+  private static final Pattern PUNCTUATION = Pattern.compile("[-–—_.:,;!?()\\[\\]<>/'’*=#& ]+");
 
   /// A word in one case or in camel case, a number, or the middle or the end of a time.
   private static final Pattern OF_PROSE =
       Pattern.compile(
           "\\p{Ll}*+(\\p{Lu}\\p{Ll}++|ID)*+|\\p{Lu}++|[vVQ]?[0-9]++(T[0-9]++|Z)?|[sS]3");
+
+  /// Up to three words or numbers in one, as in `keys2024`. Random text has more.
+  private static final Pattern COMPOUND =
+      Pattern.compile("(\\p{Lu}?\\p{Ll}++|\\p{Lu}+(?!\\p{Ll})|[\\p{Lo}\\p{Lm}]++|[0-9]++){0,3}");
+
+  private static final Pattern HEXADECIMAL = Pattern.compile("[-\\p{XDigit}]++");
 
   private static final Set<KeyField> LABELS = Set.of(KeyField.ID, KeyField.SECRET);
 
@@ -46,7 +52,7 @@ final class KeyLines {
       throw new IllegalArgumentException(
           "this is the name of a field, not a key: write ACCESS_KEY SECRET_KEY in one line");
     }
-    if (!hasUser && isProse(secret)) {
+    if (!hasUser && isTitle(id, secret)) {
       throw new IllegalArgumentException(
           "this looks like a title, not a key: put # before it. If it is a key, put ACCOUNT:USER"
               + " before it");
@@ -82,9 +88,17 @@ final class KeyLines {
   }
 
   /// What no secret is as short or as long as gets a message of its own.
-  private static boolean isProse(String word) {
-    return word.length() >= 8
-        && word.length() <= 256
-        && Stream.of(PUNCTUATION.split(word)).allMatch(part -> OF_PROSE.matcher(part).matches());
+  private static boolean isTitle(String first, String second) {
+    return second.length() >= 8
+        && second.length() <= 256
+        && (consistsOf(OF_PROSE, second)
+            || (first.length() <= 256
+                && consistsOf(COMPOUND, first)
+                && consistsOf(COMPOUND, second)
+                && !HEXADECIMAL.matcher(second).matches()));
+  }
+
+  private static boolean consistsOf(Pattern parts, String word) {
+    return Stream.of(PUNCTUATION.split(word)).allMatch(part -> parts.matcher(part).matches());
   }
 }

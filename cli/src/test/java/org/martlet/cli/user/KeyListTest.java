@@ -212,6 +212,12 @@ class KeyListTest {
         "Produktion Zugangsschlüssel",
         "Exported 2026-12-31T01:00:00Z",
         "Backup (read/write)",
+        "Prod keys2024",
+        "Prod 2024Keys",
+        "MinIO AWSKeys-v2",
+        "k8s S3keys&more",
+        "Keys MinIO_eu1",
+        "Prod 本番環境のアクセスキー",
         "MinIO ServiceAccounts",
         "username password",
         "SECRET_KEY ACCESS_KEY",
@@ -222,6 +228,30 @@ class KeyListTest {
   void wordsThatAnybodyCanGuessAreNoKey(String title) {
     assertThatThrownBy(() -> parse(title + "\nKEY1 sec/ret+1"))
         .hasMessageStartingWith("keys, line 1: this");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "backup 3fa85f64-5717-4562-b3fc-2c963f66afa6",
+        "backup 5d41402abc4b2a76",
+        "backup zuf9tKq2LmXw",
+        "AK7IQ2M9X4TB secret2024"
+      })
+  void aRandomWordMakesAKey(String line) {
+    assertThat(parse(line)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Access key ID,Secret access key,Access key status\nKEY1,sec/ret+1,Inactive",
+        "Access key ID,Secret access key,Key active\nKEY1,sec/ret+1,no",
+        "{\"accessKey\": \"KEY1\", \"secretKey\": \"sec/ret+1\", \"user_disabled\": true}",
+        "{\"accessKey\": \"KEY1\", \"secretKey\": \"sec/ret+1\", \"accountEnabled\": false}"
+      })
+  void aStateMaySayWhoseItIs(String file) {
+    assertThat(parse(file)).singleElement().returns(false, KeyList.Entry::isActive);
   }
 
   @Test
