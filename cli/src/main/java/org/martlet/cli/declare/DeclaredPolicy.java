@@ -75,22 +75,23 @@ record DeclaredPolicy(
     boolean denies = document.orElse(old).hasDenial();
     Phase phase = denies ? Phase.RESTRICT : Phase.USUAL;
     boolean changes = document.filter(given -> !given.text().equals(before)).isPresent();
-    if (changes) {
-      plan.add(phase, change(api, before, document.orElseThrow()));
-    }
     Holders are = Holders.of(now);
     Holders wanted = new Holders(users.orElse(are.users), groups.orElse(are.groups));
     Holders come = wanted.without(are);
     Holders go = are.without(wanted);
-    if (!come.words().isEmpty()) {
-      Plan.Action attach = () -> api.attach(name, come.users, come.groups);
-      Step step = new Step(subject(), "attached", line, List.of(), come.words(), attach);
-      plan.attachments(account).add(plan, phase, step);
-    }
+    // In this order, nobody has the wrong document for a moment, unless the old one has a Deny.
     if (!go.words().isEmpty()) {
       Plan.Action detach = () -> api.detach(name, go.users, go.groups);
       Step step = new Step(subject(), "attached", line, go.words(), List.of(), detach);
       plan.attachments(account).add(plan, old.hasDenial() ? Phase.RELEASE : phase, step);
+    }
+    if (changes) {
+      plan.add(phase, change(api, before, document.orElseThrow()));
+    }
+    if (!come.words().isEmpty()) {
+      Plan.Action attach = () -> api.attach(name, come.users, come.groups);
+      Step step = new Step(subject(), "attached", line, List.of(), come.words(), attach);
+      plan.attachments(account).add(plan, phase, step);
     }
     // Nobody notices a Deny that has no effect, so each run tells of it.
     if (denies || changes || !come.words().isEmpty()) {

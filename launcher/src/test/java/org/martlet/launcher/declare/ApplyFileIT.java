@@ -52,6 +52,23 @@ class ApplyFileIT {
   }
 
   @Test
+  void whoLosesAPolicyNeverHasItsWiderDocument() throws Exception {
+    String file =
+        """
+        [[user]]
+        name = 'wider:ann'
+        [[policy]]
+        account = 'wider'
+        name = 'work'
+        document = '{"Statement":[{"Effect":"Allow","Action":"%s","Resource":"*"}]}'
+        users = [%s]
+        """;
+    machine.apply(0, file.formatted("s3:GetObject", "'wider:ann'"));
+    assertThat(machine.apply(0, file.formatted("s3:*", "")))
+        .containsSubsequence("- wider:ann", "work of wider: document");
+  }
+
+  @Test
   void aNewSecretLeavesAKeyItsLimits() throws Exception {
     String key = "[[user]]\nname = 'keys:ann'\n[[key]]\nuser = 'keys:ann'\nid = 'app'\n";
     machine.apply(
