@@ -131,6 +131,17 @@ class EncryptedObjectsIT {
     expect(400, "illegal", s3("PUT", "/late/a", "", Mode.KMS.headers, ofS3cmd));
   }
 
+  /// s3cmd sends no `User-Agent`, and deletes the source of a move after the copy.
+  @Test
+  void aMoveOntoItselfFailsAlsoIfItWouldChangeSomething() throws Exception {
+    s3("PUT", "/plain/moved", TEXT, Map.of());
+    Map<String, String> move = keepingClass(Mode.S3.headers);
+    expect(
+        400, "s3cmd", s3("PUT", "/plain/moved", "", move, COPY, "/plain/moved", "User-Agent", ""));
+    has(Mode.NONE, "/plain/moved");
+    expect(200, "", s3("PUT", "/plain/other", "", move, COPY, "/plain/moved", "User-Agent", ""));
+  }
+
   @ParameterizedTest
   @EnumSource
   void aCopyOntoItselfThatKeepsMetadataAndClassMayChangeTheEncryption(Mode from) throws Exception {

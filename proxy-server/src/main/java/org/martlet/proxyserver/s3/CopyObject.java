@@ -103,6 +103,12 @@ final class CopyObject {
             "This copy request is illegal because it is trying to copy an object to itself without"
                 + " changing the object's metadata, storage class or encryption attributes.");
       }
+      if (keepsAllElse && mayBeMoveOfS3cmd(request, copy.source())) {
+        throw new S3Exception(
+            ErrorCode.INVALID_REQUEST,
+            "This copy of an object to itself is refused, because s3cmd mv would then delete the"
+                + " object. Use s3cmd modify, or send a User-Agent.");
+      }
       Headers source = copy.source().attributes();
       Objects.NewObject wanted = copy.newObject(carried, given);
       boolean showsTags = carried.contains(Carried.TAGS) && !ObjectTags.in(source).isEmpty();
@@ -154,6 +160,17 @@ final class CopyObject {
     return named != null
         && (!request.headers().contains("x-amz-metadata-directive")
             || !shownClass.apply(named).equals(Attributes.storageClass(source.attributes())));
+  }
+
+  /// `rclone settier` and the SDKs send the same fields as `s3cmd mv`, but only s3cmd sends no
+  /// `User-Agent`. Its copy counts as meant if the user has chosen a new class: it names `STANDARD`
+  /// and the encryption of its configuration unasked.
+  private boolean mayBeMoveOfS3cmd(S3Request request, Found source) {
+    String named = request.headers().get(ObjectWrites.STORAGE_CLASS);
+    return named != null
+        && request.headers().contains("x-amz-metadata-directive")
+        && request.headers().getOr("User-Agent", "").isEmpty()
+        && (named.equals("STANDARD") || !hasNewClass(request, source));
   }
 
   /// Whether a copy of an object onto itself shall encrypt it anew, or take SSE-C away. One with a
