@@ -28,6 +28,8 @@ import tools.jackson.databind.JsonNode;
 /// - Threads: one.
 final class ImportedBuckets {
   private static final String POLICY = "policy";
+  private static final String VERSIONING = "versioning";
+  private static final String LIFECYCLE = "lifecycle";
 
   private final Import run;
   private final Account account;
@@ -61,11 +63,26 @@ final class ImportedBuckets {
     export.noteOthers();
     List<Setting.Whole> settings = settings(export);
     for (Setting.Whole setting : settings) {
-      plan(target, setting);
+      if (setting.name().equals(LIFECYCLE) && lacksVersioning(target, settings)) {
+        run.warn(
+            subject + ": " + LIFECYCLE,
+            "it is left out: versioning is suspended here, so expired objects would leave no version");
+      } else {
+        plan(target, setting);
+      }
     }
     if (settings.stream().anyMatch(ImportedBuckets::bindsOthers)) {
       run.warn(subject, "it has a quota or a Deny, so s3:DeleteBucket is for owners only");
     }
+  }
+
+  /// The import enables versioning only where it has never been set.
+  private static boolean lacksVersioning(Target target, List<Setting.Whole> settings)
+      throws Refused {
+    return target.head().isPresent()
+        && settings.stream()
+            .anyMatch(one -> one.name().equals(VERSIONING) && one.wanted().contains("Enabled"))
+        && Xml.text(target.document(VERSIONING), "Status").equals("Suspended");
   }
 
   /// Such a setting would end with the bucket.
@@ -138,7 +155,7 @@ final class ImportedBuckets {
   /// public only here is named.
   private List<Setting.Whole> settings(BucketExport export) {
     List<Optional<Setting.Whole>> all = new ArrayList<>();
-    all.add(document("versioning", "versioning", export.versioning(), texts("Status")));
+    all.add(document(VERSIONING, VERSIONING, export.versioning(), texts("Status")));
     all.add(
         document("object_lock", "object-lock", export.lock(), lines("ObjectLockConfiguration")));
     Optional<String> encryption =
@@ -147,7 +164,7 @@ final class ImportedBuckets {
     all.add(document("encryption", "encryption", encryption, texts("SSEAlgorithm")));
     export.quota().ifPresent(bytes -> all.add(Optional.of(HeaderSettings.bucketQuota(bytes))));
     all.add(document("tags", "tagging", export.tags(), lines("Tag")));
-    all.add(document("lifecycle", "lifecycle", export.lifecycle(), lines("Rule")));
+    all.add(document(LIFECYCLE, LIFECYCLE, export.lifecycle(), lines("Rule")));
     all.add(document("cors", "cors", export.cors(), lines("CORSRule")));
     Optional<String> events = export.notifications(receivers);
     all.add(document("notifications", "notification", events, lines("QueueConfiguration")));

@@ -20,6 +20,7 @@ import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.Secret;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
 import org.martlet.proxyserver.auth.users.UserRequests;
@@ -40,6 +41,8 @@ final class ImportedUsers {
   private final IamExport export;
   private final ImportedPolicies policies;
   private final ImportedKeys keys;
+  private final PresentGrants grants;
+  private final JsonNode providers;
   private final Set<String> userNames;
 
   /// The stored and configured users of all accounts, by login: groups count in all of them.
@@ -53,6 +56,9 @@ final class ImportedUsers {
     this.export = export;
     this.keys = keys;
     this.policies = new ImportedPolicies(run, export.policies());
+    this.grants = new PresentGrants(run);
+    this.providers =
+        run.api().json(run.api().ask("GET", IdentityRequests.PATH, "")).path("providers");
     this.userNames = export.users().stream().map(User::name).collect(Collectors.toSet());
     JsonNode first = run.api().json(run.api().ask("GET", UserRequests.PATH + "?limit=1", ""));
     Stream.concat(run.api().users(null).stream(), first.path("configured").valueStream())
@@ -86,6 +92,12 @@ final class ImportedUsers {
           used.add(OwnUsers.tenantOf(login));
           used.addAll(PolicyApi.texts(user, "groups"));
         });
+    for (JsonNode provider : providers) {
+      for (JsonNode rule : provider.path("rules")) {
+        used.add(rule.path("account").asString(""));
+        used.addAll(PolicyApi.texts(rule, "groups"));
+      }
+    }
     List<String> all = export.groups().stream().map(Group::name).toList();
     List<String> disabled = run.api().disabledGroups(run.account());
     for (Group group : export.groups()) {
@@ -193,6 +205,7 @@ final class ImportedUsers {
             userNames,
             here ->
                 isValid(before + here, List.of())
+                    && !isOfProvider(here)
                     && !present.containsKey(before + here)
                     && !keys.hasAny(before + here));
     if (name.isEmpty()) {
@@ -222,6 +235,13 @@ final class ImportedUsers {
             wanted.isRenamed(),
             own.stream().map(Group::name).collect(Collectors.toSet()),
             gains));
+  }
+
+  /// A local user with such a name would take the place of an external one.
+  private boolean isOfProvider(String name) {
+    return providers
+        .valueStream()
+        .anyMatch(provider -> name.endsWith("@" + provider.path("name").asString("")));
   }
 
   /// @return why new keys could gain rights: never, because the user is disabled then
@@ -311,6 +331,7 @@ final class ImportedUsers {
     List<String> holders = new ArrayList<>(List.of(wanted.login, run.account()));
     holders.addAll(groupsHere);
     gains.addAll(policies.gains(holders, stated));
+    gains.addAll(grants.gains(holders));
     if (wanted.isRenamed() && policies.mentions(stated, OWN_NAME)) {
       gains.add("a policy uses its name, which is another one here");
     }

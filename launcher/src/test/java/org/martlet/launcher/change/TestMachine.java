@@ -81,8 +81,17 @@ public final class TestMachine implements AutoCloseable {
   /// @param proxy changes the proxy's settings
   public static TestMachine first(Path root, int disks, Consumer<ManagedToml> proxy)
       throws IOException {
+    return configured(root, disks, home -> home.edit(ConfigRole.PROXY_SERVER, proxy));
+  }
+
+  /// Changes the settings before the first start.
+  public interface Settings {
+    void change(Home home) throws IOException;
+  }
+
+  public static TestMachine configured(Path root, int disks, Settings settings) throws IOException {
     TestMachine machine = founding(root, disks);
-    machine.home.edit(ConfigRole.PROXY_SERVER, proxy);
+    settings.change(machine.home);
     return machine.start();
   }
 
@@ -212,7 +221,7 @@ public final class TestMachine implements AutoCloseable {
     return home.machine().network().address();
   }
 
-  Cluster cluster() {
+  public Cluster cluster() {
     return cluster;
   }
 

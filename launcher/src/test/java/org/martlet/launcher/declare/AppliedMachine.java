@@ -14,8 +14,10 @@ import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.S3Signature;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Sha256;
+import org.martlet.control.cluster.Cluster;
 import org.martlet.control.machine.Home;
 import org.martlet.launcher.change.TestMachine;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
@@ -28,20 +30,33 @@ public final class AppliedMachine implements AutoCloseable {
   private final TestMachine machine;
 
   public AppliedMachine(Path root) throws IOException {
+    this(root, home -> {});
+  }
+
+  AppliedMachine(Path root, TestMachine.Settings more) throws IOException {
     this.root = root;
     machine =
-        TestMachine.first(
+        TestMachine.configured(
             root,
             1,
-            toml ->
-                toml.set("listen", "drain_grace", "0 s")
-                    .set("access_keys", "max_per_user", 5)
-                    .set("client_api", "max_containers_per_account", 12));
+            home -> {
+              home.edit(
+                  ConfigRole.PROXY_SERVER,
+                  toml ->
+                      toml.set("listen", "drain_grace", "0 s")
+                          .set("access_keys", "max_per_user", 5)
+                          .set("client_api", "max_containers_per_account", 12));
+              more.change(home);
+            });
     api = UserApi.asCluster(machine.home.clusterFile());
   }
 
   public Home home() {
     return machine.home;
+  }
+
+  public Cluster cluster() {
+    return machine.cluster();
   }
 
   public AccessKeys keys() {
@@ -52,15 +67,19 @@ public final class AppliedMachine implements AutoCloseable {
   public String apply(int exitCode, String text, String... options) throws IOException {
     Path file = Files.writeString(root.resolve("declared.toml"), text);
     List<String> words = new ArrayList<>(List.of(options));
-    words.addAll(List.of(file.toString(), "--cluster", home().clusterFile().toString()));
+    words.add(file.toString());
+    return run(exitCode, new ApplyFileCommand(), words, text);
+  }
+
+  /// @param input is shown if the exit code is another one
+  String run(int exitCode, Object command, List<String> arguments, String input) {
+    List<String> words = new ArrayList<>(arguments);
+    words.addAll(List.of("--cluster", home().clusterFile().toString()));
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);
     int code =
-        new CommandLine(new ApplyFileCommand())
-            .setOut(both)
-            .setErr(both)
-            .execute(words.toArray(String[]::new));
-    assertThat(code).as(text + "\n" + output).isEqualTo(exitCode);
+        new CommandLine(command).setOut(both).setErr(both).execute(words.toArray(String[]::new));
+    assertThat(code).as(input + "\n" + output).isEqualTo(exitCode);
     return output.toString();
   }
 
