@@ -34,6 +34,7 @@ final class ClusterPages {
       case "/api/cluster/log" -> made(() -> facts.log(query.getOr("text", "")));
       case "/api/cluster/levels" -> made(() -> facts.logLevels(query.getOr("server", "")));
       case "/api/cluster/accounts" -> made(facts::accounts);
+      case "/api/cluster/some-accounts" -> made(facts::someAccounts);
       case "/api/cluster/where" -> made(() -> facts.where(query.getOr("p", "")));
       case "/api/cluster/machines" -> made(() -> facts.changes().machines());
       case "/api/cluster/disks" -> made(() -> facts.changes().disks(query.getOr("machine", "")));

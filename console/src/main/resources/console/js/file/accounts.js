@@ -12,12 +12,13 @@ const SHOWN = 8;
 /** @param {{account: string}} props the one that is open */
 export function OtherAccounts({ account }) {
   /** @type {import('../people/accounts.js').Report | undefined} */
-  const report = useLoaded(() => action('GET', 'cluster/accounts')).value;
+  const report = useLoaded(() => action('GET', 'cluster/some-accounts')).value;
   const others = report?.accounts.filter(one => one.account !== account && one.containers > 0) ?? [];
-  return others.length > 0 && html`<nav class="others" aria-label="Other accounts"><h2>Other accounts</h2><ul>
+  const hasMore = others.length > SHOWN || report?.complete === false;
+  return (others.length > 0 || hasMore) && html`<nav class="others" aria-label="Other accounts"><h2>Other accounts</h2><ul>
     ${others.slice(0, SHOWN).map(one => html`<li key=${one.account}><a class="button"
       href=${link({ account: one.account })}>${accountName(one.account)}
       <small>${count(one.containers, 'bucket')}</small></a></li>`)}
-    ${others.length > SHOWN && html`<li><a class="button quiet"
+    ${hasMore && html`<li><a class="button quiet"
       href=${link({ page: 'users', container: 'accounts' })}>All accounts</a></li>`}</ul></nav>`;
 }

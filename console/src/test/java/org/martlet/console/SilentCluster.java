@@ -46,6 +46,11 @@ final class SilentCluster implements ClusterFacts {
   }
 
   @Override
+  public byte[] someAccounts() {
+    return lately();
+  }
+
+  @Override
   public byte[] ring(String name, List<String> weights) {
     return JsonMapper.shared().writeValueAsBytes(Map.of("ring", name, "weights", weights));
   }

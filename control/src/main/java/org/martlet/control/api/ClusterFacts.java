@@ -44,6 +44,9 @@ public interface ClusterFacts {
   /// @throws IOException with the reason as a text, if no server answers
   byte[] accounts() throws IOException;
 
+  /// The same from a sample that is cheap in any cluster, and `complete` in a small one.
+  byte[] someAccounts();
+
   /// The output of `martlet where --json`.
   ///
   /// @param path of an object, a container or an account

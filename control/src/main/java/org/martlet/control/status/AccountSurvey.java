@@ -40,6 +40,8 @@ public final class AccountSurvey {
 
   private static final int MOST = 400_000;
   private static final int SHOWN = 1_000;
+  private static final int GLANCE_DEVICES = 64;
+  private static final int GLANCE_PAGE = 50;
   private static final String QUOTA = Quotas.accountField(Quotas.Kind.BYTES, null);
   private static final String COUNT = Quotas.accountField(Quotas.Kind.COUNT, null);
   private static final String QUERY =
@@ -98,6 +100,24 @@ public final class AccountSurvey {
     return last.clone();
   }
 
+  /// A [Report] as JSON that costs the same with any number of accounts: one short page from each
+  /// of a few devices. It is complete in a small cluster, but leaves out open uploads.
+  public byte[] glance() {
+    Ring ring = cluster.accountRing().current();
+    Map<RingDevice, String> pages = new HashMap<>();
+    ring.devices().stream()
+        .limit(GLANCE_DEVICES)
+        .forEach(device -> pages.put(device, "&limit=" + GLANCE_PAGE));
+    Map<String, Told> found = new HashMap<>();
+    try (StorageNodes nodes = new StorageNodes(cluster)) {
+      boolean complete =
+          read(nodes, ring, pages, found).values().stream()
+                  .allMatch(page -> page.isThere() && page.text("next").isEmpty())
+              && pages.size() == ring.devices().size();
+      return ReportJson.mapper(false).writeValueAsBytes(report(found, complete));
+    }
+  }
+
   /// @throws IOException if no server answers
   public Report take(StorageNodes nodes) throws IOException {
     long end = System.nanoTime() + PATIENCE.toNanos();
@@ -130,19 +150,15 @@ public final class AccountSurvey {
     boolean complete = true;
     boolean answered = false;
     while (!next.isEmpty() && found.size() < MOST && System.nanoTime() - end < 0) {
-      Map<RingDevice, StorageNodes.Question> questions = new HashMap<>();
-      next.forEach((device, from) -> questions.put(device, question(device, from)));
+      Map<RingDevice, Facts> pages = read(nodes, ring, next, found);
       next.clear();
-      Map<StorageNodes.Question, StorageNodes.Reply> replies =
-          nodes.ask(questions.values().stream());
-      for (Map.Entry<RingDevice, StorageNodes.Question> asked : questions.entrySet()) {
-        Facts page = Facts.of(replies.get(asked.getValue()));
+      for (Map.Entry<RingDevice, Facts> asked : pages.entrySet()) {
+        Facts page = asked.getValue();
         complete &= page.isThere();
         answered |= page.isThere();
-        page.list("accounts").forEach(account -> note(account, ring, asked.getKey(), found));
         String from = page.text("next");
         if (from.matches("[0-9a-f]{32}")) {
-          next.put(asked.getKey(), from);
+          next.put(asked.getKey(), "&from=" + from);
         }
       }
     }
@@ -152,10 +168,25 @@ public final class AccountSurvey {
     return complete && next.isEmpty();
   }
 
-  private static StorageNodes.Question question(RingDevice device, String from) {
+  /// Asks each device for one page, and notes its accounts.
+  ///
+  /// @param wanted by device, the end of the query
+  private Map<RingDevice, Facts> read(
+      StorageNodes nodes, Ring ring, Map<RingDevice, String> wanted, Map<String, Told> found) {
+    Map<RingDevice, StorageNodes.Question> questions = new HashMap<>();
+    wanted.forEach((device, more) -> questions.put(device, question(device, more)));
+    Map<StorageNodes.Question, StorageNodes.Reply> replies = nodes.ask(questions.values().stream());
+    Map<RingDevice, Facts> pages = new HashMap<>();
+    questions.forEach((device, question) -> pages.put(device, Facts.of(replies.get(question))));
+    pages.forEach(
+        (device, page) ->
+            page.list("accounts").forEach(account -> note(account, ring, device, found)));
+    return pages;
+  }
+
+  private static StorageNodes.Question question(RingDevice device, String more) {
     return new StorageNodes.Question(
-        new Endpoint(device.ip(), device.port()),
-        "/" + device.device() + QUERY + (from.isEmpty() ? "" : "&from=" + from));
+        new Endpoint(device.ip(), device.port()), "/" + device.device() + QUERY + more);
   }
 
   /// Leaves out accounts that belong to the cluster itself, except those with the parts of uploads.

@@ -187,6 +187,11 @@ public final class ConsoleService {
     }
 
     @Override
+    public byte[] someAccounts() {
+      return accountSurvey.glance();
+    }
+
+    @Override
     public byte[] where(String path) throws IOException {
       return lookups.find(path);
     }
