@@ -6,12 +6,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.cli.user.ProxyAccounts;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.AccountSurvey;
-import org.martlet.control.status.ReportJson;
 import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,7 +42,7 @@ public final class AccountsCommand extends ClusterCommand {
     }
     out.println(
         json
-            ? ReportJson.mapper(true).writeValueAsString(report)
+            ? Json.indented(report)
             : text(report, ProxyAccounts.of(nodes.cluster())).stripTrailing());
     if (!report.complete()) {
       err.println("martlet: not every device has answered; accounts may be missing");

@@ -5,11 +5,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.log.LogEvent;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.status.LogSurvey;
-import org.martlet.control.status.ReportJson;
 import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,7 +51,7 @@ public final class LogCommand extends ClusterCommand {
     List<Endpoint> others = servers.stream().map(NodeClient::endpoint).toList();
     LogSurvey.Report report = LogSurvey.take(nodes, others, null, text).report();
     if (json) {
-      out.println(ReportJson.mapper(true).writeValueAsString(report));
+      out.println(Json.indented(report));
     } else {
       // The last one is at the bottom, as in a log.
       report.events().reversed().forEach(event -> out.println(Sheet.shown(line(event))));

@@ -6,10 +6,10 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.terminal.Paint;
 import org.martlet.cli.terminal.Screen;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Rates;
-import org.martlet.control.status.ReportJson;
 import org.martlet.control.status.StorageNodes;
 import org.martlet.control.status.Survey;
 import picocli.CommandLine.Command;
@@ -65,7 +65,7 @@ public final class StatusCommand extends ClusterCommand {
       ClusterStatus status = new Survey(nodes, InstantSource.system()).countingParts().take();
       out.println(
           json
-              ? ReportJson.mapper(true).writeValueAsString(status)
+              ? Json.indented(status)
               : text(new StatusSheet(status, null, paint)).stripTrailing());
       return status.healthy() ? WELL : UNWELL;
     }
@@ -96,7 +96,7 @@ public final class StatusCommand extends ClusterCommand {
         ClusterStatus status = survey(nodes);
         StatusSheet sheet = new StatusSheet(status, Rates.between(before, status), paint);
         if (json) {
-          screen.line(ReportJson.mapper(false).writeValueAsString(status));
+          screen.line(Json.text(status));
         } else if (screen.isLive()) {
           screen.draw(text(sheet));
         } else {

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.cli.options.ClusterFile;
 import org.martlet.cli.terminal.Paint;
 import org.martlet.cli.user.ProxyAccounts;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.control.status.ReportJson;
 import org.martlet.control.where.Asking;
 import org.martlet.control.where.Search;
 import org.martlet.control.where.Wanted;
@@ -87,7 +87,7 @@ public final class WhereCommand implements Callable<Integer> {
       WhereReport report = report(ServerFiles.cluster(cluster.path()));
       out.println(
           json
-              ? ReportJson.mapper(true).writeValueAsString(report)
+              ? Json.indented(report)
               : new WhereSheet(report, Paint.of(spec.commandLine())).text().stripTrailing());
       return report.healthy() ? WELL : UNWELL;
     } catch (UserMistake e) {

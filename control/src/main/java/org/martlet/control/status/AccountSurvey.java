@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.ring.Ring;
@@ -92,7 +93,7 @@ public final class AccountSurvey {
     Instant start = clock.instant();
     if (stale.isBefore(start)) {
       try (StorageNodes nodes = new StorageNodes(cluster)) {
-        last = ReportJson.mapper(false).writeValueAsBytes(take(nodes));
+        last = Json.bytes(take(nodes));
       }
       Instant end = clock.instant();
       stale = end.plus(Comparators.min(FRESH, Duration.between(start, end).multipliedBy(10)));
@@ -114,7 +115,7 @@ public final class AccountSurvey {
           read(nodes, ring, pages, found).values().stream()
                   .allMatch(page -> page.isThere() && page.text("next").isEmpty())
               && pages.size() == ring.devices().size();
-      return ReportJson.mapper(false).writeValueAsBytes(report(found, complete));
+      return Json.bytes(report(found, complete));
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.log.LogPage;
 import org.slf4j.Logger;
@@ -56,7 +57,7 @@ public final class LogLevels {
       if (reply.json() == null) {
         throw new IOException(address + " does not do this: " + reply.fault());
       }
-      return ReportJson.mapper(false).writeValueAsBytes(reply.json());
+      return Json.bytes(reply.json());
     }
   }
 }

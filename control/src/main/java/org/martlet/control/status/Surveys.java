@@ -2,7 +2,6 @@ package org.martlet.control.status;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.log.LogPage;
@@ -97,7 +97,7 @@ public final class Surveys implements AutoCloseable {
         history.looked(status);
         proxies = status.proxies();
         copies.set(status.copies());
-        last = ReportJson.mapper(false).writeValueAsString(status).getBytes(StandardCharsets.UTF_8);
+        last = Json.bytes(status);
       } catch (UserMistake e) {
         history.silent(clock.instant());
         copies.set(null);
@@ -129,7 +129,7 @@ public final class Surveys implements AutoCloseable {
       lastLog = survey;
       logTaken = clock.instant();
     }
-    return ReportJson.mapper(false).writeValueAsBytes(survey.report());
+    return Json.bytes(survey.report());
   }
 
   /// The events and figures of the last 24 hours, and the history of the capacity.
@@ -137,7 +137,7 @@ public final class Surveys implements AutoCloseable {
     watch();
     List<CapacityHistory.Trend> trends = space().stream().map(capacity::trend).toList();
     synchronized (this) {
-      return ReportJson.mapper(false).writeValueAsBytes(history.lately(trends));
+      return Json.bytes(history.lately(trends));
     }
   }
 

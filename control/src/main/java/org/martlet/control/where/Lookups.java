@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.control.status.ReportJson;
 
 /// Finds objects, containers and accounts for people who use the web console.
 ///
@@ -37,7 +37,8 @@ public final class Lookups {
       throw new IOException("Other searches are still running. Try again in a moment.");
     }
     try (Asking asking = new Asking(cluster, PATIENCE)) {
-      return ReportJson.mapper(true)
+      return Json.MAPPER
+          .writerWithDefaultPrettyPrinter()
           .writeValueAsBytes(new Search(cluster, asking, null).find(name, accounts.get(), null));
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);

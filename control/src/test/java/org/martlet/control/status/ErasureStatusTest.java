@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -92,8 +93,7 @@ final class ErasureStatusTest {
             "1 machine: readable, no fragment to spare; 2 replicas, a majority",
             "2 machine: lost; 1 replica, no majority");
     assertThat(problems(read())).isEmpty();
-    assertThat(ReportJson.mapper(false).writeValueAsString(status(read())))
-        .contains("\"fragment_bytes\"", "nothing left");
+    assertThat(Json.text(status(read()))).contains("\"fragment_bytes\"", "nothing left");
   }
 
   @Test

@@ -1,0 +1,56 @@
+package org.martlet.common.json;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Writes and reads messages, which are records.
+///
+/// - Names: a component `bytesPerSecond` is the field `bytes_per_second`; the order stays.
+/// - Missing fields: a field that is missing or null is refused, unless its component is
+///   `@Nullable` or `Optional`. So a reader must say what an older writer's silence means.
+/// - Unknown fields: they are skipped, since the writer may be newer.
+/// - Bounds: callers limit the bytes.
+/// - Threads: any.
+public final class Json {
+  /// Where other features are needed, take a `reader()` or `writer()` of it with them.
+  public static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .annotationIntrospector(new RequiredComponents())
+          .build();
+
+  private Json() {}
+
+  public static byte[] bytes(Object message) {
+    return MAPPER.writeValueAsBytes(message);
+  }
+
+  /// On one line.
+  public static String text(Object message) {
+    return MAPPER.writeValueAsString(message);
+  }
+
+  /// For people.
+  public static String indented(Object message) {
+    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(message);
+  }
+
+  /// @throws JacksonException if it is no such message
+  public static <T> T read(byte[] json, Class<T> type) {
+    return read(MAPPER.reader(), json, type);
+  }
+
+  /// @param reader with features of its own
+  /// @throws JacksonException if it is no such message
+  public static <T> T read(ObjectReader reader, byte[] json, Class<T> type) {
+    @Nullable T message = reader.forType(type).readValue(json);
+    if (message == null) {
+      throw MismatchedInputException.from(null, type, "the message is null");
+    }
+    return message;
+  }
+}
