@@ -19,6 +19,46 @@ import org.junit.jupiter.api.Test;
 class StructureTest {
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*//.*$");
   private static final Pattern CLASS = Pattern.compile("(org\\.martlet(?:\\.[a-z0-9]+)+)\\.[A-Z]");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\| `([a-z-]+)` \\|");
+  private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+  private static final Pattern ARTIFACT = Pattern.compile("<artifactId>martlet-(.*)</artifactId>");
+  private static final Set<String> BESIDE_THE_PRODUCT = Set.of("manual", "e2e", "bench");
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Checkout.HOME.resolve(file));
+  }
+
+  private static List<String> all(Pattern pattern, String file) throws IOException {
+    return pattern.matcher(read(file)).results().map(found -> found.group(1)).toList();
+  }
+
+  private static List<String> product() throws IOException {
+    return all(MODULE, "pom.xml").stream().filter(m -> !BESIDE_THE_PRODUCT.contains(m)).toList();
+  }
+
+  @Test
+  void aModuleUsesOnlyLowerLayersOfTheTable() throws IOException {
+    Map<String, Integer> layers = new TreeMap<>();
+    ROW.matcher(read("ARCHITECTURE.md"))
+        .results()
+        .forEach(row -> layers.put(row.group(2), Integer.valueOf(row.group(1))));
+
+    assertThat(layers.keySet()).containsExactlyInAnyOrderElementsOf(product());
+    for (String module : product()) {
+      assertThat(all(ARTIFACT, module + "/pom.xml"))
+          .filteredOn(used -> !used.equals("parent") && !used.equals(module))
+          .as("what %s uses", module)
+          .allMatch(used -> layers.get(used) < layers.get(module));
+    }
+  }
+
+  @Test
+  void theImageIsBuiltFromEveryModule() throws IOException {
+    String dockerfile = read("docker/Dockerfile");
+
+    assertThat(all(MODULE, "pom.xml")).allMatch(m -> dockerfile.contains("COPY " + m + "/pom.xml"));
+    assertThat(product()).allMatch(module -> dockerfile.contains("COPY " + module + "/src"));
+  }
 
   @Test
   void noPackagesOfTheProductFormACycle() throws IOException {

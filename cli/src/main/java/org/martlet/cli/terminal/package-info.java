@@ -1,6 +1,6 @@
-/// Text for people at a terminal: aligned tables, and formatted numbers and moments.
+/// The terminal: colours, a screen that is drawn again, and values of options.
 ///
-/// Not here: the meaning of the numbers. Text from clients is made harmless before it is shown.
+/// Not here: tables, and numbers in words (`control.operator`).
 @NullMarked
 package org.martlet.cli.terminal;
 
