@@ -1,0 +1,56 @@
+package org.martlet.common.job;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// One line of the list of jobs and services.
+///
+/// @param name a word, or `KIND/ACCOUNT/...` for a job of a tenant, with the account as stored
+/// @param note what it does or waits for, or its last error; may be empty
+public record JobStatus(
+    String name, State state, Figures progress, String note, Rate rate, Controls controls) {
+  /// In the order of the attention that they need.
+  public enum State {
+    PAUSED,
+    /// A job has ended, and objects have failed.
+    FAILED,
+    RUNNING,
+    /// It has work, but cannot do it now.
+    WAITING,
+    /// A service between two passes.
+    IDLE,
+    DONE;
+
+    @JsonValue
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// @param unit of `done` and `left`, in the plural
+  /// @param left null if unknown
+  /// @param errors in the present or the last pass
+  /// @param secondsLeft of the present pass; null without a basis for an estimate
+  public record Figures(
+      String unit, long done, @Nullable Long left, long errors, @Nullable Long secondsLeft) {}
+
+  /// What operators can do.
+  public record Controls(Control pause, Control rate) {}
+
+  /// @param text if it is possible, how long it lasts; otherwise why not
+  public record Control(boolean possible, String text) {
+    public static Control lasts(String howLong) {
+      return new Control(true, howLong);
+    }
+
+    public static Control impossible(String why) {
+      return new Control(false, why);
+    }
+  }
+
+  /// The first part of the name, which no tenant chooses.
+  public String kind() {
+    return name.split("/", 2)[0];
+  }
+}
