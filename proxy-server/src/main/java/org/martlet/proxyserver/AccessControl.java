@@ -25,6 +25,8 @@ import org.martlet.storageservice.rights.AccessDecider;
 import org.martlet.storageservice.rights.AclNames;
 import org.martlet.storageservice.rights.Authorizer;
 import org.martlet.storageservice.rights.WithoutDisabledGroups;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Puts together who a request comes from and what the sender may do. A new provider of identities
 /// is one more entry in [#of].
@@ -41,8 +43,8 @@ record AccessControl(
     Filter filter) {
   static AccessControl of(
       ProxyServerConfig config,
-      ProxyClusterView cluster,
-      Services services,
+      ClusterSettings cluster,
+      StorageService services,
       AccessKeys.Environment around) {
     StoredIdentities stored = StoredIdentities.of(config, cluster, services, around);
     ReloadableAuth users = stored.auth();

@@ -1,20 +1,20 @@
 package org.martlet.proxyserver;
 
 import java.util.Optional;
-import org.martlet.clusterclient.backend.BackendConfig;
-import org.martlet.clusterclient.backend.ErrorLimiter;
-import org.martlet.clusterclient.backend.RepairHints;
-import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.jobs.Jobs;
 import org.martlet.proxyserver.s3.inventory.report.CoverageNote;
 import org.martlet.proxyserver.s3.inventory.report.Reports;
 import org.martlet.storageservice.hashes.HashOpener;
-import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.scope.EncryptionConfig;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.ServiceEnvironment;
+import org.martlet.storageservice.wiring.ServiceSettings;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// The proxy's services without a port, for a storage process that writes the reports of
 /// inventories. So quotas, locks, versions, policies and events apply to reports as they do to
@@ -24,37 +24,24 @@ public final class InventoryReports implements AutoCloseable {
   private static final String CONTAINER = "reports";
   private static final int FILE_BYTES = 8 << 20;
 
-  private final RepairHints hints;
-  private final Services services;
+  private final Jobs jobs;
+  private final StorageService services;
   private final Reports reports;
 
-  private InventoryReports(RepairHints hints, Services services, Reports reports) {
+  private InventoryReports(Jobs jobs, StorageService services, Reports reports) {
     this.services = services;
-    this.hints = hints;
+    this.jobs = jobs;
     this.reports = reports;
   }
 
   /// Uses the default settings of proxies: those of clients' requests do not matter here.
   public static InventoryReports start(
-      Optional<EncryptionConfig> encryption, ProxyClusterView cluster, ServiceEnvironment process) {
-    BackendConfig backend = BackendConfig.defaults();
-    RepairHints hints =
-        RepairHints.start(
-            process.client(), cluster.servers().signature(), backend, process.meters());
-    ErrorLimiter limiter =
-        new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
-    StorageCluster storage =
-        cluster.servers().client(process.client(), backend, limiter, hints, process.clock());
-    KeyWiring keys = new KeyWiring(cluster, process, backend, hints);
-    Services services =
-        Services.of(
-            ServiceSettings.DEFAULT,
-            cluster,
-            process,
-            storage,
-            encryption.map(table -> keys.open(table, "a storage node")));
+      Optional<EncryptionConfig> encryption, ClusterSettings cluster, ServiceEnvironment process) {
+    StorageService services =
+        StorageService.open(
+            ServiceSettings.DEFAULT, encryption, "a storage node", cluster, process);
     return new InventoryReports(
-        hints,
+        Jobs.over(services),
         services,
         new Reports(
             new Reports.Services(
@@ -68,7 +55,7 @@ public final class InventoryReports implements AutoCloseable {
   /// Has a proxy tell the processes that write reports which objects it encrypts.
   ///
   /// @return stops the attempts
-  static Runnable publishCoverage(Services proxy) {
+  static Runnable publishCoverage(StorageService proxy) {
     if (!proxy.keys().isConfigured()) {
       return () -> {};
     }
@@ -98,8 +85,7 @@ public final class InventoryReports implements AutoCloseable {
 
   @Override
   public void close() {
-    services.encryption().ifPresent(KeyServices::close);
-    services.closeJobs();
-    hints.close();
+    jobs.close();
+    services.close();
   }
 }

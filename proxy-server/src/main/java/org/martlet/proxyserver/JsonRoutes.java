@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.jobs.Jobs;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
@@ -34,6 +34,7 @@ import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
 import org.martlet.proxyserver.swift.Gatekeeper;
 import org.martlet.storageservice.keystore.LockedBuckets;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Puts the parts of the JSON API together.
 final class JsonRoutes {
@@ -41,8 +42,8 @@ final class JsonRoutes {
 
   /// By the path at which each part begins.
   static Map<String, Filter.Next> of(
-      Services services,
-      StoragePolicies policies,
+      StorageService services,
+      Jobs jobs,
       AccessControl access,
       AccessLog log,
       Executor threads,
@@ -94,27 +95,21 @@ final class JsonRoutes {
                     withSender,
                     new WarningRequests(warnings, users, sessions.federation()))));
     all.putAll(ofCredentials(access, front, withSender));
-    all.putAll(ofBuckets(services, policies, withSender, process));
+    all.putAll(ofBuckets(services, jobs, withSender, process));
     return Map.copyOf(all);
   }
 
   /// The parts about buckets, and how they are stored.
   private static Map<String, Filter.Next> ofBuckets(
-      Services services,
-      StoragePolicies policies,
-      List<Filter> withSender,
-      ProxyEnvironment process) {
+      StorageService services, Jobs jobs, List<Filter> withSender, ProxyEnvironment process) {
     var moves =
         new MoveRequests(
-            services.policyChanges(),
-            services.bucketStorage(policies),
-            services.cache(),
-            process.clock());
+            jobs.moves(), services.bucketStorage(jobs.moves()), services.cache(), process.clock());
     return Map.ofEntries(
         route(
             BackfillRequests.PATH,
             withSender,
-            new BackfillRequests(services.backfill(), services.keys(), services.cache())),
+            new BackfillRequests(jobs.backfill(), services.keys(), services.cache())),
         route(
             BucketRequests.PATH,
             withSender,
@@ -122,7 +117,7 @@ final class JsonRoutes {
                 services.containers(),
                 services.layers().tags(),
                 services.uploads(),
-                services.eventReceivers())),
+                services.cluster().eventReceivers())),
         route(
             EncryptionRequests.PATH,
             withSender,
@@ -133,7 +128,10 @@ final class JsonRoutes {
         route(
             StorageCheck.PATH,
             withSender,
-            new StorageCheck(services.containers(), policies, services.layers().classes())));
+            new StorageCheck(
+                services.containers(),
+                services.cluster().policies(),
+                services.layers().classes())));
   }
 
   /// The parts that manage users, groups and keys.

@@ -13,6 +13,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.wiring.ServiceEnvironment;
 
 /// The parts that the process lends to the proxy, and closes after it.
 ///

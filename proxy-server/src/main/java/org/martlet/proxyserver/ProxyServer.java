@@ -1,6 +1,8 @@
 package org.martlet.proxyserver;
 
 import com.google.common.base.Ticker;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -14,11 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.martlet.clusterclient.backend.BackendConfig;
-import org.martlet.clusterclient.backend.ErrorLimiter;
+import java.util.function.ToDoubleFunction;
 import org.martlet.clusterclient.backend.PreviousRings;
-import org.martlet.clusterclient.backend.RepairHints;
-import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
@@ -27,6 +26,7 @@ import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
+import org.martlet.jobs.Jobs;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
@@ -42,11 +42,12 @@ import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.storageservice.SmallObjects;
-import org.martlet.storageservice.keystore.KeyMeters;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.StorageService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +63,7 @@ public final class ProxyServer implements AutoCloseable {
   private final List<HttpServer> ports;
   private final ExecutorService requests;
   private final List<Runnable> stops;
-  private final Services services;
+  private final StorageService services;
   private final HttpHandler api;
   private final AccessControl access;
   private final Consumer<ProxyServerConfig> changes;
@@ -71,7 +72,7 @@ public final class ProxyServer implements AutoCloseable {
       List<HttpServer> ports,
       ExecutorService requests,
       List<Runnable> stops,
-      Services services,
+      StorageService services,
       HttpHandler api,
       AccessControl access,
       Consumer<ProxyServerConfig> changes) {
@@ -88,34 +89,39 @@ public final class ProxyServer implements AutoCloseable {
   ///
   /// @throws IOException that explains the problem with the address, e.g. that the port is in use
   public static ProxyServer start(
-      ProxyServerConfig config, ProxyClusterView cluster, ProxyEnvironment process)
+      ProxyServerConfig config, ClusterSettings cluster, ProxyEnvironment process)
       throws IOException {
     ExecutorService requests =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("proxy-", 0).factory());
-    RepairHints hints =
-        RepairHints.start(
-            process.client(), cluster.servers().signature(), config.backend(), process.meters());
-    ErrorLimiter limiter = limiter(config.backend(), process);
-    StorageCluster storage =
-        cluster
-            .servers()
-            .client(process.client(), config.backend(), limiter, hints, process.clock());
-    ProxyMeters meters = new ProxyMeters(process.meters());
-    meters.register(limiter, storage);
+    StorageService services =
+        StorageService.open(
+            config.service(),
+            config.encryption(),
+            name(config.listen(), process),
+            cluster,
+            process.services());
+    Jobs jobs = Jobs.over(services);
     AccessLog accessLog = accessLog(config.clientApi(), process);
-    Services services = services(config, cluster, process, storage, hints);
     AccessControl access =
         AccessControl.of(config, cluster, services, environment(process, requests));
-    meters.register(access.users());
+    countFailures(process.meters(), access.users(), "key", ReloadableAuth::wrongKeys);
+    countFailures(process.meters(), access.users(), "token", ReloadableAuth::wrongTokens);
     OperatorRules rules = OperatorRules.of(config, services.cache());
     Reloadable reloadable = new Reloadable(accessLog, rules);
     S3Api s3 = s3(config, cluster, services, access, rules, requests);
     Filter.Next swift =
         Filter.chain(
             SwiftApi.filters(
-                config, cluster, process, reloadable, access, storage, services, requests),
-            SwiftApi.router(config, cluster, services, requests));
-    var json = JsonRoutes.of(services, cluster.policies(), access, accessLog, requests, process);
+                config,
+                cluster,
+                process,
+                reloadable,
+                access,
+                services.storage(),
+                services,
+                requests),
+            SwiftApi.router(config, cluster, services, jobs.moves(), requests));
+    var json = JsonRoutes.of(services, jobs, access, accessLog, requests, process);
     Dispatcher.Apis apis = apis(config, process, accessLog, access, s3, swift, json);
     S3Marks marks = new S3Marks(config.s3().domains(), s3);
     Dispatcher shared = new Dispatcher(config, Dispatcher.Port.SHARED, apis, marks);
@@ -132,51 +138,49 @@ public final class ProxyServer implements AutoCloseable {
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
       services.encryption().ifPresent(KeyServices::startWatching);
-      services.resumeJobs(storage);
+      jobs.resume();
       return new ProxyServer(
           ports,
           requests,
           List.of(
-              services::closeJobs,
+              jobs::close,
               InventoryReports.publishCoverage(services),
-              hints::close,
+              services::close,
               previousRings::close),
           services,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,
           changed -> {
             reloadable.change(changed);
-            limiter.set(changed.backend().errorLimit(), changed.backend().errorInterval());
+            services
+                .limiter()
+                .set(changed.backend().errorLimit(), changed.backend().errorInterval());
             access.change(changed, cluster.secret(), process.clock());
           });
     } catch (IOException | RuntimeException e) {
       ports.forEach(HttpServer::close);
-      services.encryption().ifPresent(KeyServices::close);
-      hints.close();
+      services.close();
       requests.close();
       throw e;
     }
   }
 
-  private static ErrorLimiter limiter(BackendConfig backend, ProxyEnvironment process) {
-    return new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
-  }
-
-  private static Services services(
-      ProxyServerConfig config,
-      ProxyClusterView cluster,
-      ProxyEnvironment process,
-      StorageCluster storage,
-      RepairHints hints) {
-    ListenConfig listen = config.listen();
+  private static String name(ListenConfig listen, ProxyEnvironment process) {
     String port =
         listen.port() == 0 ? UUID.randomUUID().toString() : Integer.toString(listen.port());
-    String name = process.host() + "/" + listen.host() + ":" + port;
-    KeyWiring keys = new KeyWiring(cluster, process.services(), config.backend(), hints);
-    Optional<KeyServices> encryption = config.encryption().map(table -> keys.open(table, name));
-    new KeyMeters(process.meters()).register(encryption);
-    return Services.of(
-        ServiceSettings.of(config), cluster, process.services(), storage, encryption);
+    return process.host() + "/" + listen.host() + ":" + port;
+  }
+
+  private static void countFailures(
+      MeterRegistry meters,
+      ReloadableAuth auth,
+      String kind,
+      ToDoubleFunction<ReloadableAuth> number) {
+    FunctionCounter.builder("martlet.proxy.auth.failures", auth, number)
+        .description(
+            "requests with a wrong user, key or signature, or with a forged or expired token")
+        .tag("kind", kind)
+        .register(meters);
   }
 
   private static Dispatcher.Apis apis(
@@ -302,7 +306,7 @@ public final class ProxyServer implements AutoCloseable {
   public void close() {
     ports.forEach(HttpServer::close);
     requests.shutdownNow();
-    services.encryption().ifPresent(KeyServices::close);
+
     stops.forEach(Runnable::run);
   }
 
@@ -320,8 +324,8 @@ public final class ProxyServer implements AutoCloseable {
 
   private static S3Api s3(
       ProxyServerConfig config,
-      ProxyClusterView cluster,
-      Services services,
+      ClusterSettings cluster,
+      StorageService services,
       AccessControl access,
       OperatorRules rules,
       ExecutorService requests) {

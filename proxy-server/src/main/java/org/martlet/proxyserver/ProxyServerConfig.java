@@ -21,6 +21,8 @@ import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.scope.EncryptionConfig;
+import org.martlet.storageservice.wiring.InfoCacheConfig;
+import org.martlet.storageservice.wiring.ServiceSettings;
 
 /// The content of `proxy-server.toml`. The settings that the whole cluster shares (secret,
 /// policies, rings) are not in it.
@@ -138,6 +140,17 @@ public record ProxyServerConfig(
         identity,
         keystone,
         encryption);
+  }
+
+  ServiceSettings service() {
+    return new ServiceSettings(
+        backend,
+        clientApi.accountAutocreate(),
+        clientApi.accountLimits(),
+        new ServiceSettings.Limits(constraints.maxFileSize(), constraints.containerListingLimit()),
+        cache,
+        objects,
+        new ServiceSettings.Buckets(s3.enabled(), s3.uniqueNames()));
   }
 
   private static Constraints constraints(ConfigTable table) {

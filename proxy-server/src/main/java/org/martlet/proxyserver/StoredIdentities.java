@@ -10,6 +10,9 @@ import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
 import org.martlet.proxyserver.auth.policy.PolicyFlags;
 import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.OwnObjects;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Puts together Martlet's own users, sessions, keys, and the identity policies of all accounts.
 ///
@@ -24,8 +27,8 @@ record StoredIdentities(
     IdentityPolicies policies) {
   static StoredIdentities of(
       ProxyServerConfig config,
-      ProxyClusterView cluster,
-      Services services,
+      ClusterSettings cluster,
+      StorageService services,
       AccessKeys.Environment around) {
     AccessKeyConfig caching = config.accessKeys();
     OwnObjects own = services.own();
@@ -33,11 +36,11 @@ record StoredIdentities(
         StoredUsers.Hashing.on(
             Runtime.getRuntime().availableProcessors(),
             task -> Thread.ofPlatform().daemon().name("log-in").start(task));
-    StoredUsers users = new StoredUsers(caching, cluster.sealing(), own, hashing, around);
+    StoredUsers users = new StoredUsers(caching, cluster.sealing(), own::in, hashing, around);
     ReloadableAuth auth =
         new ReloadableAuth(
             new TempAuth(config.tempAuth(), users, cluster.secret(), around.clock()));
-    Sessions sessions = Sessions.of(config, cluster.sealing(), own, auth, around);
+    Sessions sessions = Sessions.of(config, cluster.sealing(), own::in, auth, around);
     return new StoredIdentities(
         users,
         auth,
@@ -45,7 +48,7 @@ record StoredIdentities(
         new AccessKeys(
             caching,
             cluster.sealing(),
-            own,
+            own::in,
             auth,
             new FederatedKeys(sessions.federation(), sessions.tokens(), around.random()),
             around),

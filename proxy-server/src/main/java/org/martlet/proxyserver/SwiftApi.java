@@ -35,8 +35,11 @@ import org.martlet.proxyserver.swift.web.StaticWeb;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.ObjectRenames;
 import org.martlet.storageservice.container.CachedInfo;
+import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.rights.ContainerAcl;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Puts the parts of Swift's API together. Each feature is a line in [#filters] or a layer in
 /// [ObjectLayers].
@@ -46,12 +49,12 @@ final class SwiftApi {
   /// The filters for a request, in this order.
   static List<Filter> filters(
       ProxyServerConfig config,
-      ProxyClusterView cluster,
+      ClusterSettings cluster,
       ProxyEnvironment process,
       Reloadable reloadable,
       AccessControl access,
       StorageCluster storage,
-      Services services,
+      StorageService services,
       ExecutorService requests) {
     CachedInfo cache = services.cache();
     SharedMemory heap = services.layers().heap();
@@ -92,8 +95,9 @@ final class SwiftApi {
   /// The router behind the filters.
   static Router router(
       ProxyServerConfig config,
-      ProxyClusterView cluster,
-      Services services,
+      ClusterSettings cluster,
+      StorageService services,
+      PolicyChanges moves,
       ExecutorService requests) {
     Constraints constraints = config.constraints();
     ObjectLayers layers = services.layers();
@@ -117,7 +121,7 @@ final class SwiftApi {
                 ContainerAcl::clean,
                 config.versionedWrites().allowVersionedWrites(),
                 layers.versions()::canBeKept),
-            services.bucketStorage(cluster.policies())),
+            services.bucketStorage(moves)),
         new RenameController(
             new VersionController(
                 new LargeObjectController(

@@ -50,6 +50,7 @@ import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
+import org.martlet.storageservice.wiring.ClusterSettings;
 
 /// A proxy on a port of its own over three fake storage servers, each on an address of its own.
 final class ProxyFixture implements AutoCloseable {
@@ -114,7 +115,7 @@ final class ProxyFixture implements AutoCloseable {
     proxy =
         ProxyServer.start(
             config,
-            new ProxyClusterView(
+            new ClusterSettings(
                 new ClusterView(
                     new ClusterRings(ring, ring, Map.of(0, ring)),
                     new StoragePolicies(List.of(new StoragePolicy(0, "gold", true, false))),

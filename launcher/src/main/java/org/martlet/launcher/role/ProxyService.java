@@ -26,14 +26,14 @@ import org.martlet.control.recon.ProxyPage;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
-import org.martlet.proxyserver.ProxyClusterView;
 import org.martlet.proxyserver.ProxyEnvironment;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
-import org.martlet.proxyserver.ServiceEnvironment;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.scope.EncryptionConfig;
+import org.martlet.storageservice.wiring.ClusterSettings;
+import org.martlet.storageservice.wiring.ServiceEnvironment;
 
 /// Wires the proxy.
 public final class ProxyService {
@@ -113,8 +113,8 @@ public final class ProxyService {
   }
 
   /// The cluster as proxies see it.
-  private static ProxyClusterView view(Cluster cluster, SharedRuntime runtime) {
-    return new ProxyClusterView(
+  private static ClusterSettings view(Cluster cluster, SharedRuntime runtime) {
+    return new ClusterSettings(
         cluster.view(runtime.clock()),
         cluster.secret(),
         cluster.sealingKeys(),

@@ -7,6 +7,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.storageservice.wiring.ServiceSettings;
 
 /// The limits for requests; `/info` shows them.
 ///
@@ -55,11 +56,11 @@ public record Constraints(
     return new Constraints(
         new Names(256, 256, 1024),
         new Metadata(128, 256, 90, 4096),
-        new ByteSize(5_368_709_122L),
+        ServiceSettings.Limits.DEFAULT.maxFileSize(),
         8192,
         0,
         10_000,
-        10_000);
+        ServiceSettings.Limits.DEFAULT.listingPage());
   }
 
   /// The most headers that a request may have.

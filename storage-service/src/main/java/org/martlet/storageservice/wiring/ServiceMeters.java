@@ -1,4 +1,4 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -15,16 +15,14 @@ import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.clusterclient.fragment.FragmentCounts;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
-import org.martlet.proxyserver.auth.ReloadableAuth;
 
-/// The metrics of a proxy, apart from those of its requests: problems with storage servers, and
-/// refused log-ins.
-final class ProxyMeters {
+/// The metrics of the storage service: problems with storage servers, and how it gets around them.
+final class ServiceMeters {
   private static final double NANOS = 1e9;
 
   private final MeterRegistry registry;
 
-  ProxyMeters(MeterRegistry registry) {
+  ServiceMeters(MeterRegistry registry) {
     this.registry = registry;
   }
 
@@ -129,19 +127,6 @@ final class ProxyMeters {
         .description(
             "slow reads for which the proxy asked one more device, or lacked the budget to do so")
         .tags("reads", reads, "result", result)
-        .register(registry);
-  }
-
-  void register(ReloadableAuth auth) {
-    failures(auth, "key", ReloadableAuth::wrongKeys);
-    failures(auth, "token", ReloadableAuth::wrongTokens);
-  }
-
-  private void failures(ReloadableAuth auth, String kind, ToDoubleFunction<ReloadableAuth> number) {
-    FunctionCounter.builder("martlet.proxy.auth.failures", auth, number)
-        .description(
-            "requests with a wrong user, key or signature, or with a forged or expired token")
-        .tag("kind", kind)
         .register(registry);
   }
 }

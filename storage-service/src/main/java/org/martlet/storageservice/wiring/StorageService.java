@@ -1,19 +1,20 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import com.google.common.base.Ticker;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterListings;
 import org.martlet.clusterclient.backend.DeviceFormats;
+import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.ListingServers;
+import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.fragment.Delays;
 import org.martlet.clusterclient.fragment.FragmentCounts;
@@ -24,9 +25,6 @@ import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.StoragePolicies;
-import org.martlet.jobs.Backfill;
-import org.martlet.jobs.BucketMoves;
 import org.martlet.storageservice.AbandonedUploads;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.OpenObjectSearch;
@@ -38,23 +36,36 @@ import org.martlet.storageservice.container.CachedInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.CurrentListings;
 import org.martlet.storageservice.container.Finalization;
+import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.hashes.OpenedPages;
+import org.martlet.storageservice.keystore.KeyMeters;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.FinalizedKeys;
 import org.martlet.storageservice.scope.ScopeKeys;
 import org.martlet.storageservice.usage.CurrentUsage;
 import org.martlet.storageservice.usage.OpenPartsCache;
 
-/// The services under every API.
+/// The storage service of a process: the operations under every API, job and background service.
 ///
+/// - Threads: any.
+///
+/// @param storage the storage servers
+/// @param limiter knows which of their devices fail
+/// @param hints tells devices about the changes that others missed
 /// @param cache for the attributes of accounts and containers
 /// @param own the objects that the cluster stores for itself
-record Services(
+/// @param misplaced hears of bodies that are not stored where they belong
+public record StorageService(
+    ClusterSettings cluster,
+    StorageCluster storage,
+    ErrorLimiter limiter,
+    RepairHints hints,
     CachedInfo cache,
     Accounts accounts,
     Containers containers,
@@ -64,29 +75,50 @@ record Services(
     OpenPartsCache openParts,
     BucketNames names,
     OwnObjects own,
-    Backfill backfill,
-    BucketMoves policyChanges,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
-    Set<String> eventReceivers) {
-  static Services of(
+    MisplacedBodies misplaced)
+    implements AutoCloseable {
+  /// Holds the scope keys, and the job that encrypts stored objects.
+  public static final String ENCRYPTION_ACCOUNT = ".encryption";
+
+  /// Sends no request yet.
+  ///
+  /// @param encryption empty without a master key
+  /// @param name tells this process from the others that hold keys
+  public static StorageService open(
       ServiceSettings config,
-      ProxyClusterView cluster,
+      Optional<EncryptionConfig> encryption,
+      String name,
+      ClusterSettings cluster,
+      ServiceEnvironment process) {
+    BackendConfig backend = config.backend();
+    RepairHints hints =
+        RepairHints.start(
+            process.client(), cluster.servers().signature(), backend, process.meters());
+    KeyWiring wiring = new KeyWiring(cluster, process, backend, hints);
+    Optional<KeyServices> keys = encryption.map(table -> wiring.open(table, name));
+    new KeyMeters(process.meters()).register(keys);
+    return over(config, cluster, process, backend, hints, keys);
+  }
+
+  static StorageService over(
+      ServiceSettings config,
+      ClusterSettings cluster,
       ServiceEnvironment process,
-      StorageCluster storage,
+      BackendConfig backend,
+      RepairHints hints,
       Optional<KeyServices> encryption) {
+    ErrorLimiter limiter =
+        new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
+    StorageCluster storage =
+        cluster.servers().client(process.client(), backend, limiter, hints, process.clock());
     ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
     ListingPages pages = new OpenedPages(majority, stored);
     LeasedListings leased = leased(storage, pages);
     CachedInfo cache = config.cache().over(leased);
     ListingServers listingServers = new CurrentListings(leased, cache);
-    CompletableFuture<OwnObjects> ownLater = new CompletableFuture<>();
-    BucketMoves policyChanges =
-        new BucketMoves(
-            most -> ownLater.join().in(BucketMoves.ACCOUNT, "jobs", most),
-            cluster.policies(),
-            process.clock());
     Accounts accounts =
         new Accounts(
             listingServers,
@@ -100,8 +132,8 @@ record Services(
     ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
-    Coding coding =
-        coding(config.objects(), cluster, process, storage, access, policyChanges::misplaced);
+    MisplacedBodies misplaced = new MisplacedBodies();
+    Coding coding = coding(config.objects(), cluster, process, storage, access, misplaced::report);
     ObjectLayers layers =
         layers(config, process, storage, pages, access, keys, coding)
             .withQuotas(
@@ -111,10 +143,10 @@ record Services(
                 new CurrentUsage(listingServers, cluster.policies(), Ticker.systemTicker()));
     BucketNames names = names(config, layers, plain);
     Containers containers =
-        config.s3().enabled()
+        config.buckets().enabled()
             ? plain.followedBy(List.of(names, new AbandonedUploads(layers.objects(), plain)))
             : plain;
-    register(new ProxyMeters(process.meters()), storage, leased, majority, layers);
+    register(new ServiceMeters(process.meters()), limiter, storage, leased, majority, layers);
     Uploads uploads =
         Uploads.over(
             layers,
@@ -123,8 +155,11 @@ record Services(
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
     OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock(), storage);
-    ownLater.complete(own);
-    return new Services(
+    return new StorageService(
+        cluster,
+        storage,
+        limiter,
+        hints,
         cache,
         accounts,
         containers,
@@ -134,26 +169,20 @@ record Services(
         openParts,
         names,
         own,
-        backfill(storage, cache, layers, own),
-        policyChanges,
         keys,
         encryption,
-        cluster.eventReceivers());
+        misplaced);
   }
 
-  BucketStorage bucketStorage(StoragePolicies policies) {
-    return new BucketStorage(containers, policies, layers.classes(), policyChanges);
+  /// @param work moves the stored bodies after a change
+  public BucketStorage bucketStorage(PolicyChanges work) {
+    return new BucketStorage(containers, cluster.policies(), layers.classes(), work);
   }
 
-  /// Has a proxy take part in the jobs that rewrite stored objects.
-  void resumeJobs(StorageCluster storage) {
-    encryption.ifPresent(any -> backfill.resume());
-    policyChanges.resume(storage, layers.mover());
-  }
-
-  void closeJobs() {
-    backfill.close();
-    policyChanges.close();
+  @Override
+  public void close() {
+    encryption.ifPresent(KeyServices::close);
+    hints.close();
   }
 
   private static LeasedListings leased(StorageCluster storage, ListingPages pages) {
@@ -179,19 +208,21 @@ record Services(
         access,
         process.timestamps(),
         config.objects(),
-        config.constraints().maxFileSize(),
-        config.constraints().containerListingLimit(),
+        config.limits().maxFileSize(),
+        config.limits().listingPage(),
         SharedMemory.ofHeap(Runtime.getRuntime().maxMemory()),
         keys,
         coding);
   }
 
   private static void register(
-      ProxyMeters meters,
+      ServiceMeters meters,
+      ErrorLimiter limiter,
       StorageCluster storage,
       LeasedListings leased,
       MajorityPages majority,
       ObjectLayers layers) {
+    meters.register(limiter, storage);
     meters.register(leased);
     meters.register(majority);
     meters.register(storage.agreedReads());
@@ -203,22 +234,12 @@ record Services(
     OpenObjectSearch search =
         new OpenObjectSearch(
             layers.stored(), plain, config.cache().recheck(), Ticker.systemTicker());
-    return new BucketNames(plain, search, config.s3().uniqueNames());
-  }
-
-  private static Backfill backfill(
-      StorageCluster storage, CachedInfo cache, ObjectLayers layers, OwnObjects own) {
-    return Backfill.over(
-        storage,
-        cache,
-        layers.encrypter(),
-        most -> own.in(KeyWiring.ACCOUNT, "jobs", most),
-        own.clock());
+    return new BucketNames(plain, search, config.buckets().uniqueNames());
   }
 
   private static Coding coding(
       ObjectConfig config,
-      ProxyClusterView cluster,
+      ClusterSettings cluster,
       ServiceEnvironment process,
       StorageCluster storage,
       ObjectAccess access,
@@ -230,7 +251,7 @@ record Services(
             cluster.servers().erasureTimes(),
             new FragmentCounts());
     Hedging hedging = new Hedging(config.hedgeMin(), config.hedgeMax());
-    ProxyMeters meters = new ProxyMeters(process.meters());
+    ServiceMeters meters = new ServiceMeters(process.meters());
     meters.register(tools.counts());
     meters.register(hedging, "fragments");
     return new Coding(
@@ -244,11 +265,11 @@ record Services(
   }
 
   private static ScopeKeys finalized(
-      ScopeKeys keys, ProxyClusterView cluster, StorageCluster storage, CachedInfo cache) {
+      ScopeKeys keys, ClusterSettings cluster, StorageCluster storage, CachedInfo cache) {
     return new FinalizedKeys(
         keys,
         new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
-        () -> cache.containerInfo(KeyWiring.ACCOUNT, KeyWiring.KEYS).exists(),
+        () -> cache.containerInfo(ENCRYPTION_ACCOUNT, KeyWiring.KEYS).exists(),
         Ticker.systemTicker());
   }
 }

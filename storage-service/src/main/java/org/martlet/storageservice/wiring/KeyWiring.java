@@ -1,4 +1,4 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
-import org.martlet.clusterclient.backend.ErrorLimiter;
-import org.martlet.clusterclient.backend.MissedCopies;
+import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -25,13 +24,10 @@ import org.martlet.storageservice.scope.EncryptionConfig;
 /// Connects scope keys with their managers and with the account that stores them. That account has
 /// clients of its own: they encrypt nothing, and do not follow the cluster's `consistency`.
 ///
-/// @param missed learns about changes that devices missed
+/// @param hints learns about changes that devices missed
 record KeyWiring(
-    ProxyClusterView cluster,
-    ServiceEnvironment process,
-    BackendConfig backend,
-    MissedCopies missed) {
-  static final String ACCOUNT = ".encryption";
+    ClusterSettings cluster, ServiceEnvironment process, BackendConfig backend, RepairHints hints) {
+  private static final String ACCOUNT = StorageService.ENCRYPTION_ACCOUNT;
   static final String KEYS = "keys";
 
   /// A proxy's entry names every version in its key files.
@@ -71,20 +67,19 @@ record KeyWiring(
             usual.hasher(),
             usual.signature(),
             usual.reclaimAge());
-    ErrorLimiter limiter =
-        new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
-    return Services.of(
+    return StorageService.over(
             ServiceSettings.DEFAULT,
-            new ProxyClusterView(
+            new ClusterSettings(
                 view, cluster.secret(), cluster.sealing(), Set.of(), cluster.expiry()),
-            // The services for clients have metrics of the same names.
+            // The service for clients has metrics of the same names.
             new ServiceEnvironment(
                 process.client(),
                 process.clock(),
                 process.timestamps(),
                 process.codecs(),
                 new SimpleMeterRegistry()),
-            view.client(process.client(), backend, limiter, missed, process.clock()),
+            backend,
+            hints,
             Optional.empty())
         .own();
   }

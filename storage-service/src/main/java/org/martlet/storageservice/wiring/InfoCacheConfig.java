@@ -1,4 +1,4 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import com.google.common.base.Ticker;
 import com.google.common.collect.Comparators;
@@ -9,7 +9,7 @@ import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.Leases;
 import org.martlet.storageservice.container.CachedInfo;
 
-/// The proxy's cache for the attributes of accounts and containers.
+/// The cache for the attributes of accounts and containers.
 ///
 /// @param recheck how long to use an entry while no server answers; it also shortens leases
 /// @param maxSize the most memory for entries
@@ -34,7 +34,7 @@ public record InfoCacheConfig(Duration recheck, ByteSize maxSize) {
     return new CachedInfo(servers, timing, maxSize.bytes());
   }
 
-  static InfoCacheConfig read(ConfigTable table) {
+  public static InfoCacheConfig read(ConfigTable table) {
     return new InfoCacheConfig(
         table.duration("recheck", DEFAULT.recheck), table.size("max_size", DEFAULT.maxSize));
   }

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import java.util.Set;
 import org.martlet.clusterclient.backend.ClusterView;
@@ -7,14 +7,14 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
 
-/// The settings that all proxies of a cluster share.
+/// The settings that all processes of a cluster share.
 ///
 /// @param servers how to find and address the storage servers
 /// @param secret signs clients' tokens
 /// @param sealing seals stored secrets
 /// @param eventReceivers the names of the receivers to which containers can send events
 /// @param expiry what an expiry does to versions
-public record ProxyClusterView(
+public record ClusterSettings(
     ClusterView servers,
     ClusterSecret secret,
     SealingKeys sealing,

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
@@ -7,13 +7,13 @@ import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.runtime.TimestampSource;
 
-/// The parts that a process lends to the proxy's services, with or without a port.
+/// The parts that a process lends to its storage service.
 ///
 /// @param client for requests to storage servers
 /// @param clock the present time
 /// @param timestamps the only source of timestamps in this process
 /// @param codecs for erasure coding
-/// @param meters receives the services' metrics
+/// @param meters receives the service's metrics
 public record ServiceEnvironment(
     HttpClient client,
     InstantSource clock,
@@ -21,7 +21,7 @@ public record ServiceEnvironment(
     Codecs codecs,
     StripeBuffers stripes,
     MeterRegistry meters) {
-  /// For services that code few bodies.
+  /// For a service that codes few bodies.
   public ServiceEnvironment(
       HttpClient client,
       InstantSource clock,

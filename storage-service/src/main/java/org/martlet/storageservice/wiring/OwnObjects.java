@@ -1,10 +1,9 @@
-package org.martlet.proxyserver;
+package org.martlet.storageservice.wiring;
 
 import java.time.InstantSource;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.storageservice.ContainerObjects;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.SurvivingReplica;
@@ -12,16 +11,14 @@ import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.object.Objects;
 
 /// Opens the containers of the objects that the cluster stores for itself.
-record OwnObjects(
-    Objects objects, Containers containers, InstantSource clock, StorageCluster storage)
-    implements AccessKeys.Place {
-  @Override
+public record OwnObjects(
+    Objects objects, Containers containers, InstantSource clock, StorageCluster storage) {
   public SmallObjects in(String account, String container) {
     return in(account, container, SmallObjects.MAX_BYTES);
   }
 
   /// @param maxBytes of one object
-  SmallObjects in(String account, String container, int maxBytes) {
+  public SmallObjects in(String account, String container, int maxBytes) {
     return new ContainerObjects(
         objects,
         containers,

@@ -1,0 +1,39 @@
+package org.martlet.jobs;
+
+import org.martlet.storageservice.wiring.OwnObjects;
+import org.martlet.storageservice.wiring.StorageService;
+
+/// The jobs of a process, over its storage service. Any process can ask for work; only proxies
+/// [#resume] it.
+public record Jobs(StorageService service, Backfill backfill, BucketMoves moves)
+    implements AutoCloseable {
+  public static Jobs over(StorageService service) {
+    OwnObjects own = service.own();
+    BucketMoves moves =
+        new BucketMoves(
+            most -> own.in(BucketMoves.ACCOUNT, "jobs", most),
+            service.cluster().policies(),
+            own.clock());
+    service.misplaced().listen(moves::misplaced);
+    Backfill backfill =
+        Backfill.over(
+            service.storage(),
+            service.cache(),
+            service.layers().encrypter(),
+            most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
+            own.clock());
+    return new Jobs(service, backfill, moves);
+  }
+
+  /// Has this process take part in the jobs that rewrite stored objects.
+  public void resume() {
+    service.encryption().ifPresent(any -> backfill.resume());
+    moves.resume(service.storage(), service.layers().mover());
+  }
+
+  @Override
+  public void close() {
+    backfill.close();
+    moves.close();
+  }
+}
