@@ -11,9 +11,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.jobs.inventory.Inventory;
+import org.martlet.jobs.inventory.Reports;
 import org.martlet.proxyserver.InventoryReports;
-import org.martlet.proxyserver.s3.inventory.Inventory;
-import org.martlet.proxyserver.s3.inventory.report.Reports;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 

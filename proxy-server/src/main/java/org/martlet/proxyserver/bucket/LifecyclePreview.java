@@ -10,11 +10,11 @@ import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.proxyserver.s3.listing.WholeListing;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.WholeListing;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ObjectTags;
 

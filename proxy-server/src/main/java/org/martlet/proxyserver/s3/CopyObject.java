@@ -8,6 +8,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
 import org.martlet.proxyserver.s3.body.UploadBody;
@@ -144,7 +145,7 @@ final class CopyObject {
     Response document =
         Buckets.xml(
             XmlWriter.answer("CopyObjectResult")
-                .element("LastModified", XmlWriter.date(stored.at().secondsRoundedUp()))
+                .element("LastModified", S3Dates.format(stored.at().secondsRoundedUp()))
                 .element("ETag", ObjectFields.quoted(stored.etag()))
                 .element(checksum.algorithm().element(), checksum.value())
                 .element("ChecksumType", checksum.type().name()));

@@ -1,10 +1,17 @@
 package org.martlet.storageservice.container;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.DateTimeException;
+import java.util.function.Consumer;
+import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,6 +33,19 @@ public record Listing(Headers facts, Body rows) {
       return JsonMapper.shared().readTree(BlockingHandlers.await(Bodies.readAll(rows, MAX_PAGE)));
     } catch (HttpFault | JacksonException e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+  }
+
+  /// Reads the rows to their end, as S3 shows them; blocks.
+  public void read(Consumer<S3Row> each) {
+    try (InputStream in = new BlockingBody(rows).stream()) {
+      if (S3Rows.TYPE.equals(facts.get("Content-Type"))) {
+        S3Rows.read(in, each);
+      } else {
+        JsonRows.read(in, each);
+      }
+    } catch (IOException | JacksonException | DateTimeException e) {
+      throw new Failure(Failure.Kind.UNAVAILABLE, "A listing broke off. Try again.");
     }
   }
 }

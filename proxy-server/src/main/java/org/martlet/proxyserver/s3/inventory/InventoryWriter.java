@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.s3.inventory;
 
+import org.martlet.jobs.inventory.Inventory;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// Writes inventories with the elements that the client sent.

@@ -1,9 +1,7 @@
-/// Inventories: which lists of its content a bucket writes to another one, and when.
+/// The requests that set a bucket's inventories: which lists of its content it writes to another
+/// one, and when.
 ///
-/// Not here: the search for inventories that are due (`replicator`, `service.inventory`). The
-/// package `report` writes the lists.
-///
-/// Invariant: a program that does not understand all of an inventory writes no report for it.
+/// Not here: the search for inventories that are due (`background`), and their reports (`jobs`).
 @NullMarked
 package org.martlet.proxyserver.s3.inventory;
 

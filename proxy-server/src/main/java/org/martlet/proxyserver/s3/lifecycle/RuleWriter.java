@@ -7,6 +7,7 @@ import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.RuleFilter;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.lifecycle.Transition;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// Writes a `LifecycleConfiguration` with the elements that the client sent.
@@ -63,7 +64,7 @@ final class RuleWriter {
     out.start("Expiration");
     switch (expiration) {
       case Expiration.After after -> out.element("Days", after.days());
-      case Expiration.From from -> out.element("Date", XmlWriter.date(from.day() * Days.SECONDS));
+      case Expiration.From from -> out.element("Date", S3Dates.format(from.day() * Days.SECONDS));
       case Expiration.LoneMarkers markers ->
           out.element("ExpiredObjectDeleteMarker", markers.isOn());
     }
@@ -80,7 +81,7 @@ final class RuleWriter {
     out.start(transition.isOfCurrent() ? RuleReader.TRANSITION : RuleReader.OLD_TRANSITION);
     switch (transition) {
       case Transition.After after -> out.element("Days", after.days());
-      case Transition.From from -> out.element("Date", XmlWriter.date(from.day() * Days.SECONDS));
+      case Transition.From from -> out.element("Date", S3Dates.format(from.day() * Days.SECONDS));
       case Transition.Noncurrent old -> noncurrent(old.days(), old.newer());
     }
     out.element("StorageClass", transition.storageClass()).end();

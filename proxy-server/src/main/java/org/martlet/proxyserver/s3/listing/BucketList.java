@@ -1,8 +1,8 @@
 package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.container.Failure;
 
 /// The buckets of an account: all of them, unless the client wants pages or a page cannot hold
@@ -30,7 +30,7 @@ final class BucketList {
       out.xml()
           .start("Bucket")
           .element("Name", row.name())
-          .element("CreationDate", XmlWriter.date(row.modified()))
+          .element("CreationDate", S3Dates.format(row.modified()))
           .end();
     }
     out.xml().end();

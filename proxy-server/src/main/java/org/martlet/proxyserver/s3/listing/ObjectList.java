@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
@@ -65,7 +66,7 @@ final class ObjectList {
   private static void content(Document out, S3Row row) {
     XmlWriter xml = out.xml().start("Contents");
     out.name("Key", row.name());
-    xml.element("LastModified", XmlWriter.date(row.modified()))
+    xml.element("LastModified", S3Dates.format(row.modified()))
         .element("ETag", row.etag())
         .element("Size", row.bytes());
   }

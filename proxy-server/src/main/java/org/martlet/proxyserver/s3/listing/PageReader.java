@@ -1,22 +1,14 @@
 package org.martlet.proxyserver.s3.listing;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.common.protocol.S3Rows;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.container.SharedMemory;
-import tools.jackson.core.JacksonException;
 
 /// Reads a page of rows from servers, and one row more to see whether others follow.
 ///
@@ -78,8 +70,7 @@ final class PageReader {
   }
 
   private void add(Listing listing, List<S3Row> rows) {
-    read(
-        listing,
+    listing.read(
         row -> {
           owed += ROW_BYTES + (long) LETTER_BYTES * row.name().length();
           if (owed >= STEP_BYTES) {
@@ -95,18 +86,5 @@ final class PageReader {
       throw new S3Exception(ErrorCode.SLOW_DOWN, "Too much is being listed. Try again.");
     }
     owed = 0;
-  }
-
-  /// Reads an answer of servers to its end.
-  static void read(Listing listing, Consumer<S3Row> rows) {
-    try (InputStream in = new BlockingBody(listing.rows()).stream()) {
-      if (S3Rows.TYPE.equals(listing.facts().get("Content-Type"))) {
-        S3Rows.read(in, rows);
-      } else {
-        JsonRows.read(in, rows);
-      }
-    } catch (IOException | JacksonException | DateTimeException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE, "A listing broke off. Try again.");
-    }
   }
 }

@@ -2,8 +2,8 @@ package org.martlet.proxyserver.s3.listing;
 
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.object.ObjectVersions;
 
 /// All versions and delete markers of a bucket's objects; for each key, the newest first.
@@ -65,7 +65,7 @@ final class VersionList {
         .xml()
         .element("VersionId", row.version())
         .element("IsLatest", row.isLatest())
-        .element("LastModified", XmlWriter.date(row.modified()));
+        .element("LastModified", S3Dates.format(row.modified()));
     if (!row.isDeletion()) {
       out.xml()
           .element("ETag", row.etag())

@@ -6,6 +6,7 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
 import java.time.Instant;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlElement;
@@ -55,7 +56,7 @@ public final class LockDocuments {
             .orElseThrow(() -> new S3Exception(ErrorCode.NO_SUCH_OBJECT_LOCK_CONFIGURATION));
     return XmlWriter.answer("Retention")
         .element("Mode", retention.mode())
-        .element("RetainUntilDate", XmlWriter.date(retention.until()));
+        .element("RetainUntilDate", S3Dates.format(retention.until()));
   }
 
   /// @param attributes of a version

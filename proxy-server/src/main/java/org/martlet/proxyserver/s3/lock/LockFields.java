@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.policy.Action;
@@ -121,7 +121,7 @@ public final class LockFields {
         .filter(shown -> maySee.test(Action.GET_OBJECT_RETENTION))
         .ifPresent(
             retention ->
-                answer.set(MODE, retention.mode()).set(UNTIL, XmlWriter.date(retention.until())));
+                answer.set(MODE, retention.mode()).set(UNTIL, S3Dates.format(retention.until())));
     ObjectLockConfiguration.holdIn(attributes)
         .filter(shown -> maySee.test(Action.GET_OBJECT_LEGAL_HOLD))
         .ifPresent(isHeld -> answer.set(LEGAL_HOLD, isHeld ? "ON" : "OFF"));

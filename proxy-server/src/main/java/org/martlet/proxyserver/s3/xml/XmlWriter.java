@@ -1,7 +1,6 @@
 package org.martlet.proxyserver.s3.xml;
 
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -12,8 +11,6 @@ import java.util.Deque;
 public final class XmlWriter {
   private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
   private static final String INSTANCE = "http://www.w3.org/2001/XMLSchema-instance";
-
-  private static final int SECONDS_PER_DAY = 86_400;
 
   private final StringBuilder out =
       new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
@@ -80,24 +77,6 @@ public final class XmlWriter {
 
   public XmlWriter element(String name, boolean value) {
     return element(name, Boolean.toString(value));
-  }
-
-  /// A time in the format of documents: `2026-12-18T01:02:03.000Z`. It has whole seconds like
-  /// `Last-Modified`: otherwise programs that compare the two would copy objects again and again.
-  public static String date(long epochSecond) {
-    // By hand, because a formatter would take a third of a listing's time.
-    int second = Math.floorMod(epochSecond, SECONDS_PER_DAY);
-    byte[] time = "T00:00:00.000Z".getBytes(StandardCharsets.US_ASCII);
-    twoDigits(time, 1, second / 3600);
-    twoDigits(time, 4, second / 60 % 60);
-    twoDigits(time, 7, second % 60);
-    return LocalDate.ofEpochDay(Math.floorDiv(epochSecond, SECONDS_PER_DAY))
-        + new String(time, StandardCharsets.US_ASCII);
-  }
-
-  private static void twoDigits(byte[] text, int at, int number) {
-    text[at] = (byte) ('0' + number / 10);
-    text[at + 1] = (byte) ('0' + number % 10);
   }
 
   /// The bytes of the document. Ends all open elements.

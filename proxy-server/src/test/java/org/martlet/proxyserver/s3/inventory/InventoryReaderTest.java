@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Timestamp;
+import org.martlet.jobs.inventory.Inventory;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 

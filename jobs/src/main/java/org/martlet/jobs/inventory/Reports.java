@@ -1,12 +1,11 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.s3.inventory.Inventory;
-import org.martlet.proxyserver.s3.inventory.report.ReportState.Stage;
+import org.martlet.jobs.inventory.ReportState.Stage;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;

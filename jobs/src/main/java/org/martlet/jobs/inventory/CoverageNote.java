@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.time.Duration;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.listing;
+package org.martlet.storageservice.container;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory;
+package org.martlet.jobs.inventory;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ public enum Field {
   }
 
   /// Empty if there is no such column here.
-  static Optional<Field> of(String text) {
+  public static Optional<Field> of(String text) {
     return Stream.of(values()).filter(field -> field.text.equals(text)).findFirst();
   }
 }

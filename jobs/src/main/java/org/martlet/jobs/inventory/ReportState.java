@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.lifecycle.Days;
-import org.martlet.proxyserver.s3.listing.WholeListing.Position;
+import org.martlet.storageservice.container.WholeListing.Position;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

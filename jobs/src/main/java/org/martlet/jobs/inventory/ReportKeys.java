@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory;
+package org.martlet.jobs.inventory;
 
 import java.time.Instant;
 import java.time.ZoneOffset;

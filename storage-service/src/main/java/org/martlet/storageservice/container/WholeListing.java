@@ -1,18 +1,14 @@
-package org.martlet.proxyserver.s3.listing;
+package org.martlet.storageservice.container;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.storageservice.container.Caller;
-import org.martlet.storageservice.container.Containers;
-import org.martlet.storageservice.container.Listing;
-import org.martlet.storageservice.container.ListingPart;
 
 /// Reads all that a bucket lists, for programs of the cluster that go through it page by page.
 ///
-/// - Rights and errors: see [Listings].
+/// - Rights and errors: see [Containers].
 /// - Threads: any; blocks.
 ///
 /// @param prefix only keys that begin with it
@@ -45,7 +41,7 @@ public record WholeListing(
             ? containers.versionRows(caller, bucket, part, place.version())
             : containers.objectRows(caller, bucket, part);
     List<S3Row> rows = new ArrayList<>();
-    PageReader.read(listing, rows::add);
+    listing.read(rows::add);
     return new Rows(rows, listing.facts().contains(BackendHeaders.SEALED_HASHES));
   }
 }

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.util.Arrays;
 import java.util.List;
@@ -9,10 +9,8 @@ import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.proxyserver.s3.inventory.Field;
-import org.martlet.proxyserver.s3.inventory.Inventory;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.hashes.WithheldHash;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
@@ -85,7 +83,7 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
   private String value(Field field, S3Row row, Details details) {
     return switch (field) {
       case SIZE -> Long.toString(row.bytes());
-      case LAST_MODIFIED -> XmlWriter.date(row.modified());
+      case LAST_MODIFIED -> S3Dates.format(row.modified());
       case ETAG -> etag(row).orElse("");
       case STORAGE_CLASS -> row.shownClass();
       case IS_MULTIPART ->
@@ -125,7 +123,7 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
   private static String lock(Field field, Headers attributes) {
     Optional<Retention> retention = ObjectLockConfiguration.retentionIn(attributes);
     return switch (field) {
-      case LOCKED_UNTIL -> retention.map(lock -> XmlWriter.date(lock.until())).orElse("");
+      case LOCKED_UNTIL -> retention.map(lock -> S3Dates.format(lock.until())).orElse("");
       case LOCK_MODE -> retention.map(Retention::mode).orElse("");
       default -> ObjectLockConfiguration.holdIn(attributes).orElse(false) ? "ON" : "OFF";
     };

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,7 +30,6 @@ import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
-import org.martlet.proxyserver.s3.inventory.Inventory;
 import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.MemoryObjects;
 import org.martlet.storageservice.MemorySmallObjects;

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory;
+package org.martlet.jobs.inventory;
 
 import java.util.List;
 import java.util.Optional;
@@ -55,15 +55,15 @@ public record Inventory(
   /// @param encryption SSE-S3, SSE-KMS with a key id, or the destination's default
   public record Target(
       String bucket, Optional<String> account, Optional<String> prefix, Encryption encryption) {
-    static Encryption kms(String keyId) {
+    public static Encryption kms(String keyId) {
       return new Encryption.Kms(Optional.of(keyId), Optional.empty(), false);
     }
 
-    Optional<String> kmsKeyId() {
+    public Optional<String> kmsKeyId() {
       return encryption instanceof Encryption.Kms kms ? kms.keyId() : Optional.empty();
     }
 
-    boolean hasServerKey() {
+    public boolean hasServerKey() {
       return encryption instanceof Encryption.ServerKey;
     }
   }

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.inventory.report;
+package org.martlet.jobs.inventory;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,15 +16,13 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.proxyserver.s3.inventory.Inventory;
-import org.martlet.proxyserver.s3.inventory.ReportKeys;
-import org.martlet.proxyserver.s3.inventory.report.ReportState.Stage;
-import org.martlet.proxyserver.s3.listing.WholeListing;
+import org.martlet.jobs.inventory.ReportState.Stage;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.WholeListing;
 import org.martlet.storageservice.large.ContentStorage;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
