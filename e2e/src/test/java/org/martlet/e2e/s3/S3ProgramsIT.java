@@ -198,8 +198,7 @@ class S3ProgramsIT {
     assertThat(s3cmd("info", "s3://s3cmd/large")).doesNotContain("*anon*");
     s3cmd("cp", "s3://s3cmd/large", "s3://s3cmd/copy");
     Path got = work.resolve("got");
-    assertThatThrownBy(
-            () -> s3cmd("mv", "--server-side-encryption", "s3://s3cmd/copy", "s3://s3cmd/copy"))
+    assertThatThrownBy(() -> s3cmd("mv", "s3://s3cmd/copy", "s3://s3cmd/copy"))
         .hasMessageContaining("s3cmd mv would");
     s3cmd("get", "s3://s3cmd/copy", got.toString());
     assertThat(got).hasSameBinaryContentAs(tree.resolve("large"));

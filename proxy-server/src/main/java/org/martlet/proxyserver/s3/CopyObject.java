@@ -95,6 +95,12 @@ final class CopyObject {
     Optional<ChecksumAlgorithm> algorithm = ChecksumAlgorithm.wantedIn(request.headers());
     try (ObjectCopy copy =
         from.open(objects, request.caller(), conditions(request), Optional.empty())) {
+      if (keepsAllElse && mayBeMoveOfS3cmd(request, copy.source())) {
+        throw new S3Exception(
+            ErrorCode.INVALID_REQUEST,
+            "This copy of an object to itself is refused, because s3cmd mv would then delete the"
+                + " object. Use s3cmd modify, or send a User-Agent.");
+      }
       if (keepsAllElse
           && !hasNewClass(request, copy.source())
           && !hasNewEncryption(request, copy.source().encryption(), asked)
@@ -103,12 +109,6 @@ final class CopyObject {
             ErrorCode.INVALID_REQUEST,
             "This copy request is illegal because it is trying to copy an object to itself without"
                 + " changing the object's metadata, storage class or encryption attributes.");
-      }
-      if (keepsAllElse && mayBeMoveOfS3cmd(request, copy.source())) {
-        throw new S3Exception(
-            ErrorCode.INVALID_REQUEST,
-            "This copy of an object to itself is refused, because s3cmd mv would then delete the"
-                + " object. Use s3cmd modify, or send a User-Agent.");
       }
       Headers source = copy.source().attributes();
       Objects.NewObject wanted = copy.newObject(carried, given);
