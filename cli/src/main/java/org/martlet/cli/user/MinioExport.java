@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param users by the name of a policy, the users to whom it is attached
 /// @param groups the same for groups
-/// @param disabled the users and groups that MinIO gives no rights, in words; they are left out
+/// @param disabled the users and groups that MinIO gives no rights, in words; they get no `Allow`
 record MinioExport(
     Map<String, IdentityPolicy> policies,
     SetMultimap<String, String> users,
@@ -53,12 +53,7 @@ record MinioExport(
           List.of());
     }
     try (ZipFile zip = new ZipFile(file)) {
-      List<String> disabled = new ArrayList<>();
-      return new MinioExport(
-          policies(entry(zip, "policies.json"), source),
-          enabledHolders(zip, "user", source, disabled),
-          enabledHolders(zip, "group", source, disabled),
-          disabled);
+      return ofArchive(zip, source);
     } catch (IOException e) {
       throw new UserMistake(source + ": " + Failures.reason(e), e);
     }
@@ -117,25 +112,45 @@ record MinioExport(
     return value.optional("policyInfo").orElse(value);
   }
 
-  /// @param kind `user` or `group`
-  /// @param disabled gets those that are left out
-  private static SetMultimap<String, String> enabledHolders(
-      ZipFile zip, String kind, String source, List<String> disabled) throws IOException {
-    SetMultimap<String, String> holders = holders(entry(zip, kind + "_mappings.json"), source);
-    Set<String> off = new TreeSet<>();
-    for (JsonNode all : values(entry(zip, kind + "s.json"), source)) {
-      all.forEachEntry(
-          (name, one) -> {
-            if (one.has("status")
-                && !Set.of("enabled", "on").contains(one.path("status").asString(""))) {
-              off.add(name);
-            }
-          });
-    }
-    off.retainAll(new HashSet<>(holders.values()));
-    holders.values().removeAll(off);
-    off.forEach(name -> disabled.add(kind + " " + name));
-    return holders;
+  private static MinioExport ofArchive(ZipFile zip, String source) throws IOException {
+    MinioExport export =
+        new MinioExport(
+            policies(entry(zip, "policies.json"), source),
+            holders(entry(zip, "user_mappings.json"), source),
+            holders(entry(zip, "group_mappings.json"), source),
+            new ArrayList<>());
+    Map<String, JsonNode> groups = turnedOff(entry(zip, "groups.json"), source);
+    Set<String> users = new TreeSet<>(turnedOff(entry(zip, "users.json"), source).keySet());
+    // MinIO refuses the members of a disabled group everything.
+    groups.values().forEach(group -> users.addAll(PolicyApi.texts(group, "members")));
+    export.withhold("user", export.users, users);
+    export.withhold("group", export.groups, groups.keySet());
+    return export;
+  }
+
+  /// By name, the users or groups that are not enabled.
+  private static Map<String, JsonNode> turnedOff(String text, String source) {
+    Map<String, JsonNode> off = new TreeMap<>();
+    values(text, source).forEach(all -> all.forEachEntry(off::put));
+    off.values()
+        .removeIf(
+            one ->
+                !one.has("status")
+                    || Set.of("enabled", "on").contains(one.path("status").asString("")));
+    return off;
+  }
+
+  /// A policy that only denies stays: its holders may get rights in other ways here.
+  private void withhold(String kind, SetMultimap<String, String> holders, Set<String> off) {
+    Set<String> named = new HashSet<>(holders.values());
+    off.stream().filter(named::contains).forEach(name -> disabled.add(kind + " " + name));
+    holders.entries().removeIf(one -> off.contains(one.getValue()) && mayAllow(one.getKey()));
+  }
+
+  private boolean mayAllow(String name) {
+    IdentityPolicy policy = policies.get(name);
+    return policy == null
+        || JSON.readTree(policy.text()).findValuesAsString("Effect").contains("Allow");
   }
 
   private static SetMultimap<String, String> holders(String text, String source) {

@@ -286,7 +286,12 @@ public final class PoliciesCommand implements Runnable {
       }
       export
           .disabled()
-          .forEach(holder -> warn(holder, List.of("it is disabled at MinIO, and gets no policy.")));
+          .forEach(
+              holder ->
+                  warn(
+                      holder,
+                      List.of(
+                          "it has no rights at MinIO, and gets only policies that allow nothing: disable it here, too.")));
     }
   }
 

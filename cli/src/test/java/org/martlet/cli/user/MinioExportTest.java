@@ -74,6 +74,27 @@ class MinioExportTest {
   }
 
   @Test
+  void aDisabledGroupKeepsItsDenyAndItsMembersGetNoRight(@TempDir Path directory) throws Exception {
+    Path archive = Files.copy(Path.of(file("iam-info.zip")), directory.resolve("off.zip"));
+    try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+      Path groups = zip.getPath("iam-assets/groups.json");
+      Files.writeString(groups, Files.readString(groups).replace("enabled", "disabled"));
+      String policy =
+          "{\"Statement\": [{\"Effect\": \"%s\", \"Action\": \"s3:*\", \"Resource\": \"*\"}]}";
+      Files.writeString(
+          zip.getPath("iam-assets/policies.json"),
+          "{\"p\": %s, \"home\": %s}"
+              .formatted(policy.formatted("Allow"), policy.formatted("Deny")));
+    }
+
+    MinioExport export = MinioExport.read(archive.toString());
+
+    assertThat(export.users().entries()).isEmpty();
+    assertThat(export.groups().get("home")).containsExactly("staff");
+    assertThat(export.disabled()).containsExactly("user ann", "group staff");
+  }
+
+  @Test
   void aDamagedArchiveIsReadOrRefusedInWords(@TempDir Path directory) throws Exception {
     byte[] good = Files.readAllBytes(Path.of(file("iam-info.zip")));
     Path archive = directory.resolve("damaged.zip");
