@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
@@ -19,7 +20,9 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -27,9 +30,6 @@ import org.martlet.common.runtime.FatalErrors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /// Forgets previous rings once all data that they placed elsewhere has moved. Until then, reads
 /// that find nothing also ask the old devices.
@@ -62,7 +62,6 @@ public final class PreviousRings implements AutoCloseable {
   private final InstantSource clock;
   private final Thread thread;
   private final Map<Endpoint, Instant> silentSince = new HashMap<>();
-  private final JsonMapper json = new JsonMapper();
 
   PreviousRings(ClusterRings rings, HttpClient http, BackendConfig config, InstantSource clock) {
     this.rings = rings;
@@ -124,11 +123,8 @@ public final class PreviousRings implements AutoCloseable {
     }
   }
 
-  /// Older releases do not say it.
   private boolean hasNoNewcomers(Endpoint server, String name) {
-    return report(server, name)
-        .filter(ring -> ring.isObject() && !ring.path("newcomers").asBoolean(false))
-        .isPresent();
+    return says(server, name, ring -> !ring.newcomers()).orElse(false);
   }
 
   private boolean hasSettled(String name, Ring current, List<Ring> previous) {
@@ -190,27 +186,32 @@ public final class PreviousRings implements AutoCloseable {
   ///
   /// @param compared whether it must also have compared its data with all peers
   private Optional<Boolean> settled(Endpoint server, String name, Ring current, boolean compared) {
-    return report(server, name)
-        .map(
-            ring ->
-                ring.path("settled").asBoolean(false)
-                    && (!compared || ring.path("complete").asBoolean(true))
-                    && ring.path("version").asLong(-1) == current.version());
+    return says(
+        server,
+        name,
+        ring ->
+            ring.settled()
+                && (!compared || ring.complete())
+                && ring.version() == current.version());
   }
 
-  /// What a server says about a ring, which may be nothing; empty if it does not answer.
-  private Optional<JsonNode> report(Endpoint server, String name) {
+  /// Whether a server says this of a ring; empty if it does not answer. What is no whole report
+  /// says nothing.
+  private Optional<Boolean> says(
+      Endpoint server, String name, Predicate<ReplicationReport.RingState> fact) {
     try {
-      Request request = Request.withoutBody("GET", "/recon/martlet/replication", new Headers());
+      Request request = Request.withoutBody("GET", ReplicationReport.PATH, new Headers());
       Response response = BlockingHandlers.await(http.send(server, request, timeouts).response());
       byte[] body = BlockingHandlers.await(Bodies.readAll(response.body(), MAX_ANSWER));
       silentSince.remove(server);
       return Optional.of(
           response.isSuccess()
-              ? json.readTree(body).path("rings").path(name)
-              : MissingNode.getInstance());
+              && Optional.ofNullable(Json.read(body, ReplicationReport.class).rings().get(name))
+                  .filter(fact)
+                  .isPresent());
     } catch (JacksonException e) {
-      return Optional.of(MissingNode.getInstance());
+      LOG.debug("the report of {} cannot be read", server, e);
+      return Optional.of(false);
     } catch (HttpFault e) {
       LOG.debug("{} does not tell whether ring {} is settled", server, name, e);
       return Optional.empty();

@@ -46,13 +46,17 @@ class PreviousRingsTest {
   }
 
   private void answers(int device, boolean settled, long version) {
-    answers.put(
-        "10.0.0." + device + ":6200",
-        "{\"rings\": {\"object-1\": {\"version\": "
-            + version
-            + ", \"settled\": "
-            + settled
-            + "}, \"object\": {\"version\": 1, \"settled\": true}}}");
+    answers(device, "'version': %d, 'settled': %s, 'complete': %2$s".formatted(version, settled));
+  }
+
+  /// As the oldest release does, with these fields of the ring that moves.
+  private void answers(int device, String ring) {
+    String json =
+        """
+        {'paused': false, 'holdings': [], 'repairs': [], 'services': [], 'rings': {
+          'object-1': {%s}, 'object': {'version': 1, 'settled': true, 'complete': true}}}
+        """;
+    answers.put("10.0.0." + device + ":6200", json.formatted(ring).replace('\'', '"'));
   }
 
   @Test
@@ -81,9 +85,7 @@ class PreviousRingsTest {
     moving.replace(ring(2, 1, 2));
     answers(0, true, 2);
     answers(1, true, 2);
-    answers.put(
-        "10.0.0.2:6200",
-        "{\"rings\": {\"object-1\": {\"version\": 2, \"settled\": true, \"newcomers\": true}}}");
+    answers(2, "'version': 2, 'settled': true, 'complete': true, 'newcomers': true");
     rings.check();
     assertThat(moving.previous()).isNotEmpty();
     assertThat(moving.moving())
@@ -106,13 +108,22 @@ class PreviousRingsTest {
     assertKeptUntilComplete();
   }
 
+  @Test
+  void aReportThatDoesNotSayCompleteIsNotComplete() {
+    moving.replace(ring(2, 0, 1, 2));
+    for (String complete : List.of("", ", 'complete': null", ", 'complete': {}")) {
+      for (int device = 0; device < 3; device++) {
+        answers(device, "'version': 2, 'settled': true" + complete);
+      }
+      rings.check();
+      assertThat(moving.previous()).as(complete).isNotEmpty();
+    }
+  }
+
   private void assertKeptUntilComplete() {
     for (boolean complete : List.of(false, true)) {
       for (int device = 0; device < 3; device++) {
-        answers.put(
-            "10.0.0." + device + ":6200",
-            "{\"rings\": {\"object-1\": {\"version\": 2, \"settled\": true, \"complete\": %s}}}"
-                .formatted(complete));
+        answers(device, "'version': 2, 'settled': true, 'complete': " + complete);
       }
       rings.check();
       assertThat(moving.previous().isEmpty()).isEqualTo(complete);

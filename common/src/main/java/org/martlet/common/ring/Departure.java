@@ -100,12 +100,6 @@ public record Departure(String ip, int port, List<String> devices, Instant at, d
         .toList();
   }
 
-  /// An entry of `departed`, for other JSON than that of a ring file.
-  public Map<String, Object> fields() {
-    return Map.of(
-        "at", at.toEpochMilli(), "devices", devices, "ip", ip, "port", port, "share", share);
-  }
-
   /// Adds nothing to a ring without departures.
   static void print(Ring ring, ObjectNode to) {
     for (Departure each : ring.departures()) {

@@ -1,6 +1,5 @@
 package org.martlet.launcher.role;
 
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
@@ -10,23 +9,22 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.RingPage;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The state and the control of a process's background work, in front of its services:
 /// `GET /recon/martlet/replication`, unsigned, and `POST /replication/{pause,resume,pass}`, signed.
 ///
 /// - Threads: any.
 final class BackgroundPage {
-  private static final String STATUS = "/recon/martlet/replication";
   private static final String STEERING = "/replication/";
 
   private final BackendSignature signature;
   private final RingPage rings;
   private final LayoutPage layout;
-  private final JsonMapper json = JsonMapper.builder().build();
   private final ClientRequests clients = new ClientRequests();
   private volatile @Nullable BackgroundService service;
 
@@ -54,7 +52,9 @@ final class BackgroundPage {
       Request request = server.request();
       String path = request.rawPath();
       boolean mine =
-          request.method().equals("POST") ? path.startsWith(STEERING) : path.equals(STATUS);
+          request.method().equals("POST")
+              ? path.startsWith(STEERING)
+              : path.equals(ReplicationReport.PATH);
       if (!mine) {
         return behind.handle(server);
       }
@@ -71,8 +71,7 @@ final class BackgroundPage {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET, HEAD"));
     }
-    byte[] text =
-        json.writeValueAsString(BackgroundJson.of(running())).getBytes(StandardCharsets.UTF_8);
+    byte[] text = Json.bytes(BackgroundJson.of(running()));
     return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(text));
   }
 
@@ -98,6 +97,6 @@ final class BackgroundPage {
       case "pass" -> background.passNow();
       default -> throw new Refused(404, "No such command; there are pause, resume and pass");
     }
-    return status(new Request("GET", STATUS, new Headers(), Body.empty()));
+    return status(new Request("GET", ReplicationReport.PATH, new Headers(), Body.empty()));
   }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.ReplicationReport.PeerDown;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.replicator.run.ReplicationStatus.PeerDown;
 
 /// Knows which devices of one space answer. If a device does not, no step uses it, and a probe asks
 /// it from time to time. So a dead peer costs one timeout, and not one for each step. When it

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.ReplicationReport.Backlog;
+import org.martlet.common.recon.ReplicationReport.PeerDown;
+import org.martlet.common.recon.ReplicationReport.PeerFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.replicator.run.ReplicationStatus.Backlog;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.ReplicationStatus.Moved;
 import org.martlet.replicator.run.ReplicationStatus.PassState;
-import org.martlet.replicator.run.ReplicationStatus.PeerDown;
-import org.martlet.replicator.run.ReplicationStatus.PeerFault;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
 import org.martlet.replicator.run.ReplicationStatus.RingState;
 

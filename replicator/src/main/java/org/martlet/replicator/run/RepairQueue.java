@@ -16,7 +16,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
+import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,6 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.recon.ReplicationReport.Backlog;
+import org.martlet.common.recon.ReplicationReport.PeerDown;
+import org.martlet.common.recon.ReplicationReport.PeerFault;
+import org.martlet.common.recon.ReplicationReport.RepairStatus;
 
 /// The state of a node's replication: its work so far, its current work, and the reasons why it
 /// waits. Immutable.
@@ -88,32 +92,10 @@ public record ReplicationStatus(
     }
   }
 
-  /// A device that does not answer to replication.
-  ///
-  /// @param peer the device, with its address for clients
-  /// @param address its address for replication
-  /// @param fault as a text
-  public record PeerDown(String peer, String address, Instant since, String fault) {
-    /// The reason as a text, with the address that does not answer.
-    String reason() {
-      return peer.startsWith(address + "/")
-          ? peer + " does not answer"
-          : peer + " does not answer to replication, at " + address;
-    }
-  }
-
   /// @param objects records that were sent to other devices since the start
   /// @param bytes of the same, as they were sent
   /// @param bytesPerSecond in the current or the last pass
   public record Moved(long objects, long bytes, double bytesPerSecond) {}
-
-  /// @param handoffPartitions how many partitions have data here that belongs elsewhere
-  /// @param handoffsKept records that wait for a primary, its ring, or a listing
-  /// @param handoffsHeld records past the reclaim age that no primary knows: they are not pushed
-  /// @param tombstonesKept tombstones past the reclaim age that stay because there was no clean
-  ///     comparison with every primary
-  public record Backlog(
-      int handoffPartitions, long handoffsKept, long handoffsHeld, long tombstonesKept) {}
 
   /// @param version of the ring in the current or the last pass
   /// @param settled whether this device has given away all data that the ring moved
@@ -126,15 +108,4 @@ public record ReplicationStatus(
       this(version, settled, complete, settled);
     }
   }
-
-  /// @param last as a text
-  public record PeerFault(String peer, long count, String last) {}
-
-  /// The single repairs of one device.
-  ///
-  /// @param queued repairs that wait for their first or another attempt
-  /// @param done how many were finished since the start
-  /// @param dropped how many did not fit into the queue; a pass finds the same records
-  /// @param lost damaged records of which no primary had a good copy
-  public record RepairStatus(String device, int queued, long done, long dropped, long lost) {}
 }

@@ -15,10 +15,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.peer.Budget;
+import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
-import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

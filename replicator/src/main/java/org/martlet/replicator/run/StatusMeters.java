@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.recon.ReplicationReport.PeerFault;
+import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.martlet.common.runtime.DeviceTags;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
-import org.martlet.replicator.run.ReplicationStatus.PeerFault;
-import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
 
 /// The numbers of a [ReplicationStatus] as metrics, by device and space.
 ///

@@ -3,14 +3,13 @@ package org.martlet.replicator.sweep;
 import java.util.HashSet;
 import java.util.Set;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.ring.Departure;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.replicator.run.Space;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the reports from `/recon/martlet/replication`.
 public record HttpHandoverReports(CallEnvironment wire) implements HandoverReports {
@@ -27,35 +26,31 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
 
   static Report read(byte[] json, String ring) {
     try {
-      JsonNode root = JsonMapper.shared().readTree(json);
-      JsonNode current = root.path("rings").path(ring);
-      long version = current.path("version").asLong(-1);
+      ReplicationReport report = Json.read(json, ReplicationReport.class);
+      ReplicationReport.RingState current = report.ring(ring);
       Set<String> settled = new HashSet<>();
       Set<String> unsettled = new HashSet<>();
       Set<String> delivered = new HashSet<>();
-      for (JsonNode holding : root.path("holdings")) {
-        if (holding.path("space").asString("").equals(ring)) {
-          String device = holding.path("device").asString("");
-          boolean isCurrent = holding.at("/ring/version").asLong(-1) == version;
-          boolean done = isCurrent && holding.at("/ring/settled").asBoolean(false);
-          (done ? settled : unsettled).add(device);
-          if (!done && isCurrent && holding.at("/ring/delivered").asBoolean(false)) {
-            delivered.add(device);
+      for (ReplicationReport.Holding holding : report.holdings()) {
+        if (holding.space().equals(ring)) {
+          boolean isCurrent = holding.ring().version() == current.version();
+          boolean done = isCurrent && holding.ring().settled();
+          (done ? settled : unsettled).add(holding.device());
+          if (!done && isCurrent && holding.ring().delivered()) {
+            delivered.add(holding.device());
           }
         }
       }
       Set<Endpoint> former = new HashSet<>();
-      for (JsonNode server : current.path("former_servers")) {
-        former.add(new Endpoint(server.path("ip").asString(""), server.path("port").asInt(0)));
-      }
+      current.formerServers().forEach(one -> former.add(new Endpoint(one.ip(), one.port())));
       return new Report(
-          version,
+          current.version(),
           settled,
           unsettled,
           former,
-          current.path("complete").asBoolean(true),
+          current.complete(),
           delivered,
-          Departure.parse(current));
+          current.departed().stream().map(ReplicationReport.Departed::departure).toList());
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not the JSON of replication", e);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.RingDevice;
 
 class PeerHealthTest {
@@ -119,7 +120,7 @@ class PeerHealthTest {
     health.failed(PEER, SILENT);
     assertThat(health.down())
         .containsExactly(
-            new ReplicationStatus.PeerDown(
+            new ReplicationReport.PeerDown(
                 "10.0.0.1:6200/d1", "10.0.0.1:6200", now.minusSeconds(5), "no answer"));
   }
 

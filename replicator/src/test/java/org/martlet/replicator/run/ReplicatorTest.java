@@ -19,11 +19,11 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
+import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.ModelState;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
-import org.martlet.replicator.run.ReplicationStatus.RepairStatus;
 
 /// The replicators of four nodes, in the time of a [SimWorld] in which nothing goes wrong but what
 /// a test makes go wrong.

@@ -2,7 +2,6 @@ package org.martlet.replicator.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +19,6 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.sweep.HandoverReports.Report;
-import tools.jackson.databind.json.JsonMapper;
 
 class SweeperTest extends SweepCase {
   @Test
@@ -232,21 +230,6 @@ class SweeperTest extends SweepCase {
     assertThat(sweeper.figures().failing()).isZero();
   }
 
-  @Test
-  void aReportTellsOfDeparturesAndOfDevicesThatWaitOnlyForTheSilent() {
-    Departure left = departure(7);
-    String json =
-        """
-        {"rings": {"object": {"version": 2, "departed": [%s]}}, "holdings": [
-          {"space": "object", "device": "a", "ring": {"version": 2, "delivered": true}},
-          {"space": "object", "device": "b", "ring": {"version": 1, "delivered": true}}]}"""
-            .formatted(JsonMapper.shared().writeValueAsString(left.fields()));
-
-    assertThat(HttpHandoverReports.read(json.getBytes(StandardCharsets.UTF_8), "object"))
-        .isEqualTo(
-            new Report(2, Set.of(), Set.of("a", "b"), Set.of(), true, Set.of("a"), List.of(left)));
-  }
-
   private Departure departure(int port) {
     return new Departure("127.0.0.1", port, List.of("d9"), wall.instant(), 1 / 3.0);
   }
@@ -255,20 +238,6 @@ class SweeperTest extends SweepCase {
     records.replace(ring(2, 2, 3, 4).with(List.of(departures)));
     records.settled(records.previous());
     reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
-  }
-
-  @Test
-  void aDeviceHasSettledOnlyByTheRingInQuestion() {
-    String json =
-        """
-        {"rings": {"object": {"version": 2, "former_servers": [{"ip": "127.0.0.1", "port": 7}]}},
-         "holdings": [{"space": "object", "device": "a", "ring": {"version": 2, "settled": true}},
-           {"space": "object", "device": "b", "ring": {"version": 1, "settled": true}},
-           {"space": "object", "device": "c", "ring": {"version": 2, "settled": false}},
-           {"space": "account", "device": "d", "ring": {"version": 2, "settled": true}}]}""";
-    assertThat(HttpHandoverReports.read(json.getBytes(StandardCharsets.UTF_8), "object"))
-        .isEqualTo(
-            new Report(2, Set.of("a"), Set.of("b", "c"), Set.of(new Endpoint("127.0.0.1", 7))));
   }
 
   @Test

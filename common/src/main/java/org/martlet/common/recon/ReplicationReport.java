@@ -1,0 +1,203 @@
+package org.martlet.common.recon;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.ring.Departure;
+
+/// The background work of a storage process.
+///
+/// Reads drop previous rings, and fragments are deleted, on its word. Whoever decides such things
+/// reads it with `Json`, which refuses a report that lacks a field.
+///
+/// @param rings by name
+/// @param holdings one for each device and ring
+/// @param fragments absent means none: a release without erasure coding
+/// @param waitingPartBytes of parts that are about to be removed; absent means none
+public record ReplicationReport(
+    boolean paused,
+    Map<String, RingState> rings,
+    List<Holding> holdings,
+    @Nullable List<Fragments> fragments,
+    List<RepairStatus> repairs,
+    List<Service> services,
+    @Nullable Long waitingPartBytes) {
+  public static final String PATH = "/recon/martlet/replication";
+
+  @Override
+  public List<Fragments> fragments() {
+    return requireNonNullElse(fragments, List.of());
+  }
+
+  @Override
+  public Long waitingPartBytes() {
+    return requireNonNullElse(waitingPartBytes, 0L);
+  }
+
+  /// A server that does not know a ring has done nothing by it.
+  public RingState ring(String name) {
+    return rings.getOrDefault(name, new RingState(-1, null, null, false, false, null));
+  }
+
+  /// @param departed absent means none: older releases only know their former servers
+  /// @param formerServers absent means none: a release that has no coded records
+  /// @param settled whether all data of the process is where this version places it
+  /// @param complete whether it has also compared its data with all peers
+  /// @param newcomers whether a device may count only together with a previous ring; absent means
+  ///     no: older releases have no such devices
+  public record RingState(
+      long version,
+      @Nullable List<Departed> departed,
+      @Nullable List<Server> formerServers,
+      boolean settled,
+      boolean complete,
+      @Nullable Boolean newcomers) {
+    @Override
+    public List<Departed> departed() {
+      return requireNonNullElse(departed, List.of());
+    }
+
+    @Override
+    public List<Server> formerServers() {
+      return requireNonNullElse(formerServers, List.of());
+    }
+
+    @Override
+    public Boolean newcomers() {
+      return requireNonNullElse(newcomers, false);
+    }
+  }
+
+  /// A [Departure], at milliseconds since 1970.
+  public record Departed(long at, List<String> devices, String ip, int port, double share) {
+    public static Departed of(Departure one) {
+      return new Departed(
+          one.at().toEpochMilli(), one.devices(), one.ip(), one.port(), one.share());
+    }
+
+    /// @throws IllegalArgumentException if it is none
+    public Departure departure() {
+      return new Departure(ip, port, devices, Instant.ofEpochMilli(at), share);
+    }
+  }
+
+  /// An address for replication.
+  public record Server(String ip, int port) {}
+
+  /// @param space the name of the ring
+  public record Holding(
+      String space,
+      String device,
+      Pass pass,
+      Moved moved,
+      Backlog backlog,
+      Handover ring,
+      List<PeerFault> faults) {}
+
+  /// @param peersDown absent means none
+  public record Pass(
+      long number,
+      String phase,
+      long done,
+      long left,
+      @Nullable Long etaSeconds,
+      @Nullable Instant lastComplete,
+      List<String> waiting,
+      @Nullable List<PeerDown> peersDown) {
+    @Override
+    public List<PeerDown> peersDown() {
+      return requireNonNullElse(peersDown, List.of());
+    }
+  }
+
+  /// A device that does not answer to replication.
+  ///
+  /// @param peer the device, with its address for clients
+  /// @param address its address for replication
+  /// @param fault as a text
+  public record PeerDown(String peer, String address, Instant since, String fault) {
+    /// The reason as a text, with the address that does not answer.
+    public String reason() {
+      return peer.startsWith(address + "/")
+          ? peer + " does not answer"
+          : peer + " does not answer to replication, at " + address;
+    }
+  }
+
+  public record Moved(long objects, long bytes, long bytesPerSecond) {}
+
+  /// @param handoffPartitions how many partitions have data here that belongs elsewhere
+  /// @param handoffsKept records that wait for a primary, its ring, or a listing
+  /// @param handoffsHeld records past the reclaim age that no primary knows: they are not pushed
+  /// @param tombstonesKept tombstones past the reclaim age that stay because there was no clean
+  ///     comparison with every primary
+  public record Backlog(
+      int handoffPartitions, long handoffsKept, long handoffsHeld, long tombstonesKept) {}
+
+  /// How far one device is with the ring of its pass.
+  ///
+  /// @param delivered whether only a silent minority of primaries lacks what it hands over; absent
+  ///     means no
+  public record Handover(long version, boolean settled, @Nullable Boolean delivered) {
+    @Override
+    public Boolean delivered() {
+      return requireNonNullElse(delivered, false);
+    }
+  }
+
+  /// The repair of one device's fragments in one policy.
+  ///
+  /// @param bodies how many there are, by their number of fragments
+  /// @param unreached the primaries that this count has missed; absent means none
+  /// @param filled see [#isFilled]
+  public record Fragments(
+      String device,
+      int policy,
+      String space,
+      int needed,
+      int total,
+      SortedMap<Integer, Long> bodies,
+      @Nullable List<String> unreached,
+      @Nullable Boolean filled,
+      long done,
+      long left,
+      @Nullable Long etaSeconds,
+      long copied,
+      long rebuilt,
+      long handedOver) {
+    @Override
+    public List<String> unreached() {
+      return requireNonNullElse(unreached, List.of());
+    }
+
+    /// Whether it has all that the others could give. With an older release, that takes a complete
+    /// pass that has left nothing.
+    public boolean isFilled(RingState ring) {
+      return requireNonNullElse(filled, ring.complete() && left == 0);
+    }
+  }
+
+  /// @param last as a text
+  public record PeerFault(String peer, long count, String last) {}
+
+  /// The single repairs of one device.
+  ///
+  /// @param queued repairs that wait for their first or another attempt
+  /// @param done how many were finished since the start
+  /// @param dropped how many did not fit into the queue; a pass finds the same records
+  /// @param lost damaged records of which no primary had a good copy
+  public record RepairStatus(String device, int queued, long done, long dropped, long lost) {}
+
+  public record Service(
+      String service,
+      long done,
+      long left,
+      long errors,
+      boolean running,
+      @Nullable Instant lastPass,
+      @Nullable String lastError) {}
+}

@@ -1,0 +1,9 @@
+/// What storage servers report about their state, as records for writers and readers alike:
+/// `docs/internals/protocol/monitoring.md`. A component is `@Nullable` if an older release lacks
+/// it, and a method of its record says what that means.
+///
+/// Not here: the reports that only `control` writes and reads.
+@NullMarked
+package org.martlet.common.recon;
+
+import org.jspecify.annotations.NullMarked;
