@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 
 /// A job's record in the cluster.
@@ -17,7 +18,7 @@ public record JobStore(SmallObjects objects, String name, Supplier<Optional<Inst
   private static final int ATTEMPTS = 10;
 
   public Optional<Job> read() throws InterruptedException {
-    return objects.read(name).map(Job::decode);
+    return document().read();
   }
 
   /// The worker notices it at its next beat.
@@ -31,21 +32,11 @@ public record JobStore(SmallObjects objects, String name, Supplier<Optional<Inst
   /// @param change gives the new record, or nothing to keep the old one; may be called again
   /// @return the record afterwards
   Optional<Job> update(UnaryOperator<Optional<Job>> change) throws InterruptedException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<byte[]> stored = objects.read(name);
-      Optional<Job> old = stored.map(Job::decode);
-      Optional<Job> next = change.apply(old);
-      if (next.isEmpty()) {
-        return old;
-      }
-      if (objects.replace(
-          name,
-          stored,
-          next.get().encode(),
-          next.get().isComplete() ? expiry.get() : Optional.empty())) {
-        return next;
-      }
-    }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    return document().update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change::apply);
+  }
+
+  private StoredDocument<Job> document() {
+    return new StoredDocument<>(objects, name, Job::decode, Job::encode)
+        .expiring(job -> job.isComplete() ? expiry.get() : Optional.empty());
   }
 }

@@ -3,8 +3,10 @@ package org.martlet.storageservice;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.storageservice.container.FewAtOnce;
 
 /// The cluster's own small objects. No client can reach them; they are replicated like all others.
+/// [StoredDocument] gives one a type, and changes it.
 ///
 /// - Errors: a [Failure]; an object is never reported as missing just because servers do not
 ///   answer.
@@ -53,6 +55,19 @@ public interface SmallObjects extends ChangeMarks {
   ///
   /// @param after only names after it; empty for all
   List<String> list(String prefix, String after, int limit) throws InterruptedException;
+
+  /// @param found may be fewer than requested even if more follow
+  /// @param last the name after which the next page begins; empty at the end
+  record Page<T>(List<T> found, Optional<String> last) {}
+
+  /// Lists names, and reads what they stand for, a few at a time.
+  default <T> Page<T> page(String prefix, String after, int limit, FewAtOnce.Search<String, T> read)
+      throws InterruptedException {
+    List<String> names = list(prefix, after, limit);
+    return new Page<>(
+        FewAtOnce.found(names, 16, read),
+        names.size() < limit ? Optional.empty() : Optional.of(names.getLast()));
+  }
 
   /// One of the cluster's own accounts.
   @FunctionalInterface

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,11 +41,11 @@ public final class CapacityHistory {
   /// A failure leaves a gap in the history.
   public void add(Reading now) throws InterruptedException {
     try {
-      Optional<byte[]> stored = objects.read(name(now));
-      Series series = remember(now, stored);
+      StoredDocument.Snapshot<Series> stored = history(now).snapshot();
+      Series series = remember(now, stored.value());
       if (!series.hasHourOf(now.sample())) {
         Series longer = series.with(now.sample());
-        if (objects.replace(name(now), stored, longer.write(), Optional.empty())) {
+        if (stored.replace(longer)) {
           known.put(now.policy(), longer);
         }
       }
@@ -57,7 +58,7 @@ public final class CapacityHistory {
   public Trend trend(Reading now) {
     try {
       Series cached = known.get(now.policy());
-      Series series = cached != null ? cached : remember(now, objects.read(name(now)));
+      Series series = cached != null ? cached : remember(now, history(now).read());
       return new Trend(
           now.name(), series.upTo(now.sample()).samples(), Forecast.of(series, now.sample()));
     } catch (Failure failure) {
@@ -68,13 +69,13 @@ public final class CapacityHistory {
     return new Trend(now.name(), List.of(now.sample()), null);
   }
 
-  private Series remember(Reading now, Optional<byte[]> stored) {
-    Series series = stored.map(Series::read).orElse(Series.EMPTY);
+  private Series remember(Reading now, Optional<Series> stored) {
+    Series series = stored.orElse(Series.EMPTY);
     known.put(now.policy(), series);
     return series;
   }
 
-  private static String name(Reading reading) {
-    return "policy-" + reading.policy();
+  private StoredDocument<Series> history(Reading of) {
+    return new StoredDocument<>(objects, "policy-" + of.policy(), Series::read, Series::write);
   }
 }

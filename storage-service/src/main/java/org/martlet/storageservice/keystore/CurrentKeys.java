@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.Scope;
@@ -38,31 +39,33 @@ record CurrentKeys(
 
   /// A key that is lost is not replaced: the fault may be this proxy's alone.
   ScopeKeyId of(Scope scope) throws InterruptedException {
-    String name = prefixOf(scope.account()) + Documents.nameOf(scope.name());
-    Optional<byte[]> pointer = pointers.read(name);
-    Optional<ScopeKeyId> found = follow(scope, pointer);
+    StoredDocument<ScopeKeyId> pointer = pointerOf(scope);
+    StoredDocument.Snapshot<ScopeKeyId> before = pointer.snapshot();
+    Optional<ScopeKeyId> found = follow(scope, before.value());
     if (found.isPresent()) {
       return found.get();
     }
     ScopeKeyId made = make(scope);
-    byte[] next = Documents.bytes(Documents.begin().put("id", made.text()));
-    return pointers.replace(name, pointer, next, Optional.empty())
-        ? made
-        : follow(scope, pointers.read(name)).orElse(made);
+    return before.replace(made) ? made : follow(scope, pointer.read()).orElse(made);
   }
 
-  private Optional<ScopeKeyId> follow(Scope scope, Optional<byte[]> pointer)
+  private StoredDocument<ScopeKeyId> pointerOf(Scope scope) {
+    String what = "the pointer to the key of " + scope;
+    return new StoredDocument<>(
+        pointers,
+        prefixOf(scope.account()) + Documents.nameOf(scope.name()),
+        stored ->
+            Documents.parse(what, stored, fields -> new ScopeKeyId(Documents.text(fields, "id"))),
+        id -> Documents.bytes(Documents.begin().put("id", id.text())));
+  }
+
+  private Optional<ScopeKeyId> follow(Scope scope, Optional<ScopeKeyId> id)
       throws InterruptedException {
-    if (pointer.isEmpty()) {
-      return Optional.empty();
+    if (id.isEmpty()) {
+      return id;
     }
-    ScopeKeyId id =
-        Documents.parse(
-            "the pointer to the key of " + scope,
-            pointer.get(),
-            fields -> new ScopeKeyId(Documents.text(fields, "id")));
-    KeyDocument key = keys.read(id).document();
-    return key.isErased() || !key.scope().equals(scope) ? Optional.empty() : Optional.of(id);
+    KeyDocument key = keys.read(id.get()).document();
+    return key.isErased() || !key.scope().equals(scope) ? Optional.empty() : id;
   }
 
   private ScopeKeyId make(Scope scope) throws InterruptedException {
@@ -73,7 +76,7 @@ record CurrentKeys(
     KeyDocument key =
         masters.wrap(
             new KeyDocument(id, scope, now, Optional.empty()), secret, config.masterOf(scope));
-    keys.replace(new KeyObjects.Slot(id, Optional.empty()), key);
+    keys.add(key);
     Wrapped wrapped = key.wrapped().orElseThrow();
     masters.confirm(wrapped);
     LOG.info("made {} under {}", key, wrapped);

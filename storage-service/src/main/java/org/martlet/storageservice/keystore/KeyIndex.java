@@ -6,7 +6,9 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.scope.ScopeKeyId;
+import tools.jackson.databind.JsonNode;
 
 /// The ids of all scope keys, in one object for each first character. A listing can lose rows, and
 /// a key that a rewrap misses is lost with its old master key.
@@ -17,24 +19,22 @@ record KeyIndex(SmallObjects state) {
   private static final String FIRST_CHARACTERS = "0123456789abcdefghijklmnopqrstuvwxyz";
   private static final int ATTEMPTS = 16;
 
-  private static String nameOf(char first) {
-    return "index/" + first;
+  private StoredDocument<NavigableSet<String>> listOf(char first) {
+    String name = "index/" + first;
+    return new StoredDocument<>(
+        state,
+        name,
+        stored -> Documents.parse("the list of scope keys " + name, stored, KeyIndex::ids),
+        ids -> Documents.bytes(Documents.begin().put("ids", String.join(" ", ids))));
   }
 
   void add(ScopeKeyId id) throws InterruptedException {
-    String name = nameOf(id.text().charAt(0));
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<byte[]> stored = state.readLasting(name);
-      NavigableSet<String> ids = parse(name, stored);
-      if (!ids.add(id.text())) {
-        return;
-      }
-      byte[] next = Documents.bytes(Documents.begin().put("ids", String.join(" ", ids)));
-      if (state.replace(name, stored, next, Optional.empty())) {
-        return;
-      }
-    }
-    throw KeyProblem.refused("too many scope keys were made at the same time: try again");
+    listOf(id.text().charAt(0))
+        .lasting()
+        .update(
+            ATTEMPTS,
+            () -> KeyProblem.refused("too many scope keys were made at the same time: try again"),
+            old -> Optional.of(old.orElseGet(TreeSet::new)).filter(ids -> ids.add(id.text())));
   }
 
   /// The next ids in order; fewer than `enough` only if there are no more.
@@ -43,25 +43,17 @@ record KeyIndex(SmallObjects state) {
     for (int i = 0; i < FIRST_CHARACTERS.length() && ids.size() < enough; i++) {
       char first = FIRST_CHARACTERS.charAt(i);
       if (after.isEmpty() || first >= after.charAt(0)) {
-        ids.addAll(parse(nameOf(first), state.read(nameOf(first))).tailSet(after, false));
+        listOf(first).read().ifPresent(all -> ids.addAll(all.tailSet(after, false)));
       }
     }
     return ids;
   }
 
-  private static NavigableSet<String> parse(String name, Optional<byte[]> stored) {
-    if (stored.isEmpty()) {
-      return new TreeSet<>();
+  private static NavigableSet<String> ids(JsonNode fields) {
+    NavigableSet<String> ids = new TreeSet<>();
+    for (String id : Documents.text(fields, "ids").split(" ")) {
+      ids.add(new ScopeKeyId(id).text());
     }
-    return Documents.parse(
-        "the list of scope keys " + name,
-        stored.get(),
-        fields -> {
-          NavigableSet<String> ids = new TreeSet<>();
-          for (String id : Documents.text(fields, "ids").split(" ")) {
-            ids.add(new ScopeKeyId(id).text());
-          }
-          return ids;
-        });
+    return ids;
   }
 }

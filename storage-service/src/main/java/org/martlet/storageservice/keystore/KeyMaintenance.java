@@ -162,7 +162,7 @@ public final class KeyMaintenance {
   private Optional<KeyDocument> restored(Slot stored, KeyDocument saved, boolean evenIfErased)
       throws InterruptedException {
     if (saved.isErased()) {
-      return stored.content().isEmpty() ? Optional.of(saved) : Optional.empty();
+      return stored.isEmpty() ? Optional.of(saved) : Optional.empty();
     }
     try {
       KeyDocument key = stored.document();

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
+import org.martlet.storageservice.StoredDocument.Snapshot;
 import org.martlet.storageservice.scope.ScopeKeyId;
 
 /// The objects that contain scope keys. It has no way to delete one.
@@ -16,22 +18,35 @@ import org.martlet.storageservice.scope.ScopeKeyId;
 record KeyObjects(SmallObjects strict, SmallObjects lenient, KeyIndex index) {
 
   /// What was found under an id.
-  record Slot(ScopeKeyId id, Optional<byte[]> content) {
+  record Slot(ScopeKeyId id, Snapshot<KeyDocument> stored) {
+    boolean isEmpty() {
+      return stored.content().isEmpty();
+    }
+
     /// @throws KeyProblem if it is missing or damaged
     KeyDocument document() {
-      String what = "scope key " + id;
-      return content
-          .map(bytes -> KeyDocument.parse(what, bytes))
+      return stored
+          .value()
           .filter(found -> found.id().equals(id))
           .orElseThrow(
-              () -> KeyProblem.lost(what + " is missing: use 'martlet encryption restore'"));
+              () ->
+                  KeyProblem.lost(
+                      "scope key " + id + " is missing: use 'martlet encryption restore'"));
     }
+  }
+
+  private static StoredDocument<KeyDocument> key(SmallObjects in, ScopeKeyId id) {
+    return new StoredDocument<>(
+        in,
+        id.text(),
+        stored -> KeyDocument.parse("scope key " + id, stored),
+        key -> Documents.bytes(key.json()));
   }
 
   /// The state that a majority has.
   Slot read(ScopeKeyId id) throws InterruptedException {
     reopen();
-    return new Slot(id, strict.readLasting(id.text()));
+    return new Slot(id, key(strict, id).lasting().snapshot());
   }
 
   /// If all replicas of a container are lost, its objects are there, but seem to be missing.
@@ -43,14 +58,18 @@ record KeyObjects(SmallObjects strict, SmallObjects lenient, KeyIndex index) {
   /// One replica is enough to read objects, since unwrapping proves it. But only a majority can say
   /// that a key is missing.
   KeyDocument readAny(ScopeKeyId id) throws InterruptedException {
-    Optional<byte[]> any = lenient.read(id.text());
-    return (any.isPresent() ? new Slot(id, any) : read(id)).document();
+    Slot any = new Slot(id, key(lenient, id).snapshot());
+    return (any.isEmpty() ? read(id) : any).document();
+  }
+
+  /// Stores a key with a new id, as [#replace] does.
+  void add(KeyDocument key) throws InterruptedException {
+    replace(new Slot(key.id(), new Snapshot<>(key(strict, key.id()), Optional.empty())), key);
   }
 
   /// Durability: majorities have the object, its row in the listing, and its id in the index.
   void replace(Slot known, KeyDocument next) throws InterruptedException {
-    if (!strict.replace(
-        next.id().text(), known.content, Documents.bytes(next.json()), Optional.empty())) {
+    if (!known.stored.replace(next)) {
       throw KeyProblem.refused(next + " was changed at the same time: try again");
     }
     index.add(next.id());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.scope.MasterKeyName;
 import org.martlet.storageservice.scope.Scope;
@@ -42,8 +43,12 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
     }
   }
 
-  private static String nameOf(MasterKeyName master) {
-    return PREFIX + Documents.nameOf(master.toString());
+  private StoredDocument<Witness> witnessOf(MasterKeyName master) {
+    return witness(PREFIX + Documents.nameOf(master.toString()));
+  }
+
+  private StoredDocument<Witness> witness(String name) {
+    return new StoredDocument<>(objects, name, Witness::parse, Witness::bytes);
   }
 
   /// Whether anything was ever wrapped.
@@ -65,7 +70,7 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
   /// Call this between storing a new key and using it. A rewrap changes witnesses before it lists
   /// keys: so either it finds the key, or this refuses it.
   void confirm(Wrapped wrapped) throws InterruptedException {
-    Optional<Witness> witness = objects.readLasting(nameOf(wrapped.master())).map(Witness::parse);
+    Optional<Witness> witness = witnessOf(wrapped.master()).lasting().read();
     if (witness.isEmpty() || !witness.get().vouchesFor(wrapped)) {
       throw changed(wrapped.master());
     }
@@ -75,23 +80,24 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
   ///
   /// @return a sample of the newest version
   Wrapped probe(MasterKeyName master) throws InterruptedException {
-    return sample(Scope.CLUSTER, master, objects.read(nameOf(master)).map(Witness::parse));
+    return sample(Scope.CLUSTER, master, witnessOf(master).read());
   }
 
   /// Brings the witness to the newest version.
   ///
   /// @return a sample of that version
   Wrapped advance(Scope payer, MasterKeyName master) throws InterruptedException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<byte[]> stored = objects.readLasting(nameOf(master));
-      Optional<Witness> known = stored.map(Witness::parse);
-      Wrapped sample = sample(payer, master, known);
-      if ((known.isPresent() && known.get().vouchesFor(sample))
-          || replace(stored, new Witness(sample, false))) {
-        return sample;
-      }
-    }
-    throw changed(master);
+    StoredDocument.Change<Witness> toNewest =
+        known -> {
+          Wrapped sample = sample(payer, master, known);
+          boolean isNewest = known.isPresent() && known.get().vouchesFor(sample);
+          return isNewest ? Optional.empty() : Optional.of(new Witness(sample, false));
+        };
+    return witnessOf(master)
+        .lasting()
+        .update(ATTEMPTS, () -> changed(master), toNewest)
+        .orElseThrow()
+        .wrapped;
   }
 
   private Wrapped sample(Scope payer, MasterKeyName master, Optional<Witness> known)
@@ -117,23 +123,20 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
     for (List<String> names = objects.list(PREFIX, "", PAGE);
         !names.isEmpty();
         names = objects.list(PREFIX, names.getLast(), PAGE)) {
-      FewAtOnce.each(names, 8, name -> retireUnless(wanted, objects.readLasting(name)));
+      FewAtOnce.each(names, 8, name -> retireUnless(wanted, witness(name).lasting().snapshot()));
     }
   }
 
-  private void retireUnless(Set<MasterKeyName> wanted, Optional<byte[]> stored)
+  private static void retireUnless(
+      Set<MasterKeyName> wanted, StoredDocument.Snapshot<Witness> stored)
       throws InterruptedException {
-    if (stored.isPresent()) {
-      Witness known = Witness.parse(stored.get());
+    if (stored.content().isPresent()) {
+      Witness known = stored.value().orElseThrow();
       Witness next = new Witness(known.wrapped, !wanted.contains(known.wrapped.master()));
-      if (!next.equals(known) && !replace(stored, next)) {
+      if (!next.equals(known) && !stored.replace(next)) {
         throw changed(known.wrapped.master());
       }
     }
-  }
-
-  private boolean replace(Optional<byte[]> stored, Witness next) throws InterruptedException {
-    return objects.replace(nameOf(next.wrapped.master()), stored, next.bytes(), Optional.empty());
   }
 
   private static KeyProblem changed(MasterKeyName master) {

@@ -74,7 +74,7 @@ public final class AccessKeys implements Authenticator {
       KeySessions sessions,
       Environment around) {
     SmallObjects objects = place.in(Place.ACCOUNT, CONTAINER);
-    this.store = new KeyStore(objects, sealing);
+    this.store = new KeyStore(objects, sealing, around.random());
     this.known =
         new KnownEntries<>(
             store::find, Opened::memory, objects, config, around.executor(), around.ticker());
@@ -194,7 +194,7 @@ public final class AccessKeys implements Authenticator {
   private Made add(AccessKey key) throws InterruptedException {
     mustHaveRoom(key.user());
     String secret = Secrets.next(around.random());
-    store.add(key, secret, around.random());
+    store.add(key, secret);
     known.forget(key.id());
     return new Made(key, secret);
   }
@@ -274,7 +274,7 @@ public final class AccessKeys implements Authenticator {
   private void put(AccessKey key, String secret, Optional<Opened> found)
       throws InterruptedException {
     try {
-      if (!store.put(key, secret, found, around.random())) {
+      if (!store.put(key, secret, found)) {
         throw contested(key.id());
       }
     } finally {
@@ -330,10 +330,10 @@ public final class AccessKeys implements Authenticator {
     if (!by.id().equals(whose) && !users.owns(by, whose)) {
       throw denied(whose);
     }
-    KeyStore.Page page = store.list(whose, after, limit);
+    SmallObjects.Page<Opened> page = store.list(whose, after, limit);
     Instant now = around.clock().instant();
     return new Page(
-        page.keys().stream().map(Opened::key).filter(key -> key.isValid(now)).toList(),
+        page.found().stream().map(Opened::key).filter(key -> key.isValid(now)).toList(),
         page.last());
   }
 
@@ -382,7 +382,7 @@ public final class AccessKeys implements Authenticator {
               + " or an operator can enable this key: it may have rights that you lack.");
     }
     try {
-      if (!next.equals(found.key()) && !store.change(found, next, around.random())) {
+      if (!next.equals(found.key()) && !store.change(found, next)) {
         throw contested(id);
       }
     } finally {
@@ -433,8 +433,8 @@ public final class AccessKeys implements Authenticator {
   boolean hasAny(String user, Predicate<AccessKey> test) throws InterruptedException {
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
-      KeyStore.Page page = store.list(one(user), after.get(), MANY);
-      if (page.keys().stream().map(Opened::key).anyMatch(test)) {
+      SmallObjects.Page<Opened> page = store.list(one(user), after.get(), MANY);
+      if (page.found().stream().map(Opened::key).anyMatch(test)) {
         return true;
       }
       after = page.last();
@@ -450,9 +450,9 @@ public final class AccessKeys implements Authenticator {
     int revoked = 0;
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
-      KeyStore.Page page = store.list(one(user), after.get(), MANY);
-      remove(page.keys().stream().map(Opened::key).toList());
-      revoked += page.keys().size();
+      SmallObjects.Page<Opened> page = store.list(one(user), after.get(), MANY);
+      remove(page.found().stream().map(Opened::key).toList());
+      revoked += page.found().size();
       after = page.last();
     }
     return revoked;

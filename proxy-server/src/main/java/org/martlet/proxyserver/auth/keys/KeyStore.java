@@ -9,8 +9,10 @@ import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.SmallObjects.Page;
+import org.martlet.storageservice.StoredDocument;
+import org.martlet.storageservice.StoredDocument.Snapshot;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.seal.SealingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +35,15 @@ final class KeyStore {
 
   private final SmallObjects objects;
   private final KeyDocument document;
+  private final RandomGenerator random;
 
-  KeyStore(SmallObjects objects, SealingKeys keys) {
+  KeyStore(SmallObjects objects, SealingKeys keys, RandomGenerator random) {
+    this.random = random;
     this.objects = objects;
     this.document = new KeyDocument(keys);
   }
 
-  void add(AccessKey key, String secret, RandomGenerator random) throws InterruptedException {
+  void add(AccessKey key, String secret) throws InterruptedException {
     objects.write(byUser(key), new byte[0], key.expires());
     objects.write(BY_ID + key.id(), document.write(key, secret, random), key.expires());
   }
@@ -48,16 +52,14 @@ final class KeyStore {
   ///
   /// @param known the key that the caller has found under that id
   /// @return false if another one is there now
-  boolean put(AccessKey key, String secret, Optional<Opened> known, RandomGenerator random)
-      throws InterruptedException {
-    Optional<byte[]> stored = objects.read(BY_ID + key.id());
-    if (!opened(key.id(), stored).equals(known)) {
+  boolean put(AccessKey key, String secret, Optional<Opened> known) throws InterruptedException {
+    Snapshot<Opened> stored = entry(key.id()).snapshot();
+    if (!stored.value().equals(known)) {
       return false;
     }
     objects.changeMarks(List.of(key.id()));
     objects.write(byUser(key), new byte[0], key.expires());
-    byte[] content = document.write(key, secret, random);
-    if (objects.replace(BY_ID + key.id(), stored, content, key.expires())) {
+    if (stored.replace(new Opened(key, Optional.of(secret)))) {
       return true;
     }
     if (find(key.id()).filter(winner -> !winner.key().user().equals(key.user())).isPresent()) {
@@ -70,11 +72,10 @@ final class KeyStore {
   ///
   /// @param known the key that the caller has found, with its secret
   /// @return false if another one is there now, or none
-  boolean change(Opened known, AccessKey next, RandomGenerator random) throws InterruptedException {
-    Optional<byte[]> stored = objects.read(BY_ID + next.id());
-    byte[] content = document.write(next, known.secret().orElseThrow(), random);
-    return opened(next.id(), stored).equals(Optional.of(known))
-        && objects.replace(BY_ID + next.id(), stored, content, next.expires());
+  boolean change(Opened known, AccessKey next) throws InterruptedException {
+    Snapshot<Opened> stored = entry(next.id()).snapshot();
+    return stored.value().equals(Optional.of(known))
+        && stored.replace(new Opened(next, known.secret()));
   }
 
   /// False if no key with this id was ever imported: [#put] sets the id's mark first.
@@ -87,15 +88,16 @@ final class KeyStore {
   }
 
   Optional<Opened> find(String id) throws InterruptedException {
-    return opened(id, objects.read(BY_ID + id));
+    return entry(id).read();
   }
 
-  private Optional<Opened> opened(String id, Optional<byte[]> stored) {
-    Optional<Opened> key = stored.flatMap(bytes -> read(id, bytes));
-    if (stored.isPresent() && key.isEmpty()) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-    return key;
+  private StoredDocument<Opened> entry(String id) {
+    return new StoredDocument<Opened>(
+            objects,
+            BY_ID + id,
+            stored -> read(id, stored).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE)),
+            next -> document.write(next.key(), next.secret().orElseThrow(), random))
+        .expiring(next -> next.key().expires());
   }
 
   /// Reads a stored key. If it is damaged or of a later version, logs that and returns empty.
@@ -152,33 +154,22 @@ final class KeyStore {
     return objects.list(ofUser(user), "", max).size();
   }
 
-  /// A page of an account's keys, sorted by user and id.
+  /// A page of keys, sorted by user and id.
   ///
-  /// @param keys the keys found; may be fewer than requested even if more follow, since some names
-  ///     are skipped
-  /// @param last the name after which the next page begins; empty at the end
-  record Page(List<Opened> keys, Optional<String> last) {}
-
   /// @param whose `account:user`, an account for the keys of all its users, or nothing for all
   /// @param after the last name of the previous page; empty for the first
-  Page list(String whose, String after, int limit) throws InterruptedException {
-    List<String> names = objects.list(ofUser(whose), after.isEmpty() ? "" : BY_USER + after, limit);
-    List<Opened> keys =
-        FewAtOnce.found(
-            names,
-            AT_ONCE,
-            name -> {
-              String id = name.substring(name.lastIndexOf('/') + 1);
-              return objects
-                  .read(BY_ID + id)
-                  .flatMap(stored -> read(id, stored))
-                  .filter(found -> byUser(found.key()).equals(name));
-            });
-    return new Page(
-        keys,
-        names.size() < limit
-            ? Optional.empty()
-            : Optional.of(names.getLast().substring(BY_USER.length())));
+  Page<Opened> list(String whose, String after, int limit) throws InterruptedException {
+    Page<Opened> page =
+        objects.page(ofUser(whose), after.isEmpty() ? "" : BY_USER + after, limit, this::listedAs);
+    return new Page<>(page.found(), page.last().map(name -> name.substring(BY_USER.length())));
+  }
+
+  private Optional<Opened> listedAs(String name) throws InterruptedException {
+    String id = name.substring(name.lastIndexOf('/') + 1);
+    return objects
+        .read(BY_ID + id)
+        .flatMap(stored -> read(id, stored))
+        .filter(found -> byUser(found.key()).equals(name));
   }
 
   private static String byUser(AccessKey key) {

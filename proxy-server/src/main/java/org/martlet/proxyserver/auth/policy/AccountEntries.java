@@ -1,10 +1,12 @@
 package org.martlet.proxyserver.auth.policy;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 
 /// Looks up what restricts the users of an account: its identity policies and its disabled groups.
@@ -60,12 +62,19 @@ final class AccountEntries {
     }
   }
 
-  /// Returns when all proxies look for the account's entries.
-  void beforeChange(String account) throws InterruptedException {
-    String stored = storageAccounts.apply(account);
-    if (!flags.mayBeSet(stored)) {
-      flags.set(stored);
-    }
-    sleeper.sleep(use.begin());
+  /// Makes all proxies look for the account's entries before a change, and forget one after it.
+  StoredDocument.Guard changesOf(KnownEntries<?> known, String account) {
+    return attempt -> {
+      String stored = storageAccounts.apply(account);
+      if (!flags.mayBeSet(stored)) {
+        flags.set(stored);
+      }
+      sleeper.sleep(use.begin());
+      try {
+        return attempt.run();
+      } finally {
+        known.forgetEverywhere(List.of(account));
+      }
+    };
   }
 }

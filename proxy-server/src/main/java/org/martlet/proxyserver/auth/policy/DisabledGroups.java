@@ -12,6 +12,7 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.slf4j.Logger;
@@ -71,38 +72,43 @@ public final class DisabledGroups {
 
   /// The newest state, sorted.
   Set<String> read(String account) throws InterruptedException {
-    return groups(account, objects.read(name(account)));
+    return entry(account).read().orElse(Set.of());
   }
 
   /// Disables or enables a group, and returns when all proxies follow.
   void set(String account, String group, boolean disabled) throws InterruptedException {
-    for (int i = 0; i < ATTEMPTS; i++) {
-      Optional<byte[]> before = objects.read(name(account));
-      Set<String> next = new TreeSet<>(groups(account, before));
-      boolean changes = disabled ? next.add(group) : next.remove(group);
-      if (next.size() > MAX_GROUPS) {
-        throw new ApiException(
-            409,
-            "An account can have %d disabled groups: enable those that have no members."
-                .formatted(MAX_GROUPS));
-      }
-      if (changes) {
-        entries.beforeChange(account);
-      }
-      try {
-        if (!changes || objects.replace(name(account), before, bytes(next), Optional.empty())) {
-          return;
-        }
-      } finally {
-        known.forgetEverywhere(List.of(account));
-      }
+    entry(account)
+        .guardedBy(entries.changesOf(known, account))
+        .update(ATTEMPTS, () -> contested(account), old -> next(account, old, group, disabled));
+  }
+
+  private Optional<Set<String>> next(
+      String account, Optional<Set<String>> old, String group, boolean disabled)
+      throws InterruptedException {
+    Set<String> next = new TreeSet<>(old.orElse(Set.of()));
+    boolean changes = disabled ? next.add(group) : next.remove(group);
+    if (next.size() > MAX_GROUPS) {
+      throw new ApiException(
+          409,
+          "An account can have %d disabled groups: enable those that have no members."
+              .formatted(MAX_GROUPS));
     }
-    throw new ApiException(
+    if (!changes) {
+      // An earlier request may have failed before all proxies knew.
+      known.forgetEverywhere(List.of(account));
+    }
+    return changes ? Optional.of(next) : Optional.empty();
+  }
+
+  private static ApiException contested(String account) {
+    return new ApiException(
         409, "Somebody else is changing the groups of " + account + " just now: try again.");
   }
 
-  private static String name(String account) {
-    return PercentCoding.encode(account) + "/groups";
+  private StoredDocument<Set<String>> entry(String account) {
+    String name = PercentCoding.encode(account) + "/groups";
+    return new StoredDocument<>(
+        objects, name, stored -> groups(account, stored), DisabledGroups::bytes);
   }
 
   private static byte[] bytes(Set<String> groups) {
@@ -111,12 +117,9 @@ public final class DisabledGroups {
     return JSON.writeValueAsBytes(fields);
   }
 
-  private static Set<String> groups(String account, Optional<byte[]> stored) {
-    if (stored.isEmpty()) {
-      return Set.of();
-    }
+  private static Set<String> groups(String account, byte[] stored) {
     try {
-      JsonNode fields = JSON.readTree(stored.get());
+      JsonNode fields = JSON.readTree(stored);
       JsonNode names = fields.path("disabled");
       if (fields.path("version").asInt(0) == VERSION && names.isArray()) {
         return ImmutableSortedSet.copyOf(names.valueStream().map(JsonNode::stringValue).toList());

@@ -1,7 +1,6 @@
 package org.martlet.proxyserver.auth.policy;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -12,6 +11,7 @@ import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.policy.PoliciesDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.rights.OwnUsers;
@@ -62,7 +62,7 @@ public final class IdentityPolicies {
     this.random = around.random();
     this.known =
         new KnownEntries<>(
-            account -> Optional.of(opened(account, stored(account))),
+            account -> Optional.of(entry(account).read().orElse(NONE)),
             found ->
                 found.equals(NONE) ? 0 : found.policies().map(AccountPolicies::memory).orElse(0),
             objects,
@@ -106,16 +106,17 @@ public final class IdentityPolicies {
     return entries.cached(known, account).orElse(NONE);
   }
 
-  private Optional<byte[]> stored(String account) throws InterruptedException {
-    return objects.read(PercentCoding.encode(account));
+  private StoredDocument<Opened> entry(String account) {
+    return new StoredDocument<>(
+        objects,
+        PercentCoding.encode(account),
+        stored -> document.read(account, stored),
+        next -> bytes(account, next.policies().orElseThrow()));
   }
 
-  private Opened opened(String account, Optional<byte[]> stored) {
-    return stored.map(bytes -> document.read(account, bytes)).orElse(NONE);
-  }
-
-  private AccountPolicies readable(String account, Optional<byte[]> stored) {
-    return opened(account, stored)
+  private static AccountPolicies readable(String account, Optional<Opened> stored) {
+    return stored
+        .orElse(NONE)
         .policies()
         .orElseThrow(
             () ->
@@ -129,7 +130,7 @@ public final class IdentityPolicies {
 
   /// The newest state.
   AccountPolicies read(String account) throws InterruptedException {
-    return readable(account, stored(account));
+    return readable(account, entry(account).read());
   }
 
   /// Makes a change, and returns when all proxies follow it.
@@ -137,26 +138,24 @@ public final class IdentityPolicies {
   /// @param change runs again if somebody else changes the account's policies at the same time
   AccountPolicies change(String account, UnaryOperator<AccountPolicies> change)
       throws InterruptedException {
-    for (int i = 0; i < ATTEMPTS; i++) {
-      Optional<byte[]> before = stored(account);
-      AccountPolicies next = change.apply(readable(account, before));
-      if (replace(account, before, next)) {
-        return next;
-      }
-    }
-    throw contested(account);
+    StoredDocument.Change<Opened> next =
+        old -> Optional.of(new Opened(Optional.of(change.apply(readable(account, old)))));
+    return readable(account, update(account, ATTEMPTS, next));
   }
 
   /// Replaces an entry that cannot be read with an empty one.
   void reset(String account) throws InterruptedException {
-    Optional<byte[]> before = stored(account);
-    if (opened(account, before).policies().isPresent()) {
-      throw new ApiException(
-          409, "The policies of " + account + " can be read: detach and remove them one by one.");
-    }
-    if (!replace(account, before, AccountPolicies.NONE)) {
-      throw contested(account);
-    }
+    update(
+        account,
+        1,
+        old -> {
+          if (old.orElse(NONE).policies().isPresent()) {
+            throw new ApiException(
+                409,
+                "The policies of " + account + " can be read: detach and remove them one by one.");
+          }
+          return Optional.of(NONE);
+        });
   }
 
   /// Detaches all policies from a removed user, so that a new one of that name does not get them.
@@ -171,20 +170,22 @@ public final class IdentityPolicies {
     return hasAny;
   }
 
-  private boolean replace(String account, Optional<byte[]> before, AccountPolicies next)
+  private Optional<Opened> update(
+      String account, int attempts, StoredDocument.Change<Opened> change)
       throws InterruptedException {
+    return entry(account)
+        .guardedBy(entries.changesOf(known, account))
+        .update(attempts, () -> contested(account), change);
+  }
+
+  private byte[] bytes(String account, AccountPolicies next) {
     byte[] content = document.write(account, next, random);
     if (content.length > MAX_BYTES || next.memory() > MAX_MEMORY) {
       throw new ApiException(
           409,
           "The policies of an account can take 1 MiB as they are stored, and 6 MiB in memory: remove some, or use groups and variables.");
     }
-    entries.beforeChange(account);
-    try {
-      return objects.replace(PercentCoding.encode(account), before, content, Optional.empty());
-    } finally {
-      known.forgetEverywhere(List.of(account));
-    }
+    return content;
   }
 
   private static ApiException contested(String account) {

@@ -117,14 +117,14 @@ public final class StoredUsers implements ClusterUsers {
 
   @Override
   public boolean hasAccount(String account) {
-    return !account.isEmpty() && !firstPage(account, 1).users().isEmpty();
+    return !account.isEmpty() && !firstPage(account, 1).found().isEmpty();
   }
 
   @Override
   public boolean mayHaveGroup(String group) {
-    UserStore.Page page = firstPage("", MOST_SEARCHED);
+    SmallObjects.Page<Opened> page = firstPage("", MOST_SEARCHED);
     return page.last().isPresent()
-        || page.users().stream().anyMatch(found -> found.user().groups().contains(group));
+        || page.found().stream().anyMatch(found -> found.user().groups().contains(group));
   }
 
   /// Whether a user of the account is in the group, for which the name of the account or of a user
@@ -133,14 +133,14 @@ public final class StoredUsers implements ClusterUsers {
     if (group.equals(account)) {
       return hasAccount(account);
     }
-    UserStore.Page page = firstPage(account, MOST_SEARCHED);
+    SmallObjects.Page<Opened> page = firstPage(account, MOST_SEARCHED);
     return page.last().isPresent()
-        || page.users().stream()
+        || page.found().stream()
             .map(Opened::user)
             .anyMatch(user -> user.login().equals(group) || user.groups().contains(group));
   }
 
-  private UserStore.Page firstPage(String account, int limit) {
+  private SmallObjects.Page<Opened> firstPage(String account, int limit) {
     try {
       return store.list(account, "", limit);
     } catch (InterruptedException e) {
@@ -251,8 +251,8 @@ public final class StoredUsers implements ClusterUsers {
       return new Page(
           store.find(whose).map(StoredUsers::listed).stream().toList(), Optional.empty());
     }
-    UserStore.Page page = store.list(whose, after, limit);
-    return new Page(page.users().stream().map(StoredUsers::listed).toList(), page.last());
+    SmallObjects.Page<Opened> page = store.list(whose, after, limit);
+    return new Page(page.found().stream().map(StoredUsers::listed).toList(), page.last());
   }
 
   private static Listed listed(Opened found) {

@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.seal.SealingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
 final class UserStore {
   static final String CONTAINER = "users";
 
-  private static final int AT_ONCE = 16;
   private static final Logger LOG = LoggerFactory.getLogger(UserStore.class);
 
   private final SmallObjects objects;
@@ -41,22 +40,23 @@ final class UserStore {
 
   /// @param login any text
   Optional<Opened> find(String login) throws InterruptedException {
-    return stored(login).map(content -> opened(login, content));
+    return StoredUser.isLogin(login) ? entry(login).read() : Optional.empty();
   }
 
   /// The same for a log-in, which an operator needs when one of two disks has died.
   Optional<Opened> findToLogIn(String login) throws InterruptedException {
     return StoredUser.isLogin(login)
-        ? objects.readFromEither(name(login)).map(content -> opened(login, content))
+        ? objects.readFromEither(name(login)).map(entry(login).decoder())
         : Optional.empty();
   }
 
-  private Optional<byte[]> stored(String login) throws InterruptedException {
-    return StoredUser.isLogin(login) ? objects.read(name(login)) : Optional.empty();
-  }
-
-  private Opened opened(String login, byte[] stored) {
-    return read(name(login), stored).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+  private StoredDocument<Opened> entry(String login) {
+    String name = name(login);
+    return new StoredDocument<>(
+        objects,
+        name,
+        stored -> read(name, stored).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE)),
+        next -> document.write(next.user(), next.key().orElseThrow(), random));
   }
 
   /// Replaces a user. Fails if somebody else changes or removes the user at the same time.
@@ -65,16 +65,12 @@ final class UserStore {
   /// @return the new user; empty if there was none
   Optional<StoredUser> change(String login, UnaryOperator<Opened> change)
       throws InterruptedException {
-    Optional<byte[]> before = stored(login);
-    if (before.isEmpty()) {
+    if (!StoredUser.isLogin(login)) {
       return Optional.empty();
     }
-    Opened next = change.apply(opened(login, before.get()));
-    byte[] content = document.write(next.user(), next.key().orElseThrow(), random);
-    if (!objects.replace(name(login), before, content, Optional.empty())) {
-      throw new Failure(Failure.Kind.CONDITION);
-    }
-    return Optional.of(next.user());
+    return entry(login)
+        .update(1, () -> new Failure(Failure.Kind.CONDITION), old -> old.map(change))
+        .map(Opened::user);
   }
 
   /// @return false if there was no such user
@@ -84,19 +80,13 @@ final class UserStore {
 
   /// A page of users, sorted by account and name.
   ///
-  /// @param users the users found; may be fewer than requested even if more follow
-  /// @param last the name after which the next page begins; empty at the end
-  record Page(List<Opened> users, Optional<String> last) {}
-
   /// @param account empty for all
   /// @param after the last name of the previous page; empty for the first
-  Page list(String account, String after, int limit) throws InterruptedException {
+  SmallObjects.Page<Opened> list(String account, String after, int limit)
+      throws InterruptedException {
     String prefix = account.isEmpty() ? "" : PercentCoding.encode(account) + "/";
-    List<String> names = objects.list(prefix, after, limit);
-    List<Opened> users =
-        FewAtOnce.found(
-            names, AT_ONCE, name -> objects.read(name).flatMap(stored -> read(name, stored)));
-    return new Page(users, names.size() < limit ? Optional.empty() : Optional.of(names.getLast()));
+    return objects.page(
+        prefix, after, limit, name -> objects.read(name).flatMap(stored -> read(name, stored)));
   }
 
   /// The accounts that have users, but no more than two.
