@@ -1,5 +1,6 @@
 package org.martlet.jobs;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.martlet.storageservice.container.Failure;
@@ -140,10 +141,12 @@ public record Job(
         made.restarted());
   }
 
+  @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;
   }
 
+  @JsonIgnore
   public boolean isComplete() {
     return state == State.DONE && progress.tally().failed() == 0;
   }
