@@ -2,7 +2,6 @@ package org.martlet.background;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.background.backend.Backends;
@@ -16,8 +15,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
-import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,15 +85,11 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
       return;
     }
     boolean complete = true;
-    String marker = "";
-    List<String> names;
-    do {
-      names = listings.names(place.primaries().get(self), place, marker, shownDeleted());
-      for (String name : names) {
-        complete &= reapContainer(ObjectPath.container(account.account(), name));
-        marker = name;
-      }
-    } while (!names.isEmpty());
+    ListingPager<ReplicaFault> containers =
+        listings.names(place.primaries().get(self), place, shownDeleted());
+    while (containers.hasNext()) {
+      complete &= reapContainer(ObjectPath.container(account.account(), containers.next().name()));
+    }
     if (!complete && clock().instant().isAfter(due.plus(config.warnAfter()))) {
       LOG.warn(
           "account {} was deleted at {} and still has containers: {}",
@@ -186,30 +182,28 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
 
   private boolean reapObjects(RingDevice device, Place place, int policy) throws ReplicaFault {
     AtomicBoolean complete = new AtomicBoolean(true);
-    Listings.Version last = Listings.Version.FIRST;
-    List<Listings.Version> page;
-    do {
-      page = listings.versions(device, place, last, Backends.ofPolicy(policy));
+    ListingPager<ReplicaFault> versions =
+        listings.versions(device, place, Backends.ofPolicy(policy));
+    while (versions.hasNext()) {
       workers.each(
-          page,
+          versions.nextPage(),
           version -> {
             if (!reapObject(place.path(), version, policy)) {
               complete.set(false);
             }
           });
-      last = page.isEmpty() ? last : page.getLast();
-    } while (!page.isEmpty());
+    }
     return complete.get();
   }
 
-  private boolean reapObject(ObjectPath container, Listings.Version version, int policy) {
+  private boolean reapObject(ObjectPath container, ListedRow version, int policy) {
     ObjectPath path =
         ObjectPath.object(
             container.account(), String.valueOf(container.container()), version.name());
     try {
       Place place = backends.place(path, policy);
       Timestamp now = Timestamp.of(clock().instant());
-      if (deletion.outbid(place, VersionId.parse(version.version()), now)) {
+      if (deletion.outbid(place, version.version(), now)) {
         return true;
       }
       progress()

@@ -2,8 +2,6 @@ package org.martlet.console;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +13,9 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
+import org.martlet.common.protocol.ListingPager;
 
 /// The files that somebody chose for a ZIP, with all files in chosen folders. They are read with
 /// the rights of that user.
@@ -33,9 +32,10 @@ final class ZipFiles {
   private final String folder;
   private final List<String> chosen;
 
-  private final Deque<String> names = new ArrayDeque<>();
   private int begun;
-  private @Nullable String marker;
+
+  /// Of the chosen folder that was begun last.
+  private @Nullable ListingPager<IOException> files;
 
   /// @param headers makes those of each request, with a token: a ZIP may take longer than one lives
   /// @param container its path, percent-encoded
@@ -63,21 +63,17 @@ final class ZipFiles {
 
   /// The name of the next file, without that of the folder; null after the last.
   @Nullable String next() throws IOException {
-    while (names.isEmpty()) {
-      if (marker != null) {
-        list(folder + chosen.get(begun - 1), marker);
-      } else if (begun == chosen.size()) {
+    while (files == null || !files.hasNext()) {
+      if (begun == chosen.size()) {
         return null;
-      } else {
-        String name = chosen.get(begun++);
-        if (name.endsWith("/")) {
-          list(folder + name, "");
-        } else {
-          names.add(name);
-        }
       }
+      String name = chosen.get(begun++);
+      if (!name.endsWith("/")) {
+        return name;
+      }
+      files = new ListingPager<>(PAGE, (after, version) -> list(folder + name, after));
     }
-    return names.remove();
+    return files.next().name().substring(folder.length());
   }
 
   /// The answer to GET of a file.
@@ -85,7 +81,7 @@ final class ZipFiles {
     return ask(container + "/" + PercentCoding.encode(folder + name));
   }
 
-  private void list(String prefix, String after) throws IOException {
+  private List<ListedRow> list(String prefix, String after) throws IOException {
     Response answer =
         ask(
             container
@@ -102,18 +98,7 @@ final class ZipFiles {
     if (!answer.isSuccess()) {
       throw new IOException("a folder for a ZIP cannot be listed: status " + answer.status());
     }
-    int rows = 0;
-    marker = null;
-    if (body.length > 0) {
-      for (JsonNode row : JsonMapper.shared().readTree(body)) {
-        marker = row.path("name").asString("");
-        names.add(marker.substring(folder.length()));
-        rows++;
-      }
-    }
-    if (rows < PAGE) {
-      marker = null;
-    }
+    return body.length == 0 ? List.of() : ListedRows.page(body);
   }
 
   private Response ask(String target) throws IOException {

@@ -1,7 +1,5 @@
 package org.martlet.jobs;
 
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,13 +13,13 @@ import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.SealedHash;
-import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.Archive;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
-import tools.jackson.databind.JsonNode;
 
 /// Reads the cluster's listings.
 ///
@@ -50,36 +48,31 @@ record ClusterCatalog(
   @Override
   public List<String> containers(String account, String after) throws InterruptedException {
     return rows(ObjectPath.account(account), PAGE.after(after).query())
-        .map(row -> row.path("name").asString(""))
+        .map(ListedRow::name)
         .toList();
   }
 
   @Override
   public List<Entry> versions(Progress.Position after) throws InterruptedException {
-    String query =
-        PAGE.after(after.name()).query()
-            + "&versions=true"
-            + (after.version().isEmpty() ? "" : "&version_marker=" + after.version());
+    String query = PAGE.after(after.name()).query() + ListingPager.versionsAfter(after.version());
     return rows(ObjectPath.container(after.account(), after.container()), query)
         .map(
             row ->
                 new Entry(
-                    ObjectPath.object(
-                        after.account(), after.container(), row.path("name").asString("")),
-                    VersionId.parse(row.path("version_id").asString("null")),
-                    row.has("slo_etag") ? 0 : row.path("bytes").asLong(0),
-                    LocalDateTime.parse(row.path("last_modified").asString(""))
-                        .toEpochSecond(ZoneOffset.UTC),
-                    SealedHash.isSealed(row.path("hash").asString(""))))
+                    ObjectPath.object(after.account(), after.container(), row.name()),
+                    row.version(),
+                    row.isManifest() ? 0 : row.size(),
+                    row.modified().toInstant().getEpochSecond(),
+                    SealedHash.isSealed(row.hash().orElse(""))))
         .toList();
   }
 
-  private Stream<JsonNode> rows(ObjectPath listing, String query) throws InterruptedException {
+  private Stream<ListedRow> rows(ObjectPath listing, String query) throws InterruptedException {
     BackendAnswer page =
         pages.read(
             BackendRequest.of("GET", listing, new Headers(), transaction).withQuery(query), true);
     if (page.isSuccess()) {
-      return new Listing(page.headers(), page.body()).parsed().valueStream();
+      return new Listing(page.headers(), page.body()).parsed().stream();
     }
     page.discard();
     if (page.status() != 404 && page.status() != 410) {

@@ -1,9 +1,10 @@
 package org.martlet.storageservice;
 
 import java.util.List;
-import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerListener;
@@ -59,20 +60,19 @@ public final class AbandonedUploads implements ContainerListener {
   /// aborted only if the container was missing after the upload was listed.
   private void abortAll(Caller caller, ObjectPath container) throws InterruptedException {
     ObjectPath records = UploadNames.uploads(container);
-    for (List<String> page = page(caller, records, "");
-        !page.isEmpty() && !containers.current(caller, container).exists();
-        page = page(caller, records, page.getLast())) {
-      List<String> open = page.stream().filter(name -> UploadNames.open(name).isPresent()).toList();
+    ListingPager<InterruptedException> rows =
+        ListingPager.untilEmpty(
+            (after, version) ->
+                ContainerUploads.list(
+                    containers, caller, records, ListingPart.first(PAGE).after(after)));
+    while (rows.hasNext() && !containers.current(caller, container).exists()) {
+      List<String> open =
+          rows.nextPage().stream()
+              .map(ListedRow::name)
+              .filter(name -> UploadNames.open(name).isPresent())
+              .toList();
       FewAtOnce.each(open, AT_ONCE, name -> abort(caller, records, name));
     }
-  }
-
-  private List<String> page(Caller caller, ObjectPath records, String after)
-      throws InterruptedException {
-    ListingPart part = new ListingPart(PAGE, after, "", "", "", Optional.empty(), false);
-    return ContainerUploads.list(containers, caller, records, part).stream()
-        .map(UploadStore.Row::name)
-        .toList();
   }
 
   private void abort(Caller caller, ObjectPath records, String name) throws InterruptedException {

@@ -1,22 +1,18 @@
 package org.martlet.storageservice;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingPages;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Lists the versions of an object in an [Archive], newest first, a few at a time.
 final class ArchivedVersions {
@@ -27,9 +23,8 @@ final class ArchivedVersions {
   private final String transactionId;
   private final ObjectPath container;
   private final String prefix;
-  private final Deque<Version> page = new ArrayDeque<>();
-  private String marker = "";
-  private boolean ended;
+  private final ListingPager<InterruptedException> rows =
+      new ListingPager<>(PAGE, (marker, version) -> page(marker));
 
   /// @param isDeletion whether this is only a marker of a deletion
   record Version(ObjectPath path, boolean isDeletion) {}
@@ -45,13 +40,19 @@ final class ArchivedVersions {
   ///
   /// @throws Failure if the container does not answer; a missing one has no versions
   Optional<Version> next() throws InterruptedException {
-    if (page.isEmpty() && !ended) {
-      readPage();
+    while (rows.hasNext()) {
+      ListedRow row = rows.next();
+      if (row.name().length() > prefix.length()) {
+        ObjectPath path =
+            ObjectPath.object(
+                container.account(), String.valueOf(container.container()), row.name());
+        return Optional.of(new Version(path, row.type().equals(Archive.DELETED)));
+      }
     }
-    return Optional.ofNullable(page.poll());
+    return Optional.empty();
   }
 
-  private void readPage() throws InterruptedException {
+  private List<ListedRow> page(String marker) throws InterruptedException {
     ListingPart part = new ListingPart(PAGE, marker, "", prefix, "", Optional.empty(), true);
     BackendAnswer answer =
         pages.read(
@@ -63,25 +64,8 @@ final class ArchivedVersions {
       if (answer.status() != 404) {
         throw new Failure(Failure.Kind.UNAVAILABLE);
       }
-      ended = true;
-      return;
+      return List.of();
     }
-    try {
-      byte[] json = BlockingHandlers.await(Bodies.readAll(answer.body(), MAX_BYTES));
-      JsonMapper.shared().readTree(json).forEach(this::add);
-    } catch (HttpFault | JacksonException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-    ended = page.size() < PAGE;
-  }
-
-  private void add(JsonNode row) {
-    marker = row.path("name").asString("");
-    if (marker.length() > prefix.length()) {
-      page.add(
-          new Version(
-              ObjectPath.object(container.account(), String.valueOf(container.container()), marker),
-              row.path("content_type").asString("").equals(Archive.DELETED)));
-    }
+    return Listing.parse(answer.body(), MAX_BYTES);
   }
 }

@@ -17,6 +17,7 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ListedRow;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.container.Containers;
@@ -202,7 +203,7 @@ public final class ContainerObjects implements SmallObjects {
   public List<String> list(String prefix, String after, int limit) throws InterruptedException {
     ListingPart part = ListingPart.first(limit).withPrefix(prefix).after(after);
     return ContainerUploads.list(containers, itself(), container, part).stream()
-        .map(UploadStore.Row::name)
+        .map(ListedRow::name)
         .toList();
   }
 

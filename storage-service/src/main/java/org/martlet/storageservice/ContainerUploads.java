@@ -1,21 +1,18 @@
 package org.martlet.storageservice;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
-import tools.jackson.databind.JsonNode;
 
 /// Stores the containers of uploads in the cluster.
 final class ContainerUploads implements UploadStore {
@@ -55,32 +52,21 @@ final class ContainerUploads implements UploadStore {
   @Override
   public List<Row> list(Caller caller, ObjectPath container, ListingPart part)
       throws InterruptedException {
-    return list(containers, caller, container, part);
+    return list(containers, caller, container, part).stream()
+        .map(row -> new Row(row.name(), row.isPrefix(), row.type(), row.shownClass()))
+        .toList();
   }
 
-  static List<Row> list(
+  static List<ListedRow> list(
       Containers containers, Caller caller, ObjectPath container, ListingPart part)
       throws InterruptedException {
-    Listing listing;
     try {
-      listing = containers.read(caller, container, Optional.of(part), false);
+      return containers.read(caller, container, Optional.of(part), false).parsed();
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return List.of();
       }
       throw failure;
     }
-    List<Row> rows = new ArrayList<>();
-    for (JsonNode row : listing.parsed()) {
-      boolean isPrefix = row.has("subdir");
-      String name = row.path(isPrefix ? "subdir" : "name").asString("");
-      rows.add(
-          new Row(
-              name,
-              isPrefix,
-              row.path("content_type").asString(""),
-              row.path("storage_class").asString(StoragePolicy.STANDARD)));
-    }
-    return rows;
   }
 }

@@ -93,8 +93,8 @@ public final class OpenObjectSearch implements BucketNames.OpenObjects {
     return containers
         .read(caller, container, Optional.of(ListingPart.first(MAX_OBJECTS)), true)
         .parsed()
-        .valueStream()
-        .map(row -> ObjectPath.object(container.account(), name, row.path("name").asString("")))
+        .stream()
+        .map(row -> ObjectPath.object(container.account(), name, row.name()))
         .toList();
   }
 

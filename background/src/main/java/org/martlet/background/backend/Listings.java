@@ -1,77 +1,67 @@
 package org.martlet.background.backend;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.ring.RingDevice;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the listings on one device, page by page.
 public final class Listings {
   private static final int PAGE = 1000;
 
   private final Backends backends;
-  private final JsonMapper json = new JsonMapper();
 
   public Listings(Backends backends) {
     this.backends = backends;
   }
 
-  /// A version of an object.
-  ///
-  /// @param version the text of a [VersionId]
-  public record Version(String name, String version) {
-    /// Comes before all others.
-    public static final Version FIRST = new Version("", "");
+  /// The containers of an account, or the objects of a container; none if there is no such listing.
+  public ListingPager<ReplicaFault> names(RingDevice device, Place place, Headers headers) {
+    return ListingPager.untilEmpty(
+        (name, version) -> page(device, place, query(PAGE, name), headers));
   }
 
-  /// The names after a marker, in order; empty after the last one, or if there is no such listing.
-  public List<String> names(RingDevice device, Place place, String marker, Headers headers)
-      throws ReplicaFault {
-    return page(device, place, "&marker=" + PercentCoding.encode(marker), headers).stream()
-        .map(Version::name)
-        .toList();
+  /// The same with all versions of the objects, including delete markers.
+  public ListingPager<ReplicaFault> versions(RingDevice device, Place place, Headers headers) {
+    return ListingPager.untilEmpty(
+        (name, version) ->
+            page(device, place, query(PAGE, name) + ListingPager.versionsAfter(version), headers));
   }
 
-  /// All versions of a container's objects after the given one, including delete markers; empty
-  /// after the last one, or if there is no such listing.
-  public List<Version> versions(RingDevice device, Place place, Version after, Headers headers)
-      throws ReplicaFault {
-    String marker =
-        "&versions&marker="
-            + PercentCoding.encode(after.name())
-            + "&version_marker="
-            + PercentCoding.encode(after.version());
-    return page(device, place, marker, headers);
+  /// The query for the rows after a name.
+  public static String query(int limit, String marker) {
+    return "format=json&limit="
+        + limit
+        + (marker.isEmpty() ? "" : "&marker=" + PercentCoding.encode(marker));
   }
 
-  private List<Version> page(RingDevice device, Place place, String marker, Headers headers)
+  private List<ListedRow> page(RingDevice device, Place place, String query, Headers headers)
       throws ReplicaFault {
-    String query = "format=json&limit=" + PAGE + marker;
     Reply reply = backends.ask(device, place, "GET", query, headers);
-    if (reply.status() == 404) {
-      return List.of();
-    }
+    return reply.status() == 404 ? List.of() : rows(reply, Backends.name(device));
+  }
+
+  /// @param sender begins the message of a fault
+  /// @throws ReplicaFault if the reply is no page of a listing
+  public static List<ListedRow> rows(Reply reply, String sender) throws ReplicaFault {
     if (!reply.isSuccess()) {
       throw new ReplicaFault(
-          ReplicaFault.Kind.PROTOCOL,
-          Backends.name(device) + ": a listing was answered with " + reply.status());
+          ReplicaFault.Kind.PROTOCOL, sender + ": a listing was answered with " + reply.status());
     }
     try {
-      List<Version> found = new ArrayList<>();
-      for (JsonNode each : json.readTree(reply.body())) {
-        String version = each.path("version_id").asString(VersionId.NULL.toString());
-        found.add(new Version(each.path("name").asString(), version));
-      }
-      return found;
+      return ListedRows.page(reply.body());
     } catch (JacksonException e) {
-      throw new ReplicaFault(
-          ReplicaFault.Kind.PROTOCOL, Backends.name(device) + ": not the JSON of a listing", e);
+      throw unreadable(sender, e);
     }
+  }
+
+  public static ReplicaFault unreadable(String sender, RuntimeException cause) {
+    return new ReplicaFault(
+        ReplicaFault.Kind.PROTOCOL, sender + ": not the JSON of a listing", cause);
   }
 }

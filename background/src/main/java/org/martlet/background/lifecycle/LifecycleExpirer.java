@@ -1,16 +1,16 @@
 package org.martlet.background.lifecycle;
 
 import java.time.InstantSource;
-import java.util.List;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.backend.Listings;
 import org.martlet.background.backend.Place;
-import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
@@ -83,15 +83,16 @@ public final class LifecycleExpirer extends RuleService {
         RuledContainer.of(backends, UploadNames.uploads(share.container.path()));
     Place place = backends.place(records.path());
     RingDevice replica = records.answering().getFirst();
-    Headers ofPolicy = Backends.ofPolicy(records.policy());
-    List<String> names = listings.names(replica, place, "", ofPolicy);
-    while (!names.isEmpty()) {
-
+    ListingPager<ReplicaFault> uploads =
+        listings.names(replica, place, Backends.ofPolicy(records.policy()));
+    while (uploads.hasNext()) {
       share.each(
-          names.stream().filter(name -> isDue(name, share.rules, share.container.today())).toList(),
+          uploads.nextPage().stream()
+              .map(ListedRow::name)
+              .filter(name -> isDue(name, share.rules, share.container.today()))
+              .toList(),
           name -> name,
           name -> objects.remove(records, name, (view, data) -> true));
-      names = listings.names(replica, place, names.getLast(), ofPolicy);
     }
   }
 

@@ -16,8 +16,6 @@ import org.martlet.clusterclient.object.Target;
 import org.martlet.clusterclient.parts.AgreedHeads;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
@@ -29,12 +27,12 @@ import org.martlet.common.protocol.BackgroundIds;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The parts in a cluster. Each request needs only a majority, and waits for no dead device.
 final class ClusterParts implements PartStore {
@@ -92,13 +90,9 @@ final class ClusterParts implements PartStore {
       throw unavailable(mark.parts(), answer.status());
     }
     try {
-      byte[] json = BlockingHandlers.await(Bodies.readAll(answer.body(), MAX_PAGE_BYTES));
-      return JsonMapper.shared()
-          .readTree(json)
-          .valueStream()
-          .map(ListedObject::of)
+      return ListedRows.page(answer.body(), MAX_PAGE_BYTES).stream()
           .filter(row -> row.name().startsWith(prefix))
-          .map(row -> new Part(row.name(), row.bytes(), row.modified()))
+          .map(row -> new Part(row.name(), row.size(), row.modified()))
           .toList();
     } catch (HttpFault | JacksonException | IllegalArgumentException e) {
       throw new ReplicaFault(

@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Listings;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.ring.RingDevice;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The rows of all replicas of a listing together. So a replica that is behind, or has lost
 /// something, hides nothing. A row that several replicas have usually comes only once.
@@ -25,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param <R> the type for a row
 final class JoinedListing<R> {
   private static final int PAGE = 500;
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final Backends backends;
   private final Place place;
@@ -35,29 +33,20 @@ final class JoinedListing<R> {
 
   /// How to read rows.
   ///
-  /// @param query additional parameters
-  /// @param row parses a row; it may throw [IllegalArgumentException]
-  /// @param position the parameters for the page after a row
+  /// @param row converts a row; it may throw [IllegalArgumentException]
   /// @param order the order of the rows
-  record Rows<R>(
-      String query, Function<JsonNode, R> row, Function<R, String> position, Comparator<R> order) {}
+  record Rows<R>(boolean hasVersions, Function<ListedRow, R> row, Comparator<R> order) {}
 
   /// All versions of a container's objects.
   static final Rows<ListedObject> OBJECTS =
       new Rows<>(
-          "&versions=true",
+          true,
           ListedObject::of,
-          row ->
-              after(row.name())
-                  + "&version_marker="
-                  + PercentCoding.encode(row.version().toString()),
           Comparator.comparing(ListedObject::name, JoinedListing::compare)
               .thenComparing(ListedObject::modified, Comparator.reverseOrder()));
 
   /// The names of an account's containers.
-  static final Rows<String> CONTAINERS =
-      new Rows<>(
-          "", row -> row.path("name").asString(""), JoinedListing::after, JoinedListing::compare);
+  static final Rows<String> CONTAINERS = new Rows<>(false, ListedRow::name, JoinedListing::compare);
 
   /// @throws ReplicaFault if a replica does not answer, or most of them lack a listing that others
   ///     have
@@ -77,10 +66,6 @@ final class JoinedListing<R> {
           ReplicaFault.Kind.UNAVAILABLE,
           place.path() + ": only " + known + " of its replicas know of it");
     }
-  }
-
-  private static String after(String name) {
-    return "&marker=" + PercentCoding.encode(name);
   }
 
   /// The order of names on servers: by their bytes in UTF-8, which is the order of their
@@ -110,14 +95,14 @@ final class JoinedListing<R> {
   private @Nullable R next() throws ReplicaFault {
     @Nullable R least = null;
     for (Replica replica : replicas) {
-      @Nullable R row = replica.row();
+      @Nullable R row = replica.row;
       if (row != null && (least == null || rows.order.compare(row, least) < 0)) {
         least = row;
       }
     }
     if (least != null) {
       for (Replica replica : replicas) {
-        if (least.equals(replica.row())) {
+        if (least.equals(replica.row)) {
           replica.step();
         }
       }
@@ -128,55 +113,35 @@ final class JoinedListing<R> {
   /// The position in one replica.
   private final class Replica {
     private final RingDevice device;
-    private List<R> page = List.of();
-    private int at;
+    private final ListingPager<ReplicaFault> pager = ListingPager.untilEmpty(this::read);
     private boolean isKnown;
+
+    /// Null after the last.
+    private @Nullable R row;
 
     Replica(RingDevice device) throws ReplicaFault {
       this.device = device;
-      read("");
-    }
-
-    /// Null after the last.
-    @Nullable R row() {
-      return at < page.size() ? page.get(at) : null;
+      step();
     }
 
     void step() throws ReplicaFault {
-      at++;
-      if (at == page.size()) {
-        read(rows.position.apply(page.getLast()));
-      }
-    }
-
-    private void read(String position) throws ReplicaFault {
-      String query = "format=json&limit=" + PAGE + rows.query + position;
-      Reply reply = backends.ask(device, place, "GET", query, headers);
-      at = 0;
-      page = List.of();
-      isKnown = reply.isSuccess();
-      if (reply.status() == 404 && position.isEmpty()) {
-        return;
-      }
-      if (!reply.isSuccess()) {
-        throw unreadable("a listing was answered with " + reply.status(), null);
-      }
       try {
-        List<R> read = new ArrayList<>();
-        for (JsonNode row : JSON.readTree(reply.body())) {
-          read.add(rows.row.apply(row));
-        }
-        page = read;
-      } catch (JacksonException | IllegalArgumentException e) {
-        throw unreadable("not the JSON of a listing", e);
+        row = pager.hasNext() ? rows.row.apply(pager.next()) : null;
+      } catch (IllegalArgumentException e) {
+        throw Listings.unreadable(name(), e);
       }
     }
 
-    private ReplicaFault unreadable(String why, @Nullable Exception cause) {
-      String text = Backends.name(device) + ": " + place.path() + ": " + why;
-      return cause == null
-          ? new ReplicaFault(ReplicaFault.Kind.PROTOCOL, text)
-          : new ReplicaFault(ReplicaFault.Kind.PROTOCOL, text, cause);
+    private List<ListedRow> read(String marker, String version) throws ReplicaFault {
+      String more = rows.hasVersions ? ListingPager.versionsAfter(version) : "";
+      Reply reply =
+          backends.ask(device, place, "GET", Listings.query(PAGE, marker) + more, headers);
+      isKnown = reply.isSuccess();
+      return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
+    }
+
+    private String name() {
+      return Backends.name(device) + ": " + place.path();
     }
   }
 }

@@ -4,16 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.ListingPart;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
 /// inventories. Devices count them like all others, but no client has stored them.
@@ -48,12 +47,9 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
     Response page =
         nodes.list(ObjectPath.account(account), ListingPart.first(MAX_CONTAINERS), asked);
     try {
-      byte[] json = BlockingHandlers.await(Bodies.readAll(page.body(), MAX_BYTES));
-      return JsonMapper.shared()
-          .readTree(json)
-          .valueStream()
+      return ListedRows.page(page.body(), MAX_BYTES).stream()
           .limit(MAX_CONTAINERS)
-          .map(row -> Facts.of(row).text("name"))
+          .map(ListedRow::name)
           .filter(name -> name.matches("[a-z_-]{1,64}"))
           .toList();
     } catch (HttpFault | JacksonException e) {

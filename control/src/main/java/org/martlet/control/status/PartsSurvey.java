@@ -8,19 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.usage.OpenPartsCount;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Finds out from the listings how many bytes of parts belong to open uploads, and how many to
 /// nothing. Each part counts once, without its replicas.
@@ -82,7 +80,7 @@ final class PartsSurvey {
         }
       }
       return Optional.of(new Bytes(open, unneeded));
-    } catch (IOException | Failure | JacksonException | IllegalArgumentException unknown) {
+    } catch (Failure | IllegalArgumentException unknown) {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -115,52 +113,37 @@ final class PartsSurvey {
   }
 
   /// The bytes of an account's multipart objects, at most.
-  private long ofObjects(AccountSurvey.Account owner) throws IOException {
+  private long ofObjects(AccountSurvey.Account owner) {
     if (owner.objects() + owner.containers() * (PAGE / 10) > MAX_LISTED) {
       return owner.bytes();
     }
     long bytes = 0;
     for (ObjectPath container : containers(owner.account())) {
-      List<Facts> page = List.of();
-      do {
-        String after = page.isEmpty() ? "" : page.getLast().text("name");
-        String version = page.isEmpty() ? "" : page.getLast().text("version_id");
-        String query = ListingPart.first(PAGE).after(after).query() + "&versions=true";
-        page =
-            rows(
-                container,
-                version.isEmpty()
-                    ? query
-                    : query + "&version_marker=" + PercentCoding.encode(version));
-        bytes +=
-            page.stream().filter(PartsSurvey::isOfParts).mapToLong(row -> row.count("bytes")).sum();
-      } while (page.size() == PAGE);
+      ListingPager<RuntimeException> rows =
+          new ListingPager<>(
+              PAGE, (name, version) -> rows(container, name, ListingPager.versionsAfter(version)));
+      while (rows.hasNext()) {
+        ListedRow row = rows.next();
+        bytes += row.s3Etag().isPresent() ? Math.max(0, row.size()) : 0;
+      }
     }
     return bytes;
   }
 
-  private static boolean isOfParts(Facts row) {
-    return !row.text("s3_etag").isEmpty();
-  }
-
-  private List<ObjectPath> containers(String account) throws IOException {
+  private List<ObjectPath> containers(String account) {
     List<ObjectPath> all = new ArrayList<>();
-    List<Facts> page;
-    do {
-      String after = all.isEmpty() ? "" : String.valueOf(all.getLast().container());
-      page = rows(ObjectPath.account(account), ListingPart.first(PAGE).after(after).query());
-      page.forEach(row -> all.add(ObjectPath.container(account, row.text("name"))));
-    } while (page.size() == PAGE);
+    ListingPager<RuntimeException> rows =
+        new ListingPager<>(PAGE, (name, version) -> rows(ObjectPath.account(account), name, ""));
+    while (rows.hasNext()) {
+      all.add(ObjectPath.container(account, rows.next().name()));
+    }
     return all;
   }
 
-  private List<Facts> rows(ObjectPath path, String query) throws IOException {
-    Response page = list(path, query);
-    if (page.status() == 404) {
-      return List.of();
-    }
-    byte[] json = BlockingHandlers.await(Bodies.readAll(page.body(), MAX_PAGE_BYTES));
-    return JsonMapper.shared().readTree(json).valueStream().map(Facts::of).toList();
+  /// @param more the end of the query
+  private List<ListedRow> rows(ObjectPath path, String after, String more) {
+    Response page = list(path, ListingPart.first(PAGE).after(after).query() + more);
+    return page.status() == 404 ? List.of() : Listing.parse(page.body(), MAX_PAGE_BYTES);
   }
 
   private Response list(ObjectPath path, ListingPart part) {

@@ -12,19 +12,18 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.where.WhereReport.Listing;
 import org.martlet.control.where.WhereReport.Place;
 import org.martlet.control.where.WhereReport.Row;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the state of a container or account from devices, and one of its rows.
 final class ListingSearch {
   private static final int MISSING = 404;
   private static final String NEVER = "0000000000.00000";
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private ListingSearch() {}
 
@@ -175,15 +174,13 @@ final class ListingSearch {
       return new Row(place, reply.fault(), null, null, null, null, false);
     }
     try {
-      JsonNode found =
-          JSON.readTree(reply.body().length == 0 ? new byte[] {'[', ']'} : reply.body());
-      JsonNode first = found.path(0);
-      if (!first.path("name").asString("").equals(name)) {
+      List<ListedRow> found = reply.body().length == 0 ? List.of() : ListedRows.page(reply.body());
+      if (found.isEmpty() || !found.getFirst().name().equals(name)) {
         return new Row(place, null, false, null, null, null, !expected.listed());
       }
-      long size = first.path("bytes").asLong(-1);
-      String etag = first.path("hash").asString("");
-      JsonNode count = first.path("count");
+      ListedRow first = found.getFirst();
+      long size = first.bytes().orElse(-1L);
+      String etag = first.hash().orElse("");
       boolean same =
           expected.size() < 0 || (size == expected.size() && etag.equals(expected.etag()));
       return new Row(
@@ -192,7 +189,7 @@ final class ListingSearch {
           true,
           size,
           etag.isEmpty() ? null : etag,
-          count.isNumber() ? (Long) count.asLong(0) : null,
+          first.count().orElse(null),
           expected.listed() && same);
     } catch (JacksonException e) {
       return new Row(place, "its answer could not be read", null, null, null, null, false);

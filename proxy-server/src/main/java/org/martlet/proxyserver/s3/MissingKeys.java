@@ -31,17 +31,15 @@ record MissingKeys(Containers containers) {
     }
     String key = request.address().key().orElseThrow();
     S3Caller caller = request.caller();
-    return !containers
+    return containers
         .read(
             new ClusterCaller(caller.transactionId(), caller.at()),
             request.bucket(),
             Optional.of(ListingPart.first(1).withPrefix(key)),
             false)
         .parsed()
-        .path(0)
-        .path("name")
-        .asString("")
-        .equals(key);
+        .stream()
+        .noneMatch(row -> row.name().equals(key));
   }
 
   /// Whether the sender may list all of the bucket, the key itself, or the key's folder.

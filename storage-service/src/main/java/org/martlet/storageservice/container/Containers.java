@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -170,10 +170,9 @@ public final class Containers {
   private Listing versions(
       Caller caller, ObjectPath path, ListingPart part, String after, Headers form)
       throws InterruptedException {
-    String query = part.query() + "&versions=true";
-    String marker = after.isEmpty() ? "" : "&version_marker=" + PercentCoding.encode(after);
+    String query = part.query() + ListingPager.versionsAfter(after);
     Effect effect = Effect.listing(Action.LIST_BUCKET_VERSIONS, path, part);
-    Listing listing = read(caller, effect, "GET", query + marker, form, false);
+    Listing listing = read(caller, effect, "GET", query, form, false);
     if (part.reverse() && !listing.facts().contains(BackendHeaders.REVERSED)) {
       listing.rows().close();
       throw new Failure(

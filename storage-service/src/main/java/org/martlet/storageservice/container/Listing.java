@@ -3,18 +3,17 @@ package org.martlet.storageservice.container;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.martlet.common.http.BlockingBody;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// An account or a container with a part of its listing.
 ///
@@ -28,9 +27,14 @@ public record Listing(Headers facts, Body rows) {
   /// Reads a page of up to 1,000 rows into memory; blocks.
   ///
   /// @throws Failure `UNAVAILABLE` if it breaks off
-  public JsonNode parsed() {
+  public List<ListedRow> parsed() {
+    return parse(rows, MAX_PAGE);
+  }
+
+  /// The same with another bound.
+  public static List<ListedRow> parse(Body rows, int maxBytes) {
     try {
-      return JsonMapper.shared().readTree(BlockingHandlers.await(Bodies.readAll(rows, MAX_PAGE)));
+      return ListedRows.page(rows, maxBytes);
     } catch (HttpFault | JacksonException e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }

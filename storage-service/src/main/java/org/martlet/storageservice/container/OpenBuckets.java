@@ -1,16 +1,16 @@
 package org.martlet.storageservice.container;
 
 import com.google.common.collect.Lists;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.storageservice.policy.BucketRange;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /// One page of an account's listing for a caller who sees only some buckets. The page is short only
 /// at the listing's end, as clients expect. Only the ranges that the caller's policies name are
@@ -48,12 +48,17 @@ public final class OpenBuckets {
     Listing list(ListingPart part) throws InterruptedException;
   }
 
+  private record Subdir(String subdir) {}
+
   private final Source source;
   private final InfoCache cache;
   private final String account;
   private final Choice choice;
   private final ListingPart wanted;
-  private final List<JsonNode> page = new ArrayList<>();
+
+  /// Of buckets, and of their common prefixes.
+  private final List<Record> page = new ArrayList<>();
+
   private int rowsRead;
   private int lookedUp;
 
@@ -82,8 +87,7 @@ public final class OpenBuckets {
         && (wanted.marker() + wanted.endMarker() + wanted.prefix()).isEmpty()) {
       choice.refuse();
     }
-    String json = JsonNodeFactory.instance.arrayNode().addAll(page).toString();
-    return new Listing(new Headers(), Body.of(json.getBytes(StandardCharsets.UTF_8)));
+    return new Listing(new Headers(), Body.of(Json.bytes(page)));
   }
 
   private void read(BucketRange range, List<BucketRange> named) throws InterruptedException {
@@ -107,33 +111,31 @@ public final class OpenBuckets {
             "",
             Optional.empty(),
             wanted.reverse());
-    while (!isFull()) {
-      List<JsonNode> rows = rows(part);
-      add(rows, named);
-      if (rows.size() < ROWS_AT_ONCE) {
-        return;
-      }
-      part = part.after(name(rows.getLast()));
+    ListingPager<InterruptedException> rows =
+        new ListingPager<>(
+            ROWS_AT_ONCE, (after, version) -> rows(after.isEmpty() ? part : part.after(after)));
+    while (!isFull() && rows.hasNext()) {
+      add(rows.nextPage(), named);
     }
   }
 
-  private List<JsonNode> rows(ListingPart part) throws InterruptedException {
+  private List<ListedRow> rows(ListingPart part) throws InterruptedException {
     if (rowsRead >= MOST_ROWS) {
       throw tooMany();
     }
-    List<JsonNode> rows = source.list(part).parsed().valueStream().toList();
+    List<ListedRow> rows = source.list(part).parsed();
     rowsRead += rows.size();
     return rows;
   }
 
-  private void add(List<JsonNode> rows, List<BucketRange> ranges) throws InterruptedException {
-    for (List<JsonNode> some : Lists.partition(rows, AT_ONCE)) {
+  private void add(List<ListedRow> rows, List<BucketRange> ranges) throws InterruptedException {
+    for (List<ListedRow> some : Lists.partition(rows, AT_ONCE)) {
       if (isFull()) {
         return;
       }
-      List<JsonNode> likely =
+      List<ListedRow> likely =
           some.stream()
-              .filter(row -> ranges.stream().anyMatch(range -> range.contains(name(row))))
+              .filter(row -> ranges.stream().anyMatch(range -> range.contains(row.name())))
               .filter(row -> choice.needsTags() || choice.shows(path(row), ContainerInfo.missing()))
               .toList();
       checked(likely).forEach(this::add);
@@ -141,7 +143,7 @@ public final class OpenBuckets {
   }
 
   /// Those that the caller still sees by the buckets' own policies and tags.
-  private List<JsonNode> checked(List<JsonNode> rows) throws InterruptedException {
+  private List<ListedRow> checked(List<ListedRow> rows) throws InterruptedException {
     if (lookedUp >= MOST_CHECKED && !choice.needsTags()) {
       return rows;
     }
@@ -157,8 +159,8 @@ public final class OpenBuckets {
   }
 
   /// Names with the delimiter become one row, as on the servers.
-  private void add(JsonNode row) {
-    String name = name(row);
+  private void add(ListedRow row) {
+    String name = row.name();
     int at =
         wanted.delimiter().isEmpty()
             ? -1
@@ -171,7 +173,7 @@ public final class OpenBuckets {
       return;
     }
     String common = name.substring(0, at + wanted.delimiter().length());
-    JsonNode subdir = JsonNodeFactory.instance.objectNode().put("subdir", common);
+    Subdir subdir = new Subdir(common);
     if (!common.equals(wanted.marker()) && (page.isEmpty() || !page.getLast().equals(subdir))) {
       page.add(subdir);
     }
@@ -181,12 +183,8 @@ public final class OpenBuckets {
     return page.size() >= wanted.limit();
   }
 
-  private ObjectPath path(JsonNode row) {
-    return ObjectPath.container(account, name(row));
-  }
-
-  private static String name(JsonNode row) {
-    return row.path("name").asString("");
+  private ObjectPath path(ListedRow row) {
+    return ObjectPath.container(account, row.name());
   }
 
   private static Failure tooMany() {

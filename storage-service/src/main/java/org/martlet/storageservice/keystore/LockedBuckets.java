@@ -4,6 +4,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
@@ -21,10 +23,13 @@ public record LockedBuckets(Accounts accounts, Containers containers, InstantSou
   /// @throws KeyProblem if the account may have a locked version
   public void requireNone(String account) throws InterruptedException {
     Caller itself = new ClusterCaller("-", clock.instant());
-    for (List<String> names = names(itself, account, "");
-        !names.isEmpty();
-        names = names(itself, account, names.getLast())) {
-      FewAtOnce.each(names, 16, name -> requireNoLock(itself, ObjectPath.container(account, name)));
+    ListingPager<InterruptedException> rows =
+        ListingPager.untilEmpty((after, version) -> buckets(itself, account, after));
+    while (rows.hasNext()) {
+      FewAtOnce.each(
+          rows.nextPage(),
+          16,
+          row -> requireNoLock(itself, ObjectPath.container(account, row.name())));
     }
   }
 
@@ -37,11 +42,11 @@ public record LockedBuckets(Accounts accounts, Containers containers, InstantSou
     }
   }
 
-  private List<String> names(Caller itself, String account, String after)
+  private List<ListedRow> buckets(Caller itself, String account, String after)
       throws InterruptedException {
     try {
       Optional<ListingPart> page = Optional.of(ListingPart.first(PAGE).after(after));
-      return accounts.read(itself, account, page, true).parsed().findValuesAsString("name");
+      return accounts.read(itself, account, page, true).parsed();
     } catch (Failure failure) {
       return switch (failure.kind()) {
         case MISSING -> List.of();

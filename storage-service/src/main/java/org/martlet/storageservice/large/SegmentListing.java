@@ -15,17 +15,14 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedPlaces;
 import org.martlet.storageservice.hashes.WithheldHash;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.MappingIterator;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The objects of a container whose names begin with a prefix, in order, a page at a time.
 ///
@@ -36,7 +33,6 @@ final class SegmentListing {
   private static final int MAX_BYTES = 4 << 20;
   private static final int MAX_PAGE = 1000;
   private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final ObjectReader ROWS = new JsonMapper().readerFor(ObjectNode.class);
 
   private final ListingPages pages;
   private final ObjectPath container;
@@ -119,7 +115,7 @@ final class SegmentListing {
     try {
       return parse(BlockingHandlers.await(Bodies.readAll(answer.body(), MAX_BYTES)), stored);
     } catch (HttpFault | JacksonException e) {
-      throw unlisted();
+      throw new Failure(Failure.Kind.UNAVAILABLE, "The segments could not be listed.");
     } finally {
       place.get().close();
     }
@@ -130,36 +126,20 @@ final class SegmentListing {
         Failure.Kind.MISSING, "The container of the object's segments does not exist.");
   }
 
-  private static Failure unlisted() {
-    return new Failure(Failure.Kind.UNAVAILABLE, "The segments could not be listed.");
-  }
-
   private List<Segment> parse(byte[] json, Consumer<Row> stored) {
-    if (json.length == 0) {
-      throw unlisted();
-    }
     List<Segment> segments = new ArrayList<>();
-    // Reads one row at a time: a tree of the whole page would take ten times the memory of its
-    // text.
-    try (MappingIterator<ObjectNode> rows = ROWS.readValues(json)) {
-      while (rows.hasNextValue()) {
-        ObjectNode row = rows.nextValue();
-        if (row.path("name").isString()) {
-          segments.add(
-              new Segment(
-                  row.path("name").stringValue(),
-                  row.path("bytes").asLong(0),
-                  WithheldHash.mustBeTrue(row.path("hash").asString(""))));
-          stored.accept(
-              new Row(
-                  ObjectPath.object(
-                      container.account(),
-                      String.valueOf(container.container()),
-                      segments.getLast().name()),
-                  row.path("sealed_with").stringValueOpt(),
-                  row.path("storage_class").asString(StoragePolicy.STANDARD),
-                  row.has("slo_etag") || row.has("symlink_path")));
-        }
+    try (ListedRows rows = new ListedRows(json)) {
+      while (rows.hasNext()) {
+        ListedRow row = rows.next();
+        segments.add(
+            new Segment(row.name(), row.size(), WithheldHash.mustBeTrue(row.hash().orElse(""))));
+        stored.accept(
+            new Row(
+                ObjectPath.object(
+                    container.account(), String.valueOf(container.container()), row.name()),
+                row.sealedWith(),
+                row.shownClass(),
+                row.isManifest() || row.isLink()));
       }
     }
     return segments;

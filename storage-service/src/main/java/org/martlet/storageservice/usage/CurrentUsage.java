@@ -15,13 +15,13 @@ import org.martlet.clusterclient.backend.Settings;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.storageservice.container.AccountInfo;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
-import tools.jackson.databind.JsonNode;
 
 /// The usage of a container or an account that is near its quota, with all acknowledged writes.
 /// Cached counts lack those of the last seconds, and an account hears of them later still.
@@ -189,9 +189,9 @@ public final class CurrentUsage {
     }
     try {
       Amount row = Amount.NONE;
-      for (JsonNode first : new Listing(page.headers(), page.body()).parsed()) {
-        if (first.path("name").asString("").equals(name)) {
-          row = new Amount(first.path("count").asLong(0), first.path("bytes").asLong(0));
+      for (ListedRow first : new Listing(page.headers(), page.body()).parsed()) {
+        if (first.name().equals(name)) {
+          row = new Amount(first.count().orElse(0L), first.size());
         }
       }
       return Optional.of(new Reported(AccountInfo.of(page.headers()), row));

@@ -6,18 +6,16 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Counts the parts of open multipart uploads, from the listings of uploads and of parts. Every
 /// attempt at a part counts, since all stay on the disks while the upload is open.
@@ -66,26 +64,22 @@ public final class OpenPartsCount {
       return new OpenParts(found);
     }
     ObjectPath account = ObjectPath.account(UploadNames.account(path.account()));
-    for (String after = ""; ; ) {
-      Page page = page(account, ListingPart.first(PAGE).after(after));
-      for (Row row : page.rows) {
-        Optional<ObjectPath> container =
-            UploadNames.containerOfUploads(ObjectPath.container(account.account(), row.name));
-        if (container.isPresent() && row.count > 0) {
-          add(container.get(), found);
-        }
+    ListingPager<InterruptedException> rows = pager(account);
+    while (rows.hasNext()) {
+      ListedRow row = rows.next();
+      Optional<ObjectPath> container =
+          UploadNames.containerOfUploads(ObjectPath.container(account.account(), row.name()));
+      if (container.isPresent() && row.count().orElse(0L) > 0) {
+        add(container.get(), found);
       }
-      if (page.isLast()) {
-        return new OpenParts(found);
-      }
-      after = page.lastName();
     }
+    return new OpenParts(found);
   }
 
   private void add(ObjectPath container, Map<String, OpenParts.InContainer> found)
       throws InterruptedException {
-    Page uploads = page(UploadNames.uploads(container), ListingPart.first(PAGE));
-    if (uploads.rows.isEmpty()) {
+    ListingPager<InterruptedException> uploads = pager(UploadNames.uploads(container));
+    if (!uploads.hasNext()) {
       return;
     }
     ContainerInfo own = page(container, ListingPart.first(0)).container();
@@ -96,27 +90,23 @@ public final class OpenPartsCount {
     }
   }
 
-  /// @param first the first page of its open uploads
-  private long bytes(ObjectPath container, ContainerInfo own, Page first)
+  private long bytes(
+      ObjectPath container, ContainerInfo own, ListingPager<InterruptedException> uploads)
       throws InterruptedException {
     ObjectPath parts = UploadNames.parts(container, own.policy());
     int lastRequest = requests + MAX_REQUESTS;
     long bytes = 0;
-    for (Page uploads = first; ; ) {
+    while (uploads.hasNext()) {
       NavigableSet<String> ids = new TreeSet<>();
-      uploads.rows.forEach(row -> UploadNames.idOf(row.name).ifPresent(ids::add));
+      uploads.nextPage().forEach(row -> UploadNames.idOf(row.name()).ifPresent(ids::add));
       bytes += bytes(parts, ids, lastRequest);
       if (requests >= lastRequest) {
         // Too many to count. Parts beyond the size of all objects cannot belong to one of these.
         long all = page(parts, ListingPart.first(0)).container().bytes();
         return Math.max(bytes, all - own.bytes());
       }
-      if (uploads.isLast()) {
-        return bytes;
-      }
-      ListingPart next = ListingPart.first(PAGE).after(uploads.lastName());
-      uploads = page(UploadNames.uploads(container), next);
     }
+    return bytes;
   }
 
   /// Reads the parts of these uploads, and skips those of others between them.
@@ -128,7 +118,10 @@ public final class OpenPartsCount {
       String end = UploadNames.attempts(ids.last()) + "~";
       Page page = page(parts, ListingPart.first(PAGE).after(after).before(end));
       bytes +=
-          page.rows.stream().filter(row -> isAttempt(row.name, ids)).mapToLong(Row::bytes).sum();
+          page.rows.stream()
+              .filter(row -> isAttempt(row.name(), ids))
+              .mapToLong(ListedRow::size)
+              .sum();
       if (page.isLast()) {
         break;
       }
@@ -142,17 +135,19 @@ public final class OpenPartsCount {
     return id != null && name.startsWith(UploadNames.attempts(id));
   }
 
-  /// @param count the objects of a container
-  private record Row(String name, long bytes, long count) {}
+  private ListingPager<InterruptedException> pager(ObjectPath path) {
+    return new ListingPager<>(
+        PAGE, (after, version) -> page(path, ListingPart.first(PAGE).after(after)).rows);
+  }
 
   /// @param facts empty if there is no such listing
-  private record Page(Optional<Headers> facts, List<Row> rows) {
+  private record Page(Optional<Headers> facts, List<ListedRow> rows) {
     boolean isLast() {
       return rows.size() < PAGE;
     }
 
     String lastName() {
-      return rows.getLast().name;
+      return rows.getLast().name();
     }
 
     ContainerInfo container() {
@@ -171,22 +166,7 @@ public final class OpenPartsCount {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
     foundListing = true;
-    try {
-      byte[] json = BlockingHandlers.await(Bodies.readAll(response.body(), MAX_PAGE_BYTES));
-      List<Row> rows =
-          JsonMapper.shared()
-              .readTree(json)
-              .valueStream()
-              .map(
-                  row ->
-                      new Row(
-                          row.path("name").asString(""),
-                          row.path("bytes").asLong(0),
-                          row.path("count").asLong(0)))
-              .toList();
-      return new Page(Optional.of(response.headers()), rows);
-    } catch (HttpFault | JacksonException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+    return new Page(
+        Optional.of(response.headers()), Listing.parse(response.body(), MAX_PAGE_BYTES));
   }
 }

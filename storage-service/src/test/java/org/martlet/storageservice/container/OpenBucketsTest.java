@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListedRow;
 import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.policy.BucketRange;
 
@@ -85,11 +86,7 @@ class OpenBucketsTest {
 
   private List<String> page(Some choice, ListingPart part) throws InterruptedException {
     return new OpenBuckets(this::list, new Settings(), "AUTH_a", choice, part)
-        .read()
-        .parsed()
-        .valueStream()
-        .map(row -> row.path("name").asString())
-        .toList();
+        .read().parsed().stream().map(ListedRow::name).toList();
   }
 
   private void fill(int count) {

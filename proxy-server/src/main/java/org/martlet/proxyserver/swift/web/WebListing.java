@@ -5,18 +5,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.ProducedBody;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.databind.MappingIterator;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Writes a folder's page while it is sent: folders first, then objects. It reads the listing twice
 /// for that, so that no whole listing is in memory.
 final class WebListing implements ProducedBody.Source {
   private static final int PIECE_CHARS = 64 << 10;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
 
   /// Begins to read the listing's JSON.
   @FunctionalInterface
@@ -29,7 +25,7 @@ final class WebListing implements ProducedBody.Source {
   private final int prefixLength;
   private final String query;
   private InputStream input;
-  private MappingIterator<ObjectNode> rows;
+  private ListedRows rows;
   private boolean begun;
   private boolean inObjects;
   private boolean ended;
@@ -49,9 +45,9 @@ final class WebListing implements ProducedBody.Source {
     this.rows = rows(input);
   }
 
-  private static MappingIterator<ObjectNode> rows(InputStream input) throws IOException {
+  private static ListedRows rows(InputStream input) throws IOException {
     try {
-      return JSON.readerFor(ObjectNode.class).readValues(input);
+      return new ListedRows(input);
     } catch (JacksonException e) {
       input.close();
       throw broken(e);
@@ -65,7 +61,7 @@ final class WebListing implements ProducedBody.Source {
   /// Whether there are no rows. If that cannot be read, closes the listing.
   boolean isEmpty() throws IOException {
     try {
-      return !rows.hasNextValue();
+      return !rows.hasNext();
     } catch (JacksonException e) {
       close();
       throw broken(e);
@@ -81,8 +77,8 @@ final class WebListing implements ProducedBody.Source {
     }
     try {
       while (!ended && out.length() < PIECE_CHARS) {
-        if (rows.hasNextValue()) {
-          row(rows.nextValue(), out);
+        if (rows.hasNext()) {
+          row(rows.next(), out);
         } else {
           goOn(out);
         }
@@ -108,23 +104,18 @@ final class WebListing implements ProducedBody.Source {
     rows = rows(input);
   }
 
-  private void row(ObjectNode row, StringBuilder out) {
-    String folder = row.path("subdir").asString("");
-    if (folder.isEmpty() != inObjects) {
+  private void row(ListedRow row, StringBuilder out) {
+    if (row.isPrefix() == inObjects) {
       return;
     }
-    String name = inObjects ? row.path("name").asString("") : folder;
+    String name = row.name();
     String shown = name.substring(Math.min(prefixLength, name.length()));
     // Without the dot, a browser may take the beginning of a name for a scheme or a host.
     String href = "./" + PercentCoding.encodePath(shown) + query;
     out.append(
         inObjects
             ? Html.object(
-                href,
-                shown,
-                row.path("content_type").asString(""),
-                size(row.path("bytes").asLong(0)),
-                date(row.path("last_modified").asString("")))
+                href, shown, row.type(), size(row.size()), date(row.lastModified().orElse("")))
             : Html.folder(href, shown));
   }
 
