@@ -10,16 +10,16 @@ import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.UserMistake;
 
-/// The backup of a cluster's secrets: a [Welcome] in a file.
+/// The backup of a cluster's secrets: a [JoinResponse] in a file.
 public final class Backup {
   private Backup() {}
 
   /// Replaces only a backup with the same secrets: another one may have the last copy of a key.
   ///
   /// @throws UserMistake if another file is there, or the backup would be of no use
-  public static Welcome write(Home home, Path file) throws IOException {
-    Welcome welcome = Welcome.from(home);
-    if (!ServerFiles.clusterId(home.clusterFile()).equals(welcome.cluster())) {
+  public static JoinResponse write(Home home, Path file) throws IOException {
+    JoinResponse response = JoinResponse.from(home);
+    if (!ServerFiles.clusterId(home.clusterFile()).equals(response.cluster())) {
       throw new UserMistake(
           "hash_prefix or hash_suffix in %s does not fit the disks: make the backup on another machine"
               .formatted(home.clusterFile()));
@@ -29,22 +29,22 @@ public final class Backup {
       throw new UserMistake(file + " is not a file in a directory that exists");
     }
     if (Files.exists(file)
-        && !(Files.isRegularFile(file) && (Files.size(file) == 0 || hasSecretsOf(file, welcome)))) {
+        && !(Files.isRegularFile(file) && (Files.size(file) == 0 || hasSecretsOf(file, response)))) {
       throw new UserMistake(
           file
               + " exists, and is not a backup of the same secrets: keep it, and name another file");
     }
-    byte[] json = welcome.toJson();
+    byte[] json = response.toJson();
     AtomicFile.writeSecret(file, out -> out.write(json));
-    return welcome;
+    return response;
   }
 
-  private static boolean hasSecretsOf(Path file, Welcome welcome) {
+  private static boolean hasSecretsOf(Path file, JoinResponse response) {
     try {
-      Welcome other = read(file);
-      return other.clusterFile().reveal().equals(welcome.clusterFile().reveal())
-          && other.authorityKey().reveal().equals(welcome.authorityKey().reveal())
-          && other.encryption().keys().reveal().equals(welcome.encryption().keys().reveal());
+      JoinResponse other = read(file);
+      return other.clusterFile().reveal().equals(response.clusterFile().reveal())
+          && other.authorityKey().reveal().equals(response.authorityKey().reveal())
+          && other.encryption().keys().reveal().equals(response.encryption().keys().reveal());
     } catch (UserMistake e) {
       return false;
     }
@@ -52,13 +52,13 @@ public final class Backup {
 
   /// @param file a backup, or a copy of a home
   /// @throws UserMistake if it is neither
-  public static Welcome read(Path file) {
+  public static JoinResponse read(Path file) {
     try {
       if (Files.isDirectory(file)) {
-        return Welcome.from(new Home(file));
+        return JoinResponse.from(new Home(file));
       }
       try (InputStream in = Files.newInputStream(file)) {
-        return Welcome.parse(in.readNBytes(Welcome.MAX_BYTES));
+        return JoinResponse.parse(in.readNBytes(JoinResponse.MAX_BYTES));
       }
     } catch (IOException e) {
       throw new UserMistake("cannot read the backup: " + Failures.inWords(e), e);

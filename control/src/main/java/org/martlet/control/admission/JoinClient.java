@@ -44,7 +44,7 @@ public final class JoinClient {
   public sealed interface Outcome {}
 
   /// This machine has the cluster's secrets now.
-  public record Admitted(Welcome welcome) implements Outcome {}
+  public record Admitted(JoinResponse response) implements Outcome {}
 
   /// No machine of a cluster answers there; one may do so later.
   public record Absent(String why) implements Outcome {}
@@ -69,7 +69,7 @@ public final class JoinClient {
               PinnedTrust.signedBy(authority),
               "POST",
               credential.authorization(authority),
-              Welcome.MAX_BYTES));
+              JoinResponse.MAX_BYTES));
     } catch (CertificateException e) {
       return new Absent("it is not a machine of a Martlet cluster");
     } catch (IOException e) {
@@ -83,7 +83,7 @@ public final class JoinClient {
       return reply.status() == 403 ? new Denied(text) : new Absent(text);
     }
     try {
-      return new Admitted(Welcome.parse(reply.body()));
+      return new Admitted(JoinResponse.parse(reply.body()));
     } catch (IllegalArgumentException e) {
       return new Denied(String.valueOf(e.getMessage()));
     }

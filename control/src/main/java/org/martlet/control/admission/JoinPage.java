@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Admits machines, at the storage ports: `GET /join` shows the authority, and `POST /join` gives
-/// the [Welcome] to a machine with a [Credential].
+/// the [JoinResponse] to a machine with a [Credential].
 ///
 /// - Threads: any; files are read on the executor's, and only for an admitted machine.
 public final class JoinPage {
@@ -34,7 +34,7 @@ public final class JoinPage {
   private final ClusterSecret secret;
   private final Optional<JoinSecret> joinSecret;
   private final InstantSource clock;
-  private final HttpHandler welcome;
+  private final HttpHandler admission;
 
   /// @param executor may block on the disk
   public JoinPage(
@@ -49,7 +49,7 @@ public final class JoinPage {
     this.secret = secret;
     this.joinSecret = joinSecret;
     this.clock = clock;
-    this.welcome = BlockingHandlers.on(executor, this::welcome);
+    this.admission = BlockingHandlers.on(executor, this::respond);
   }
 
   public HttpHandler before(HttpHandler behind) {
@@ -63,7 +63,7 @@ public final class JoinPage {
         case "GET" -> CompletableFuture.completedFuture(introduction());
         case "POST" -> {
           admit(server);
-          yield welcome.handle(server);
+          yield admission.handle(server);
         }
         default ->
             throw new Refused(
@@ -115,9 +115,9 @@ public final class JoinPage {
     }
   }
 
-  private Response welcome(ServerRequest server) {
+  private Response respond(ServerRequest server) {
     try {
-      byte[] json = Welcome.from(home).toJson();
+      byte[] json = JoinResponse.from(home).toJson();
       LOG.info(
           "gave the cluster's secrets to {}, which joins", server.remoteAddress().getHostString());
       return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(json));

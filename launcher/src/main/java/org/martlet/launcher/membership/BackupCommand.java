@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import org.martlet.cli.options.HomeOption;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.admission.Backup;
-import org.martlet.control.admission.Welcome;
+import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.UserMistake;
@@ -38,7 +38,7 @@ public final class BackupCommand implements Callable<Integer> {
     Home home = homes.existing();
     PrintWriter out = spec.commandLine().getOut();
     try {
-      Welcome saved = Backup.write(home, file);
+      JoinResponse saved = Backup.write(home, file);
       out.println(
           """
           %s has the secrets of this cluster. Whoever has it can read and change all data: encrypt

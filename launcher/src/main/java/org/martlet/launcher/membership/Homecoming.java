@@ -13,7 +13,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
-import org.martlet.control.admission.Welcome;
+import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.layout.Disk;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Member;
@@ -33,20 +33,20 @@ import org.martlet.launcher.serve.Setup;
 /// changes no data, and makes no directory a disk.
 final class Homecoming {
   private final NewMember member;
-  private final Welcome welcome;
+  private final JoinResponse response;
   private final Readdressing moves;
   private final List<DiskRecord> records;
   private final Layout newest;
 
   /// @throws UserMistake if a disk belongs to another cluster
-  Homecoming(NewMember member, Welcome welcome, Readdressing moves) throws IOException {
+  Homecoming(NewMember member, JoinResponse response, Readdressing moves) throws IOException {
     this.member = member;
-    this.welcome = welcome;
+    this.response = response;
     this.moves = moves;
     for (Path disk : member.disks()) {
       try {
         if (Disks.isDevice(disk)) {
-          DeviceIdentity.read(new RealDisk(), disk, welcome.cluster());
+          DeviceIdentity.read(new RealDisk(), disk, response.cluster());
         }
       } catch (DeviceRefused e) {
         throw new UserMistake(
@@ -55,9 +55,9 @@ final class Homecoming {
             e);
       }
     }
-    this.records = DiskRecord.readAll(member.disks(), welcome.cluster());
+    this.records = DiskRecord.readAll(member.disks(), response.cluster());
     this.newest =
-        Stream.concat(Stream.of(welcome.layout()), records.stream().map(DiskRecord::layout))
+        Stream.concat(Stream.of(response.layout()), records.stream().map(DiskRecord::layout))
             .max(Comparator.comparingLong(Layout::revision))
             .orElseThrow();
   }
@@ -137,8 +137,8 @@ final class Homecoming {
             one ->
                 new Machine(
                     UUID.randomUUID(),
-                    welcome.cluster(),
-                    asked.at(one.address()).with(welcome.https()),
+                    response.cluster(),
+                    asked.at(one.address()).with(response.https()),
                     Optional.of(one.zone().name()).filter(name -> !name.isEmpty()),
                     List.of()));
   }
@@ -175,7 +175,7 @@ final class Homecoming {
       throw Setup.cannotMove(former.network());
     }
     member.check(network);
-    welcome.storeIn(home);
+    response.storeIn(home);
     if (!records.isEmpty() && records.getFirst().layout().revision() == newest.revision()) {
       records.getFirst().giveRingsTo(home);
     }
@@ -218,7 +218,7 @@ final class Homecoming {
     List<MachineDisk> disks = new ArrayList<>();
     for (Path path : unrecordedDirectories()) {
       if (KeptDisks.holdsData(path)) {
-        UUID id = DeviceIdentity.read(new RealDisk(), path, welcome.cluster()).device();
+        UUID id = DeviceIdentity.read(new RealDisk(), path, response.cluster()).device();
         Optional<String> name =
             machine.disks().stream()
                 .filter(d -> d.device().equals(id))

@@ -11,8 +11,8 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.Credential;
 import org.martlet.control.admission.JoinClient;
+import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinToken;
-import org.martlet.control.admission.Welcome;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
@@ -53,7 +53,7 @@ final class Joining {
     for (Endpoint other : members) {
       switch (new JoinClient(other).ask(credential)) {
         case JoinClient.Admitted admitted -> {
-          settle(admitted.welcome(), other);
+          settle(admitted.response(), other);
           return List.of();
         }
         case JoinClient.Absent absent -> reasons.add(other + ": " + absent.why());
@@ -73,13 +73,13 @@ final class Joining {
     return new UserMistake("cannot join at " + String.join("\n  nor at ", reasons));
   }
 
-  private void settle(Welcome welcome, Endpoint through) throws IOException {
-    Homecoming homecoming = new Homecoming(member, welcome, new Readdressing(Map.of()));
+  private void settle(JoinResponse response, Endpoint through) throws IOException {
+    Homecoming homecoming = new Homecoming(member, response, new Readdressing(Map.of()));
     Optional<Machine> former = homecoming.recordedMachine();
     if (former.isPresent()) {
       comeBack(homecoming, former.get());
     } else {
-      settleAnew(welcome, through, homecoming.unrecordedDirectories());
+      settleAnew(response, through, homecoming.unrecordedDirectories());
     }
     homecoming.advise();
   }
@@ -105,7 +105,7 @@ final class Joining {
   }
 
   /// @param disks empty ones, or those of an earlier release
-  private void settleAnew(Welcome welcome, Endpoint through, List<Path> disks) throws IOException {
+  private void settleAnew(JoinResponse response, Endpoint through, List<Path> disks) throws IOException {
     if (disks.isEmpty()) {
       throw new UserMistake(
           "these disks hold data of other machines. Join with an empty disk beside them, and then move each with martlet disk add. To put this machine in the place of one of those, see martlet cluster restore. Nothing was changed");
@@ -114,19 +114,19 @@ final class Joining {
     Network network =
         member
             .network(given ? Network.ALONE : Network.ALONE.at(Addresses.ownTowards(through)))
-            .with(welcome.https());
+            .with(response.https());
     if (Network.isLoopback(network.address())
-        && welcome.layout().members().stream().noneMatch(m -> Network.isLoopback(m.address()))) {
+        && response.layout().members().stream().noneMatch(m -> Network.isLoopback(m.address()))) {
       throw new UserMistake(
           "the other machines cannot reach this one at %s: give another --address"
               .formatted(network.address()));
     }
     member.check(network);
-    Optional<Member> known = welcome.layout().member(network.storage(RingKind.OBJECT));
+    Optional<Member> known = response.layout().member(network.storage(RingKind.OBJECT));
     KeptDisks.check(disks, known);
     Optional<String> formerZone =
         known.map(one -> one.zone().name()).filter(name -> !name.isEmpty());
-    welcome.storeIn(home);
+    response.storeIn(home);
     Setup.join(home, network, member.options().zone().or(() -> formerZone), disks);
   }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.martlet.common.http.Endpoint;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.Backup;
+import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinSecret;
-import org.martlet.control.admission.Welcome;
 import org.martlet.control.layout.Readdressing;
 import org.martlet.control.machine.DiskRecord;
 import org.martlet.control.machine.Home;
@@ -53,7 +53,7 @@ public final class RestoreCommand extends MemberCommand {
   @Override
   Finish setUp(NewMember member, Optional<JoinSecret> secret) throws IOException {
     Readdressing moves = Relocation.parse(pairs);
-    Welcome backup = Backup.read(file);
+    JoinResponse backup = Backup.read(file);
     Home home = member.home();
     if (home.exists()) {
       complete(member, backup);
@@ -91,7 +91,7 @@ public final class RestoreCommand extends MemberCommand {
   }
 
   /// A home that exists keeps what it has.
-  private static void complete(NewMember member, Welcome backup) throws IOException {
+  private static void complete(NewMember member, JoinResponse backup) throws IOException {
     Home home = member.home();
     if (!home.machine().cluster().equals(backup.cluster())) {
       throw new UserMistake(

@@ -40,9 +40,9 @@ import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.JoinClient;
 import org.martlet.control.admission.JoinPage;
+import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinSecret;
 import org.martlet.control.admission.JoinToken;
-import org.martlet.control.admission.Welcome;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeEncryption;
@@ -137,9 +137,9 @@ class AdmissionIT {
   @Test
   void aMachineThatWouldHashNamesDifferentlyIsRefused(@TempDir Path fresh) throws IOException {
     String json =
-        new String(Welcome.from(ours).toJson(), UTF_8)
+        new String(JoinResponse.from(ours).toJson(), UTF_8)
             .replace(ours.machine().cluster(), theirs.machine().cluster());
-    assertThatThrownBy(() -> Welcome.parse(json.getBytes(UTF_8)).storeIn(new Home(fresh)))
+    assertThatThrownBy(() -> JoinResponse.parse(json.getBytes(UTF_8)).storeIn(new Home(fresh)))
         .hasMessageContaining("hash_suffix");
   }
 
@@ -148,11 +148,11 @@ class AdmissionIT {
     JoinClient client = member(ours, Optional.empty());
     Home home = new Home(fresh);
     for (int attempt = 0; attempt < 2; attempt++) {
-      ((JoinClient.Admitted) client.ask(token)).welcome().storeIn(home);
+      ((JoinClient.Admitted) client.ask(token)).response().storeIn(home);
     }
     assertThat(home.clusterFile()).hasSameTextualContentAs(ours.clusterFile());
     assertThat(token.isOf(Authority.of(home).certificate())).isTrue();
-    assertThatThrownBy(() -> Welcome.from(theirs).storeIn(home))
+    assertThatThrownBy(() -> JoinResponse.from(theirs).storeIn(home))
         .isInstanceOf(UserMistake.class)
         .hasMessageContaining("secrets of another cluster");
 
@@ -203,13 +203,13 @@ class AdmissionIT {
 
   @Test
   void aDamagedWelcomeIsRefusedWithoutShowingItsSecrets() throws IOException {
-    byte[] whole = Welcome.from(ours).toJson();
+    byte[] whole = JoinResponse.from(ours).toJson();
     String key = Files.readAllLines(Authority.keyFile(ours)).get(1);
     Random random = new Random(28);
     for (int round = 0; round < 200; round++) {
       byte[] cut = Arrays.copyOf(whole, random.nextInt(Math.min(whole.length, 3000)));
       assertThatIllegalArgumentException()
-          .isThrownBy(() -> Welcome.parse(cut))
+          .isThrownBy(() -> JoinResponse.parse(cut))
           .withMessageNotContaining(key)
           .withNoCause();
     }
@@ -217,15 +217,15 @@ class AdmissionIT {
 
   @Test
   void aNewMachineGetsTheMasterKeysAndLosesNoneOfItsOwn(@TempDir Path fresh) throws IOException {
-    Welcome welcome = Welcome.parse(Welcome.from(ours).toJson());
+    JoinResponse response = JoinResponse.parse(JoinResponse.from(ours).toJson());
     Home home = new Home(fresh);
-    welcome.storeIn(home);
-    welcome.storeIn(home);
+    response.storeIn(home);
+    response.storeIn(home);
     assertThat(HomeEncryption.of(home)).isEqualTo(HomeEncryption.of(ours));
     assertThat(home.keyFile()).hasSameTextualContentAs(ours.keyFile());
 
     home.write(home.keyFile(), HomeEncryption.of(theirs).keys().reveal());
-    assertThatThrownBy(() -> welcome.storeIn(home)).hasMessageContaining("to a safe place");
+    assertThatThrownBy(() -> response.storeIn(home)).hasMessageContaining("to a safe place");
     assertThat(home.keyFile()).hasSameTextualContentAs(theirs.keyFile());
   }
 }

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param names for the machine's certificate
 /// @param acceptPlain whether clients may use plain HTTP
 /// @param layout the cluster's record, with the rings
-public record Welcome(
+public record JoinResponse(
     String cluster,
     Secret clusterFile,
     String authorities,
@@ -48,9 +48,9 @@ public record Welcome(
 
   private static final int VERSION = 1;
 
-  public static Welcome from(Home home) throws IOException {
+  public static JoinResponse from(Home home) throws IOException {
     LayoutFile record = new LayoutFile(home.rings());
-    return new Welcome(
+    return new JoinResponse(
         home.machine().cluster(),
         new Secret(TextFile.read(home.clusterFile(), MAX_FILE_BYTES)),
         home.hasAuthority() ? TextFile.read(home.authority(), MAX_FILE_BYTES) : "",
@@ -132,13 +132,13 @@ public record Welcome(
   }
 
   /// @throws IllegalArgumentException whose message has nothing of the secrets
-  public static Welcome parse(byte[] json) {
+  public static JoinResponse parse(byte[] json) {
     try {
       JsonNode root = JsonMapper.shared().readTree(json);
       if (root.required("version").intValue() != VERSION) {
         throw new IllegalArgumentException("it runs a later version of Martlet: install that here");
       }
-      return new Welcome(
+      return new JoinResponse(
           root.required("cluster").stringValue(),
           new Secret(root.required("cluster_file").stringValue()),
           root.required("authorities").stringValue(),
