@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.TextFile;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.StrictJson;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFile;
@@ -19,8 +22,6 @@ import org.martlet.control.machine.Network;
 import org.martlet.control.operator.UserMistake;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What a machine of a cluster gives to a new one, and what a [Backup] has.
 ///
@@ -116,40 +117,59 @@ public record JoinResponse(
     return home.hasAuthority() && Authority.of(home).keyPem().equals(authorityKey.reveal());
   }
 
+  private record Head(int version) {}
+
+  /// A backup from before encryption lacks `encryption` and `master_keys`: there is none.
+  private record Fields(
+      int version,
+      String cluster,
+      String clusterFile,
+      String authorities,
+      String authorityKey,
+      boolean acceptPlain,
+      Optional<String> encryption,
+      Optional<String> masterKeys,
+      String layout,
+      List<String> names) {}
+
   public byte[] toJson() {
-    ObjectNode root = JsonMapper.shared().createObjectNode();
-    root.put("version", VERSION)
-        .put("cluster", cluster)
-        .put("cluster_file", clusterFile.reveal())
-        .put("authorities", authorities)
-        .put("authority_key", authorityKey.reveal())
-        .put("accept_plain", acceptPlain)
-        .put("encryption", encryption.settings().reveal())
-        .put("master_keys", encryption.keys().reveal())
-        .put("layout", new String(LayoutFormat.write(layout), UTF_8));
-    names.forEach(root.putArray("names")::add);
-    return JsonMapper.shared().writeValueAsBytes(root);
+    return Json.bytes(
+        new Fields(
+            VERSION,
+            cluster,
+            clusterFile.reveal(),
+            authorities,
+            authorityKey.reveal(),
+            acceptPlain,
+            Optional.of(encryption.settings().reveal()),
+            Optional.of(encryption.keys().reveal()),
+            new String(LayoutFormat.write(layout), UTF_8),
+            names));
   }
 
   /// @throws IllegalArgumentException whose message has nothing of the secrets
   public static JoinResponse parse(byte[] json) {
+    Fields sent = fields(json);
+    return new JoinResponse(
+        sent.cluster(),
+        new Secret(sent.clusterFile()),
+        sent.authorities(),
+        new Secret(sent.authorityKey()),
+        sent.names(),
+        sent.acceptPlain(),
+        new HomeEncryption(
+            new Secret(sent.encryption().orElse("")), new Secret(sent.masterKeys().orElse(""))),
+        LayoutFormat.read(sent.layout().getBytes(UTF_8)));
+  }
+
+  private static Fields fields(byte[] json) {
     try {
-      JsonNode root = JsonMapper.shared().readTree(json);
-      if (root.required("version").intValue() != VERSION) {
+      JsonNode root = Json.MAPPER.readTree(json);
+      if (StrictJson.read(root, Head.class).version() != VERSION) {
         throw new IllegalArgumentException("it runs a later version of Martlet: install that here");
       }
-      return new JoinResponse(
-          root.required("cluster").stringValue(),
-          new Secret(root.required("cluster_file").stringValue()),
-          root.required("authorities").stringValue(),
-          new Secret(root.required("authority_key").stringValue()),
-          root.required("names").valueStream().map(JsonNode::stringValue).toList(),
-          root.required("accept_plain").booleanValue(),
-          new HomeEncryption(
-              new Secret(root.path("encryption").asString("")),
-              new Secret(root.path("master_keys").asString(""))),
-          LayoutFormat.read(root.required("layout").stringValue().getBytes(UTF_8)));
-    } catch (JacksonException e) {
+      return StrictJson.read(root, Fields.class);
+    } catch (JacksonException | StrictJson.WrongField e) {
       // Jackson's message may quote the text.
       throw new IllegalArgumentException("its response is not understood");
     }

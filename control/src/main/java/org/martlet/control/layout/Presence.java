@@ -1,5 +1,8 @@
 package org.martlet.control.layout;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
 /// Whether a machine or a disk stays in the cluster.
 public enum Presence {
   /// It has its share of the data, or gets it.
@@ -10,6 +13,12 @@ public enum Presence {
 
   /// It is gone for good: its data is copied from the other replicas.
   LOST;
+
+  /// As JSON has it.
+  @JsonValue
+  String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
 
   /// The presence of a disk that has this one, in a machine that has the other.
   Presence within(Presence other) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.common.json.Json;
 
 /// A TOML file in which Martlet and the operator both write. Martlet's lines end with a mark, and
 /// it changes no others: a key without the mark is the operator's.
@@ -23,7 +23,7 @@ public final class ManagedToml {
   ///
   /// @param value a text, a number, a boolean or a list of them, which TOML writes as JSON does
   public ManagedToml set(String table, String key, Object value) {
-    String line = key + " = " + JsonMapper.shared().writeValueAsString(value) + MARK;
+    String line = key + " = " + Json.text(value) + MARK;
     int known = find(table, key);
     if (known < 0) {
       lines.add(endOfManaged(table), line);

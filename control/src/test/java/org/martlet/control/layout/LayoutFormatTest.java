@@ -81,6 +81,23 @@ class LayoutFormatTest {
     assertThat(read("\uFEFF" + golden().replace("\n", "\r\n")).revision()).isEqualTo(7);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "format",
+        "version",
+        "revision",
+        "policies",
+        "presence",
+        "weights",
+        "open",
+        "account"
+      })
+  void aMissingFieldIsNamed(String key) {
+    assertThatThrownBy(() -> read(golden(2).replace('"' + key + "\" :", "\"other\" :")))
+        .hasMessage("\"%s\" is missing or has a wrong value", key);
+  }
+
   @Test
   void aLaterVersionIsRefused() {
     assertThatThrownBy(() -> read(golden().replace("\"version\" : 1", "\"version\" : 3")))

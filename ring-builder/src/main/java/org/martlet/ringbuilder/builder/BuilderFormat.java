@@ -1,25 +1,34 @@
 package org.martlet.ringbuilder.builder;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.StrictJson;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The content of a builder file: gzip of one JSON object, version 1.
 ///
@@ -35,45 +44,106 @@ public final class BuilderFormat {
   private static final long MAX_JSON_BYTES = 1L << 30;
   private static final int PICKLE = 0x80;
 
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxDocumentLength(MAX_JSON_BYTES).build())
-                  .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
-                  .build())
+  private static final JsonFactory BOUNDED =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxDocumentLength(MAX_JSON_BYTES).build())
+          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
           .build();
 
   private BuilderFormat() {}
 
+  private record Head(int version) {}
+
+  /// Early builders lack what may be null; [#restore] says what that means.
+  @JsonInclude(NON_NULL)
+  private record Stored(
+      String format,
+      int version,
+      String id,
+      int partPower,
+      double replicas,
+      int minPartHours,
+      double overload,
+      @Nullable Long buildVersion,
+      int nextDeviceId,
+      @Nullable Boolean devicesChanged,
+      @Nullable Boolean rebalanceDue,
+      @Nullable Long ringVersion,
+      @Nullable String ringDigest,
+      @Nullable Integer nextPartPower,
+      List<StoredDevice> devices,
+      List<String> assignment,
+      String lastMoved) {}
+
+  @JsonInclude(NON_NULL)
+  private record StoredDevice(
+      int id,
+      int region,
+      int zone,
+      String ip,
+      int port,
+      String replicationIp,
+      int replicationPort,
+      String device,
+      double weight,
+      String meta,
+      @Nullable Boolean removed) {
+    static StoredDevice of(RingDevice one, boolean removed) {
+      return new StoredDevice(
+          one.id().value(),
+          one.region(),
+          one.zone(),
+          one.ip(),
+          one.port(),
+          one.replicationIp(),
+          one.replicationPort(),
+          one.device(),
+          one.weight(),
+          one.meta(),
+          removed ? true : null);
+    }
+
+    RingDevice toDevice() {
+      return new RingDevice(
+          new DeviceId(id),
+          region,
+          zone,
+          ip,
+          port,
+          replicationIp,
+          replicationPort,
+          device,
+          weight,
+          meta);
+    }
+  }
+
   /// Writes a builder; the stream is left open.
   public static void write(RingBuilder builder, OutputStream out) throws IOException {
-    ObjectNode root = MAPPER.createObjectNode();
-    root.put("format", FORMAT);
-    root.put("version", VERSION);
-    root.put("id", builder.id);
-    root.put("part_power", builder.partPower);
-    root.put("replicas", builder.replicas);
-    root.put("min_part_hours", builder.minPartHours);
-    root.put("overload", builder.overload);
-    root.put("build_version", builder.version);
-    root.put("next_device_id", builder.roster.nextId());
-    root.put("devices_changed", builder.devicesChanged);
-    root.put("rebalance_due", builder.rebalanceDue);
-    root.put("ring_version", builder.lastRing.version());
-    root.put("ring_digest", builder.lastRing.digest());
-    builder.nextPartPower.ifPresent(power -> root.put("next_part_power", power));
-    ArrayNode devices = root.putArray("devices");
-    for (RingDevice device : builder.roster.all()) {
-      writeDevice(device, builder.roster.isRemoved(device.id()), devices.addObject());
-    }
-    ArrayNode rows = root.putArray("assignment");
-    for (int[] row : builder.rows) {
-      rows.add(packRow(row));
-    }
-    root.put("last_moved", packSeconds(builder.lastMoves.seconds()));
+    Stored stored =
+        new Stored(
+            FORMAT,
+            VERSION,
+            builder.id,
+            builder.partPower,
+            builder.replicas,
+            builder.minPartHours,
+            builder.overload,
+            builder.version,
+            builder.roster.nextId(),
+            builder.devicesChanged,
+            builder.rebalanceDue,
+            builder.lastRing.version(),
+            builder.lastRing.digest(),
+            builder.nextPartPower.isPresent() ? builder.nextPartPower.getAsInt() : null,
+            builder.roster.all().stream()
+                .map(device -> StoredDevice.of(device, builder.roster.isRemoved(device.id())))
+                .toList(),
+            Arrays.stream(builder.rows).map(BuilderFormat::packRow).toList(),
+            packSeconds(builder.lastMoves.seconds()));
     GZIPOutputStream zipped = new GZIPOutputStream(out, 1 << 16);
-    zipped.write(MAPPER.writeValueAsBytes(root));
+    zipped.write(Json.bytes(stored));
     zipped.finish();
   }
 
@@ -93,7 +163,11 @@ public final class BuilderFormat {
     }
     try {
       InputStream unzipped = new GZIPInputStream(in, 1 << 16);
-      JsonNode root = MAPPER.readTree(unzipped);
+      JsonNode root;
+      try (JsonParser parser = BOUNDED.createParser(ObjectReadContext.empty(), unzipped)) {
+        root =
+            Objects.requireNonNullElseGet(Json.MAPPER.readTree(parser), Json.MAPPER::missingNode);
+      }
       // The checksum is at the end.
       unzipped.transferTo(OutputStream.nullOutputStream());
       return parse(root);
@@ -104,6 +178,8 @@ public final class BuilderFormat {
         throw cut;
       }
       throw new RingBuilderException("not a builder file: " + e.getOriginalMessage(), e);
+    } catch (StrictJson.WrongField e) {
+      throw new RingBuilderException("damaged builder: " + e.withType(), e);
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new RingBuilderException("damaged builder: " + e.getMessage(), e);
     }
@@ -113,54 +189,47 @@ public final class BuilderFormat {
     if (!FORMAT.equals(root.path("format").asString(""))) {
       throw new RingBuilderException("not a builder file: its format is not " + FORMAT);
     }
-    int version = integer(root, "version");
+    int version = StrictJson.read(root, Head.class).version();
     if (version != VERSION) {
       throw new RingBuilderException(
           "builder format version %d is not supported, only %d".formatted(version, VERSION));
     }
+    return restore(StrictJson.read(root, Stored.class));
+  }
+
+  private static RingBuilder restore(Stored stored) throws RingBuilderException {
     RingBuilder builder =
-        RingBuilder.restore(
-            text(root, "id"),
-            integer(root, "part_power"),
-            number(root, "replicas"),
-            integer(root, "min_part_hours"));
-    builder.setOverload(number(root, "overload"));
-    builder.version = root.path("build_version").asLong(0);
-    builder.devicesChanged = root.path("devices_changed").asBoolean(false);
-    builder.rebalanceDue = root.path("rebalance_due").asBoolean(builder.devicesChanged);
+        RingBuilder.restore(stored.id, stored.partPower, stored.replicas, stored.minPartHours);
+    builder.setOverload(stored.overload);
+    builder.version = requireNonNullElse(stored.buildVersion, 0L);
+    builder.devicesChanged = requireNonNullElse(stored.devicesChanged, false);
+    builder.rebalanceDue = requireNonNullElse(stored.rebalanceDue, builder.devicesChanged);
     builder.lastRing =
-        root.has("ring_version")
-            ? new RingMark(
-                root.path("ring_version").asLong(0), root.path("ring_digest").asString(""))
-            : RingMark.upTo(builder.version);
-    if (root.has("next_part_power")) {
-      builder.nextPartPower = OptionalInt.of(nextPartPower(root, builder.partPower));
+        stored.ringVersion == null
+            ? RingMark.upTo(builder.version)
+            : new RingMark(stored.ringVersion, requireNonNullElse(stored.ringDigest, ""));
+    if (stored.nextPartPower != null) {
+      builder.nextPartPower = OptionalInt.of(checked(stored.nextPartPower, builder.partPower));
     }
-    for (JsonNode node : root.path("devices")) {
-      RingDevice device = readDevice(node);
-      builder.roster.restore(device, node.path("removed").asBoolean(false));
+    for (StoredDevice device : stored.devices) {
+      builder.roster.restore(device.toDevice(), requireNonNullElse(device.removed, false));
     }
-    builder.roster.restoreNextId(integer(root, "next_device_id"));
-    readAssignment(root, builder);
+    builder.roster.restoreNextId(stored.nextDeviceId);
+    readAssignment(stored, builder);
     return builder;
   }
 
-  private static int nextPartPower(JsonNode root, int now) {
-    int next = integer(root, "next_part_power");
+  private static int checked(int next, int now) {
     if (next != now && next != now + 1) {
       throw new IllegalArgumentException("next_part_power is " + next + " where it is " + now);
     }
     return next;
   }
 
-  private static void readAssignment(JsonNode root, RingBuilder builder)
+  private static void readAssignment(Stored stored, RingBuilder builder)
       throws RingBuilderException {
-    JsonNode rows = root.path("assignment");
-    builder.rows = new int[rows.size()][];
-    for (int row = 0; row < rows.size(); row++) {
-      builder.rows[row] = unpackRow(rows.get(row).binaryValue());
-    }
-    long[] seconds = unpackSeconds(root.path("last_moved").binaryValue());
+    builder.rows = stored.assignment.stream().map(BuilderFormat::unpackRow).toArray(int[][]::new);
+    long[] seconds = unpackSeconds(stored.lastMoved);
     builder.lastMoves = new LastMoves(seconds);
     int expected = builder.everRebalanced() ? builder.partitionCount() : 0;
     if (seconds.length != expected) {
@@ -171,87 +240,33 @@ public final class BuilderFormat {
     }
   }
 
-  private static void writeDevice(RingDevice device, boolean removed, ObjectNode to) {
-    to.put("id", device.id().value());
-    to.put("region", device.region());
-    to.put("zone", device.zone());
-    to.put("ip", device.ip());
-    to.put("port", device.port());
-    to.put("replication_ip", device.replicationIp());
-    to.put("replication_port", device.replicationPort());
-    to.put("device", device.device());
-    to.put("weight", device.weight());
-    to.put("meta", device.meta());
-    if (removed) {
-      to.put("removed", true);
-    }
-  }
-
-  private static RingDevice readDevice(JsonNode node) {
-    return new RingDevice(
-        new DeviceId(integer(node, "id")),
-        integer(node, "region"),
-        integer(node, "zone"),
-        text(node, "ip"),
-        integer(node, "port"),
-        text(node, "replication_ip"),
-        integer(node, "replication_port"),
-        text(node, "device"),
-        number(node, "weight"),
-        text(node, "meta"));
-  }
-
-  private static byte[] packRow(int[] row) {
+  private static String packRow(int[] row) {
     ByteBuffer packed = ByteBuffer.allocate(2 * row.length);
     for (int device : row) {
       packed.putShort((short) (device == RowTable.NONE ? NO_DEVICE : device));
     }
-    return packed.array();
+    return Base64.getEncoder().encodeToString(packed.array());
   }
 
-  private static int[] unpackRow(byte[] packed) {
-    int[] row = new int[packed.length / 2];
-    ByteBuffer in = ByteBuffer.wrap(packed);
+  private static int[] unpackRow(String packed) {
+    ByteBuffer in = ByteBuffer.wrap(Base64.getDecoder().decode(packed));
+    int[] row = new int[in.remaining() / 2];
     Arrays.setAll(row, i -> Short.toUnsignedInt(in.getShort()));
     return Arrays.stream(row).map(id -> id == NO_DEVICE ? RowTable.NONE : id).toArray();
   }
 
-  private static byte[] packSeconds(long[] seconds) {
+  private static String packSeconds(long[] seconds) {
     ByteBuffer packed = ByteBuffer.allocate(4 * seconds.length);
     for (long second : seconds) {
       packed.putInt((int) second);
     }
-    return packed.array();
+    return Base64.getEncoder().encodeToString(packed.array());
   }
 
-  private static long[] unpackSeconds(byte[] packed) {
-    long[] seconds = new long[packed.length / 4];
-    ByteBuffer in = ByteBuffer.wrap(packed);
+  private static long[] unpackSeconds(String packed) {
+    ByteBuffer in = ByteBuffer.wrap(Base64.getDecoder().decode(packed));
+    long[] seconds = new long[in.remaining() / 4];
     Arrays.setAll(seconds, i -> Integer.toUnsignedLong(in.getInt()));
     return seconds;
-  }
-
-  private static String text(JsonNode of, String key) {
-    JsonNode node = of.path(key);
-    if (!node.isString()) {
-      throw new IllegalArgumentException("\"" + key + "\" is not a string");
-    }
-    return node.stringValue();
-  }
-
-  private static double number(JsonNode of, String key) {
-    JsonNode node = of.path(key);
-    if (!node.isNumber()) {
-      throw new IllegalArgumentException("\"" + key + "\" is not a number");
-    }
-    return node.doubleValue();
-  }
-
-  private static int integer(JsonNode of, String key) {
-    JsonNode node = of.path(key);
-    if (!node.isIntegralNumber() || !node.canConvertToInt()) {
-      throw new IllegalArgumentException("\"" + key + "\" is not a whole number");
-    }
-    return node.intValue();
   }
 }

@@ -14,6 +14,7 @@ import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.json.Golden;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 
@@ -90,6 +91,23 @@ class BuilderFormatTest {
     refused(zip(json.replaceAll("\"assignment\":\\[\"[^\"]*\"", "\"assignment\":[\"AAAA\"")), "");
     refused(zip(json.replaceAll("\"assignment\":\\[\"[^\"]*\"", "\"assignment\":[\"*\"")), "");
     refused(zip(json.replaceAll("\"last_moved\":\"[^\"]*\"", "\"last_moved\":3")), "");
+  }
+
+  @Test
+  void itIsWrittenAsItWas() throws RingBuilderException, IOException {
+    String golden = Golden.text("builder");
+    assertThat(unzip(write(read(zip(golden))))).isEqualTo(golden);
+  }
+
+  @Test
+  void aFieldOfAnotherTypeIsNamedWithItsType() throws IOException {
+    String golden = Golden.text("builder");
+    refused(zip(golden.replace("\"ip\"", "\"other\"")), "damaged builder: \"ip\" is not a string");
+    refused(zip(golden.replace(":6200", ":6200.5")), "\"port\" is not a whole number");
+    refused(zip(golden.replace(":3.0", ":\"3\"")), "\"replicas\" is not a number");
+    refused(zip(golden.replace("\"assignment\"", "\"other\"")), "\"assignment\" is missing");
+    refused(zip(golden + "{}"), "not a builder file");
+    refused(zip(""), "format is not");
   }
 
   @Test
