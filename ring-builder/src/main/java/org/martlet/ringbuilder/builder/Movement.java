@@ -1,5 +1,6 @@
 package org.martlet.ringbuilder.builder;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -49,7 +50,8 @@ public record Movement(
   public record Flow(@Nullable String from, String to, int replicas) {}
 
   /// The replicas that a domain gets, gives and moves inside.
-  public record Traffic(String domain, int arriving, int leaving, int inside) {}
+  public record Traffic(
+      @JsonProperty("name") String domain, int arriving, int leaving, int inside) {}
 
   private static final List<String> LEVELS = List.of("region", "zone", "server", "device");
 

@@ -3,6 +3,7 @@ package org.martlet.ringbuilder.cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.ringbuilder.builder.RebalanceResult;
@@ -13,8 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `ring-builder [BUILDER] analyze SCENARIO`: plays changes on a ring that exists only in
 /// memory.
@@ -63,14 +62,14 @@ final class AnalyzeCommand extends CliCommand {
     RingBuilder start = builder == null ? null : BuilderFile.read(BuilderFile.builderPath(builder));
     Scenario scenario = Scenario.read(scenarioFile, start);
     if (check) {
-      report().json().put("valid", true);
+      report().put("valid", true);
       return ExitCode.SUCCESS;
     }
     ScenarioRun run = ScenarioRun.play(scenario, parent.clock(), report().progress());
     if (html != null) {
       writePage(html, run);
     }
-    putInto(report().json(), run);
+    report().put("rounds", run.rounds().stream().map(ShownRound::of).toList());
     print(run);
     return ExitCode.SUCCESS;
   }
@@ -112,30 +111,38 @@ final class AnalyzeCommand extends CliCommand {
         + " devices";
   }
 
-  private static void putInto(ObjectNode root, ScenarioRun run) {
-    ArrayNode rounds = root.putArray("rounds");
-    for (ScenarioRun.Round round : run.rounds()) {
-      ObjectNode node = rounds.addObject();
-      node.put("round", round.number());
-      round.changes().forEach(node.putArray("changes")::add);
-      node.put("devices", round.devices());
-      ArrayNode rebalances = node.putArray("rebalances");
-      round.steps().forEach(step -> put(step, rebalances.addObject()));
+  private record ShownRound(
+      int round, List<String> changes, int devices, List<ShownStep> rebalances) {
+    static ShownRound of(ScenarioRun.Round round) {
+      List<ShownStep> steps = round.steps().stream().map(ShownStep::of).toList();
+      return new ShownRound(round.number(), round.changes(), round.devices(), steps);
     }
   }
 
-  private static void put(ScenarioRun.Step step, ObjectNode node) {
-    RebalanceResult result = step.result();
-    node.put("moved_replicas", result.changed());
-    node.put("total_replicas", step.movement().total());
-    node.put("moved_percent", step.movement().percent());
-    node.put("fewest_moves", result.fewest());
-    node.put("above_fewest", result.aboveFewest());
-    node.put("left", result.left());
-    node.put("removed_devices", result.removedDevices());
-    node.put("balance", result.balance());
-    node.put("dispersion", result.dispersion());
-    ArrayNode moving = node.putArray("partitions_by_replicas_moving_at_once");
-    step.movement().partitionsMoving().forEach(moving::add);
+  private record ShownStep(
+      int movedReplicas,
+      int totalReplicas,
+      double movedPercent,
+      int fewestMoves,
+      int aboveFewest,
+      int left,
+      int removedDevices,
+      double balance,
+      double dispersion,
+      List<Integer> partitionsByReplicasMovingAtOnce) {
+    static ShownStep of(ScenarioRun.Step step) {
+      RebalanceResult result = step.result();
+      return new ShownStep(
+          result.changed(),
+          step.movement().total(),
+          step.movement().percent(),
+          result.fewest(),
+          result.aboveFewest(),
+          result.left(),
+          result.removedDevices(),
+          result.balance(),
+          result.dispersion(),
+          step.movement().partitionsMoving());
+    }
   }
 }

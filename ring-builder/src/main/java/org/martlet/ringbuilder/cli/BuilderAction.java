@@ -25,7 +25,7 @@ abstract class BuilderAction extends CliCommand {
   @Override
   final int run() throws CliException, RingBuilderException, IOException {
     Path builder = parent.builderFile(report());
-    report().json().put("builder", builder.toString());
+    report().put("builder", builder.toString());
     try (BuilderFile file = BuilderFile.open(builder)) {
       return run(file);
     }
@@ -69,8 +69,8 @@ abstract class BuilderAction extends CliCommand {
   final void saveChanged(BuilderFile file, RingBuilder builder, List<RingDevice> changed)
       throws IOException {
     file.save(builder);
-    report().json().put("version", builder.version());
-    report().json().set("devices", DeviceTable.json(builder, changed));
+    report().put("version", builder.version());
+    report().put("devices", DeviceTable.rows(builder, changed));
   }
 
   /// Prints the next step after a change that moves partitions.

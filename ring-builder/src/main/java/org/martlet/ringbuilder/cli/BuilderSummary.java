@@ -1,10 +1,15 @@
 package org.martlet.ringbuilder.cli;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -14,7 +19,6 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 import org.martlet.ringbuilder.builder.RingRelation;
 import org.martlet.ringbuilder.file.BuilderFile;
 import org.martlet.ringbuilder.file.RingOrigin;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The output of `ring-builder BUILDER`: the builder in a few lines, whether its ring is written,
 /// and its devices.
@@ -34,6 +38,11 @@ record BuilderSummary(Path file, RingBuilder builder, InstantSource clock) {
       this.word = word;
     }
 
+    @JsonValue
+    String word() {
+      return word;
+    }
+
     static RingState of(RingRelation relation) {
       return switch (relation) {
         case CURRENT -> CURRENT;
@@ -43,6 +52,26 @@ record BuilderSummary(Path file, RingBuilder builder, InstantSource clock) {
       };
     }
   }
+
+  private record Shown(
+      String builder,
+      long version,
+      String id,
+      int partPower,
+      int partitions,
+      double replicas,
+      long regions,
+      long zones,
+      double balance,
+      double dispersion,
+      int minPartHours,
+      long minPartSecondsLeft,
+      double overload,
+      ShownRing ring,
+      List<DeviceTable.Row> devices) {}
+
+  @JsonInclude(NON_NULL)
+  private record ShownRing(String file, @Nullable Long version, RingState state) {}
 
   void show(Report report) throws RingBuilderException {
     List<RingDevice> devices = builder.devices();
@@ -68,47 +97,45 @@ record BuilderSummary(Path file, RingBuilder builder, InstantSource clock) {
     report.line(
         "The overload factor is %.2f%% (%.6f)", builder.overload() * 100, builder.overload());
 
-    ObjectNode json = report.json();
-    json.put("builder", file.toString());
-    json.put("version", builder.version());
-    json.put("id", builder.id());
-    json.put("part_power", builder.partPower());
-    json.put("partitions", builder.partitionCount());
-    json.put("replicas", builder.replicas());
-    json.put("regions", regions);
-    json.put("zones", zones);
-    json.put("balance", balance);
-    json.put("dispersion", dispersion);
-    json.put("min_part_hours", builder.minPartHours());
-    json.put("min_part_seconds_left", left.toSeconds());
-    json.put("overload", builder.overload());
-    RingState state = showRing(report);
-    json.set("devices", DeviceTable.json(builder, devices));
+    ShownRing ring = showRing(report);
+    report.putAll(
+        new Shown(
+            file.toString(),
+            builder.version(),
+            builder.id(),
+            builder.partPower(),
+            builder.partitionCount(),
+            builder.replicas(),
+            regions,
+            zones,
+            balance,
+            dispersion,
+            builder.minPartHours(),
+            left.toSeconds(),
+            builder.overload(),
+            ring,
+            DeviceTable.rows(builder, devices)));
     DeviceTable.all(builder, report);
-    next(report, state);
+    next(report, ring.state());
   }
 
-  private RingState showRing(Report report) throws RingBuilderException {
+  private ShownRing showRing(Report report) throws RingBuilderException {
     Path ring = BuilderFile.ringPath(file);
     Paint paint = report.paint();
-    ObjectNode json = report.json().putObject("ring").put("file", ring.toString());
-    RingState state = RingState.MISSING;
     if (!Files.exists(ring)) {
       report.text(
           paint.yellow("Ring file " + ring + " not found, probably it hasn't been written yet"));
-    } else {
-      try {
-        Ring written = RingFile.read(ring);
-        state = RingState.of(builder.relationOf(written));
-        json.put("version", written.version());
-        report.text(line(paint, ring, written, state));
-      } catch (RingFileException e) {
-        state = RingState.INVALID;
-        report.text(paint.red("Ring file " + ring + " is invalid: " + e.getMessage()));
-      }
+      return new ShownRing(ring.toString(), null, RingState.MISSING);
     }
-    json.put("state", state.word);
-    return state;
+    try {
+      Ring written = RingFile.read(ring);
+      RingState state = RingState.of(builder.relationOf(written));
+      report.text(line(paint, ring, written, state));
+      return new ShownRing(ring.toString(), written.version(), state);
+    } catch (RingFileException e) {
+      report.text(paint.red("Ring file " + ring + " is invalid: " + e.getMessage()));
+      return new ShownRing(ring.toString(), null, RingState.INVALID);
+    }
   }
 
   private String line(Paint paint, Path ring, Ring written, RingState state) {

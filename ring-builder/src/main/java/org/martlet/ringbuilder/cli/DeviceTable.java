@@ -9,9 +9,6 @@ import java.util.function.Function;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.ringbuilder.builder.RingBuilder;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Tables of devices, with the columns of the two tables in Swift's tool.
 final class DeviceTable {
@@ -81,28 +78,43 @@ final class DeviceTable {
     }
   }
 
-  /// The devices as JSON.
-  static ArrayNode json(RingBuilder builder, Collection<RingDevice> devices) {
+  /// A device for programs.
+  record Row(
+      int id,
+      int region,
+      int zone,
+      String ip,
+      int port,
+      String replicationIp,
+      int replicationPort,
+      String device,
+      double weight,
+      int partitions,
+      double balance,
+      boolean removed,
+      String meta) {}
+
+  static List<Row> rows(RingBuilder builder, Collection<RingDevice> devices) {
     Map<DeviceId, Double> balances = builder.balances();
     Map<DeviceId, Integer> partitions = builder.partitionsByDevice();
-    ArrayNode array = new JsonMapper().createArrayNode();
-    for (RingDevice device : devices) {
-      ObjectNode node = array.addObject();
-      node.put("id", device.id().value());
-      node.put("region", device.region());
-      node.put("zone", device.zone());
-      node.put("ip", device.ip());
-      node.put("port", device.port());
-      node.put("replication_ip", device.replicationIp());
-      node.put("replication_port", device.replicationPort());
-      node.put("device", device.device());
-      node.put("weight", device.weight());
-      node.put("partitions", partitions.getOrDefault(device.id(), 0));
-      node.put("balance", balances.getOrDefault(device.id(), 0.0));
-      node.put("removed", builder.removed().contains(device.id()));
-      node.put("meta", device.meta());
-    }
-    return array;
+    return devices.stream()
+        .map(
+            one ->
+                new Row(
+                    one.id().value(),
+                    one.region(),
+                    one.zone(),
+                    one.ip(),
+                    one.port(),
+                    one.replicationIp(),
+                    one.replicationPort(),
+                    one.device(),
+                    one.weight(),
+                    partitions.getOrDefault(one.id(), 0),
+                    balances.getOrDefault(one.id(), 0.0),
+                    builder.removed().contains(one.id()),
+                    one.meta()))
+        .toList();
   }
 
   /// The widths of the columns that depend on their content.

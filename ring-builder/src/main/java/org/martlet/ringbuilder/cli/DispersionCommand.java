@@ -16,8 +16,6 @@ import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(
     name = "dispersion",
@@ -67,8 +65,16 @@ final class DispersionCommand extends BuilderAction {
             .filter(row -> row.percent() > 0)
             .max(Comparator.comparingDouble(TierTable.Row::percent))
             .orElse(null);
-    putInto(report().json(), builder, rows, worst);
     double required = builder.requiredOverload();
+    report()
+        .putAll(
+            new Shown(
+                builder.dispersion(),
+                builder.balance(),
+                builder.overload(),
+                required,
+                worst == null ? null : worst.name(),
+                rows.stream().map(Tier::of).toList()));
     print(
         "Dispersion is %.6f, Balance is %.6f, Overload is %.2f%%",
         builder.dispersion(), builder.balance(), builder.overload() * 100);
@@ -139,23 +145,18 @@ final class DispersionCommand extends BuilderAction {
     return width < 0 ? text + blanks : blanks + text;
   }
 
-  private static void putInto(
-      ObjectNode root, RingBuilder builder, List<TierTable.Row> rows, TierTable.@Nullable Row worst)
-      throws RingBuilderException {
-    root.put("dispersion", builder.dispersion());
-    root.put("balance", builder.balance());
-    root.put("overload", builder.overload());
-    root.put("required_overload", builder.requiredOverload());
-    root.put("worst_tier", worst == null ? null : worst.name());
-    ArrayNode tiers = root.putArray("tiers");
-    for (TierTable.Row row : rows) {
-      ObjectNode node = tiers.addObject();
-      node.put("name", row.name());
-      node.put("parts", row.replicas());
-      node.put("percent", row.percent());
-      node.put("max", row.most());
-      ArrayNode partitions = node.putArray("partitions_by_replicas");
-      row.partitions().forEach(partitions::add);
+  private record Shown(
+      double dispersion,
+      double balance,
+      double overload,
+      double requiredOverload,
+      @Nullable String worstTier,
+      List<Tier> tiers) {}
+
+  private record Tier(
+      String name, int parts, double percent, int max, List<Integer> partitionsByReplicas) {
+    static Tier of(TierTable.Row row) {
+      return new Tier(row.name(), row.replicas(), row.percent(), row.most(), row.partitions());
     }
   }
 }

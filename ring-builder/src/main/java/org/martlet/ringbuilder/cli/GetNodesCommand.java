@@ -110,7 +110,7 @@ public final class GetNodesCommand extends CliCommand {
     }
     warnOfWrongRing(ringFile, path, policy);
     NodePlace place = place(ringFile, RingFile.read(ringFile), path, cluster);
-    place.putInto(report().json());
+    report().putAll(place.json());
     place.print(report());
     return ExitCode.SUCCESS;
   }

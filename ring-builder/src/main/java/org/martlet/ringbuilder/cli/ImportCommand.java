@@ -47,8 +47,8 @@ final class ImportCommand extends BuilderAction {
         builder.replicas(),
         builder.devices().size(),
         builder.version());
-    report().json().put("version", builder.version());
-    report().json().set("devices", DeviceTable.json(builder, builder.devices()));
+    report().put("version", builder.version());
+    report().put("devices", DeviceTable.rows(builder, builder.devices()));
     report()
         .next(
             "martlet ring-builder %s %s",

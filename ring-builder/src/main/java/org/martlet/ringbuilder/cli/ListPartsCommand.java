@@ -9,8 +9,6 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(
     name = "list_parts",
@@ -36,9 +34,7 @@ final class ListPartsCommand extends BuilderAction {
     if (found.isEmpty()) {
       throw new CliException("no matching device has a partition");
     }
-    ObjectNode matches = new JsonMapper().createObjectNode();
-    found.forEach((part, count) -> matches.put(part.toString(), count));
-    report().answer(matches);
+    report().answer(found);
     print("Partition   Matches");
     found.entrySet().stream()
         .sorted(Map.Entry.<Integer, Integer>comparingByValue().reversed())

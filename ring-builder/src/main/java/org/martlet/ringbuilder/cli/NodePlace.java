@@ -1,7 +1,11 @@
 package org.martlet.ringbuilder.cli;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +15,6 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.ring.RingDevice;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The devices of a name or a partition, in the words of `swift-get-nodes`.
 ///
@@ -118,28 +120,29 @@ record NodePlace(
     return policy.matches() ? Integer.parseInt(policy.group(1)) : 0;
   }
 
-  void putInto(ObjectNode root) {
-    root.put("ring", ring);
-    if (path != null) {
-      root.put("path", path.toString());
+  @JsonInclude(NON_NULL)
+  private record Shown(
+      String ring,
+      @Nullable String path,
+      @Nullable String hash,
+      int partition,
+      List<Node> primaries,
+      List<Node> handoffs) {}
+
+  private record Node(int id, int region, int zone, String ip, int port, String device) {
+    static Node of(RingDevice one) {
+      return new Node(
+          one.id().value(), one.region(), one.zone(), one.ip(), one.port(), one.device());
     }
-    if (hash != null) {
-      root.put("hash", hash.toString());
-    }
-    root.put("partition", partition.value());
-    nodes(primaries, root.putArray("primaries"));
-    nodes(handoffs, root.putArray("handoffs"));
   }
 
-  private static void nodes(List<RingDevice> devices, ArrayNode to) {
-    for (RingDevice device : devices) {
-      ObjectNode node = to.addObject();
-      node.put("id", device.id().value());
-      node.put("region", device.region());
-      node.put("zone", device.zone());
-      node.put("ip", device.ip());
-      node.put("port", device.port());
-      node.put("device", device.device());
-    }
+  Record json() {
+    return new Shown(
+        ring,
+        Objects.toString(path, null),
+        Objects.toString(hash, null),
+        partition.value(),
+        primaries.stream().map(Node::of).toList(),
+        handoffs.stream().map(Node::of).toList());
   }
 }

@@ -39,7 +39,7 @@ final class PartitionPowerCommands {
       file.save(builder);
       print("The partition power is now %d.", builder.partPower());
       print("The change will take effect after the next write_ring.");
-      report().json().put("part_power", builder.partPower());
+      report().put("part_power", builder.partPower());
       report().next("martlet ring-builder %s write_ring", file.builderPath());
       return ExitCode.SUCCESS;
     }
@@ -63,7 +63,7 @@ final class PartitionPowerCommands {
       file.save(builder);
       print("The next partition power is now %d.", builder.partPower() + 1);
       print("The change will take effect after the next write_ring.");
-      report().json().put("part_power", builder.partPower());
+      report().put("part_power", builder.partPower());
       report()
           .next(
               "martlet ring-builder %s increase_partition_power (servers of Martlet need no"
@@ -91,7 +91,7 @@ final class PartitionPowerCommands {
       file.save(builder);
       print("The next partition power is now %d.", builder.partPower());
       print("The change will take effect after the next write_ring.");
-      report().json().put("part_power", builder.partPower());
+      report().put("part_power", builder.partPower());
       report().next("martlet ring-builder %s write_ring", file.builderPath());
       return ExitCode.SUCCESS;
     }
@@ -115,7 +115,7 @@ final class PartitionPowerCommands {
       file.save(builder);
       print("The partition power is %d, and its increase is finished.", builder.partPower());
       print("The change will take effect after the next write_ring.");
-      report().json().put("part_power", builder.partPower());
+      report().put("part_power", builder.partPower());
       report().next("martlet ring-builder %s write_ring", file.builderPath());
       return ExitCode.SUCCESS;
     }

@@ -28,7 +28,7 @@ final class PlanCommand extends BuilderAction {
   /// Prints a rebalance that was not saved.
   static void show(BuilderAction command, RebalanceReport rebalance, BuilderFile file) {
     Report report = command.report();
-    rebalance.putInto(report.json(), false);
+    report.putAll(rebalance.json(false));
     rebalance.preview().forEach(report::text);
     report.text("");
     report.text("Nothing was written.");

@@ -87,8 +87,8 @@ final class RebalanceCommand extends BuilderAction {
       file.backUp(clock());
     }
     report().progress().at(4, STEPS, "comparing");
-    rebalance.putInto(report().json(), save);
-    report().json().put("ring_written", save || rewritten);
+    report().putAll(rebalance.json(save));
+    report().put("ring_written", save || rewritten);
     if (idle) {
       tellIdle(before, save);
     } else if (!save) {

@@ -3,6 +3,7 @@ package org.martlet.ringbuilder.cli;
 import com.google.errorprone.annotations.FormatMethod;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +13,6 @@ import org.martlet.ringbuilder.builder.Movement;
 import org.martlet.ringbuilder.builder.RebalanceResult;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A rebalance, on a copy or for good, with the state before it.
 ///
@@ -130,53 +129,48 @@ record RebalanceReport(RingBuilder before, RingBuilder after, RebalanceResult re
     }
   }
 
-  /// Adds the report as JSON.
-  ///
+  private record Shown(
+      boolean written,
+      long seed,
+      long version,
+      int removedDevices,
+      int fewestMoves,
+      int aboveFewest,
+      int left,
+      Change balance,
+      Change dispersion,
+      int movedReplicas,
+      int totalReplicas,
+      double movedPercent,
+      int movedPartitions,
+      List<Integer> partitionsByReplicasMovingAtOnce,
+      Map<String, Tier> tiers) {}
+
+  private record Change(double before, double after) {}
+
+  private record Tier(List<Movement.Flow> flows, List<Movement.Traffic> domains) {}
+
   /// @param written whether builder and ring were saved
-  void putInto(ObjectNode root, boolean written) {
-    root.put("written", written);
-    root.put("seed", seed);
-    root.put("version", after.version());
-    root.put("removed_devices", result.removedDevices());
-    root.put("fewest_moves", result.fewest());
-    root.put("above_fewest", result.aboveFewest());
-    root.put("left", result.left());
-    putChange(root.putObject("balance"), before.balance(), result.balance());
-    putChange(root.putObject("dispersion"), before.dispersion(), result.dispersion());
-    putMovement(root, movement());
-  }
-
-  private static void putChange(ObjectNode change, double before, double after) {
-    change.put("before", before);
-    change.put("after", after);
-  }
-
-  private static void putMovement(ObjectNode root, Movement movement) {
-    root.put("moved_replicas", movement.replicas());
-    root.put("total_replicas", movement.total());
-    root.put("moved_percent", movement.percent());
-    root.put("moved_partitions", movement.partitions());
-    ArrayNode moving = root.putArray("partitions_by_replicas_moving_at_once");
-    movement.partitionsMoving().forEach(moving::add);
-    ObjectNode tiers = root.putObject("tiers");
-    for (Movement.Level level : movement.levels()) {
-      ObjectNode tier = tiers.putObject(level.name());
-      ArrayNode flows = tier.putArray("flows");
-      for (Movement.Flow flow : level.flows()) {
-        ObjectNode node = flows.addObject();
-        node.put("from", flow.from());
-        node.put("to", flow.to());
-        node.put("replicas", flow.replicas());
-      }
-      ArrayNode domains = tier.putArray("domains");
-      for (Movement.Traffic traffic : level.traffic()) {
-        ObjectNode node = domains.addObject();
-        node.put("name", traffic.domain());
-        node.put("arriving", traffic.arriving());
-        node.put("leaving", traffic.leaving());
-        node.put("inside", traffic.inside());
-      }
-    }
+  Record json(boolean written) {
+    Movement moved = movement();
+    Map<String, Tier> tiers = new LinkedHashMap<>();
+    moved.levels().forEach(one -> tiers.put(one.name(), new Tier(one.flows(), one.traffic())));
+    return new Shown(
+        written,
+        seed,
+        after.version(),
+        result.removedDevices(),
+        result.fewest(),
+        result.aboveFewest(),
+        result.left(),
+        new Change(before.balance(), result.balance()),
+        new Change(before.dispersion(), result.dispersion()),
+        moved.replicas(),
+        moved.total(),
+        moved.percent(),
+        moved.partitions(),
+        moved.partitionsMoving(),
+        tiers);
   }
 
   @FormatMethod

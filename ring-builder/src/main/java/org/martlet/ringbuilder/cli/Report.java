@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import picocli.CommandLine;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The output of a command: lines for people as they come, or one JSON value at the end for
@@ -18,16 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
 /// Commands produce both, and the report prints one of them. The JSON also has warnings and the
 /// next steps.
 final class Report {
-  private static final JsonMapper MAPPER = new JsonMapper();
-
   private final PrintWriter out;
   private final PrintWriter err;
   private final boolean forPrograms;
   private final Paint paint;
   private final ProgressBar progress;
-  private final ObjectNode object = MAPPER.createObjectNode();
+  private final ObjectNode object = Json.MAPPER.createObjectNode();
   private final List<String> warnings = new ArrayList<>();
-  private @Nullable JsonNode answer;
+  private @Nullable Object answer;
   private @Nullable String next;
 
   Report(CommandLine command, boolean forPrograms) {
@@ -98,13 +94,18 @@ final class Report {
     to.flush();
   }
 
-  /// The JSON object; warnings and next steps are added at the end.
-  ObjectNode json() {
-    return object;
+  /// Adds a field to the JSON object; warnings and next steps are added at the end.
+  void put(String name, Object value) {
+    object.putPOJO(name, value);
+  }
+
+  /// Adds a field for each component.
+  void putAll(Record fields) {
+    object.setAll(Json.MAPPER.<ObjectNode>valueToTree(fields));
   }
 
   /// Another JSON value instead of the object.
-  void answer(JsonNode value) {
+  void answer(Object value) {
     answer = value;
   }
 
@@ -116,12 +117,10 @@ final class Report {
       }
       return;
     }
-    ArrayNode warned = object.putArray("warnings");
-    warnings.forEach(warned::add);
+    put("warnings", warnings);
     if (next != null) {
-      object.put("next", next);
+      put("next", next);
     }
-    JsonNode shown = answer == null ? object : answer;
-    out.println(MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(shown));
+    out.println(Json.indented(answer == null ? object : answer));
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.TextFile;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.JsonFaults;
@@ -13,7 +14,6 @@ import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Rounds of changes to a ring, in the file format of `swift-ring-builder-analyzer`.
 ///
@@ -45,7 +45,7 @@ record Scenario(RingBuilder start, long seed, List<List<Change>> rounds) {
       throws CliException, RingBuilderException, IOException {
     JsonNode root;
     try {
-      root = new JsonMapper().readTree(TextFile.read(file, MAX_BYTES));
+      root = Json.MAPPER.readTree(TextFile.read(file, MAX_BYTES));
     } catch (TextFile.NotText e) {
       throw new CliException(file + ": " + e.getMessage());
     } catch (JacksonException e) {

@@ -24,7 +24,7 @@ final class SearchCommand extends BuilderAction {
   int run(BuilderFile file) throws CliException, RingBuilderException, IOException {
     RingBuilder builder = file.load();
     List<RingDevice> devices = which.find(builder);
-    report().answer(DeviceTable.json(builder, devices));
+    report().answer(DeviceTable.rows(builder, devices));
     DeviceTable.found(builder, devices, report());
     return ExitCode.SUCCESS;
   }

@@ -34,7 +34,7 @@ final class SettingCommands {
       print(
           "The minimum number of hours before a partition can be reassigned is now set to %d",
           hours);
-      report().json().put("min_part_hours", hours);
+      report().put("min_part_hours", hours);
       return ExitCode.SUCCESS;
     }
   }
@@ -62,7 +62,7 @@ final class SettingCommands {
       file.save(builder);
       print("The replica count is now %.6f.", replicas);
       print("The change will take effect after the next rebalance.");
-      report().json().put("replicas", replicas);
+      report().put("replicas", replicas);
       nextIsRebalance(file);
       return ExitCode.SUCCESS;
     }
@@ -98,7 +98,7 @@ final class SettingCommands {
       }
       print("The overload factor is now %.2f%% (%.6f)", fraction * 100, fraction);
       print("The change will take effect after the next rebalance.");
-      report().json().put("overload", fraction);
+      report().put("overload", fraction);
       nextIsRebalance(file);
       return report().warned() ? ExitCode.WARNING : ExitCode.SUCCESS;
     }

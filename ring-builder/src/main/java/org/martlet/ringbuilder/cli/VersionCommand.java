@@ -17,7 +17,7 @@ final class VersionCommand extends BuilderAction {
   int run(BuilderFile file) throws CliException, RingBuilderException, IOException {
     long version = file.load().version();
     print("%s: build version %d", file.builderPath(), version);
-    report().json().put("version", version);
+    report().put("version", version);
     return ExitCode.SUCCESS;
   }
 }

@@ -42,8 +42,9 @@ final class WriteBuilderCommand extends BuilderAction {
     RingBuilder builder = RingBuilder.fromRing(RingFile.read(file.ringPath()), hours);
     file.save(builder);
     print("%s written from %s", file.builderPath(), file.ringPath());
-    report().json().put("ring", file.ringPath().toString());
-    report().json().put("min_part_hours", hours).put("version", builder.version());
+    report().put("ring", file.ringPath().toString());
+    report().put("min_part_hours", hours);
+    report().put("version", builder.version());
     report()
         .next(
             "if the lost builder had an overload: martlet ring-builder %s set_overload <overload>",

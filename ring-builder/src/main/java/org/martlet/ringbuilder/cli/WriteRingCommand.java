@@ -44,7 +44,8 @@ final class WriteRingCommand extends BuilderAction {
     file.saveWithRing(builder, format);
     file.backUp(clock());
     print("%s written", file.ringPath());
-    report().json().put("ring", file.ringPath().toString()).put("version", builder.version());
+    report().put("ring", file.ringPath().toString());
+    report().put("version", builder.version());
     nextIsPush(file);
     return ExitCode.SUCCESS;
   }
