@@ -2,14 +2,13 @@ package org.martlet.cli.change;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.options.ClusterFile;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet cluster may-stop`.
 @Command(
@@ -151,12 +149,11 @@ public final class MayStopCommand implements Callable<Integer> {
   }
 
   private static String json(Result result) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("format", FORMAT);
-    json.put("machine", result.machine());
-    json.put("may_stop", result.verdict().answer() == Verdict.Answer.YES);
-    json.put("answer", result.verdict().answer().name().toLowerCase(Locale.ROOT));
-    json.put("reasons", result.verdict().reasons());
-    return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(json);
+    record Shown(
+        int format, String machine, boolean mayStop, String answer, List<String> reasons) {}
+    Verdict verdict = result.verdict();
+    String answer = verdict.answer().name().toLowerCase(Locale.ROOT);
+    boolean mayStop = verdict.answer() == Verdict.Answer.YES;
+    return Json.indented(new Shown(FORMAT, result.machine(), mayStop, answer, verdict.reasons()));
   }
 }

@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Estimates side by side, for people or as JSON.
 record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimates) {
@@ -89,40 +87,67 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
     return chance >= 0.01 ? Words.percent(chance) : String.format(Locale.ROOT, "%.1e", chance);
   }
 
-  String json() {
-    ObjectNode root = JsonMapper.shared().createObjectNode();
-    root.putObject("input")
-        .put("machines", hardware.machines())
-        .put("disks", hardware.disks())
-        .put("disk_size", hardware.diskSize())
-        .put("part_power", hardware.partPower())
-        .put("fill", assumed.fill())
-        .put("object_size", assumed.objectSize())
-        .put("failure_rate", assumed.failures())
-        .put("reaction_hours", assumed.reactionHours())
-        .put("spread", assumed.spreads())
-        .put("bytes_per_second", assumed.rates().budget())
-        .put("requests_per_second", assumed.rates().requests())
-        .put("disk_rate", assumed.rates().disk())
-        .put("network_rate", assumed.rates().network());
-    ArrayNode layouts = root.putArray("layouts");
-    for (Estimate one : estimates) {
-      layouts
-          .addObject()
-          .put("name", one.name())
-          .put("record_replicas", one.replicas())
-          .put("usable_bytes", Math.round(one.usable()))
-          .put("overhead", one.overhead())
-          .putPOJO("survives", one.survives())
-          .putPOJO("serves", one.serves())
-          .put("serves_without_disk_and_machine", one.servesWithoutDiskAndMachine())
-          .put("repair_seconds", Math.round(one.repairSeconds()))
-          .putObject("yearly_loss")
-          .put("any", one.yearlyLoss())
-          .put("bodies", one.yearlyLossOfBodies())
-          .put("records", one.yearlyLossOfRecords());
+  private record Shown(
+      Input input, List<Layout> layouts, List<String> notes, List<String> assumptions) {}
+
+  private record Input(
+      int machines,
+      int disks,
+      long diskSize,
+      int partPower,
+      double fill,
+      long objectSize,
+      double failureRate,
+      double reactionHours,
+      boolean spread,
+      long bytesPerSecond,
+      int requestsPerSecond,
+      long diskRate,
+      long networkRate) {}
+
+  private record Layout(
+      String name,
+      int recordReplicas,
+      long usableBytes,
+      double overhead,
+      Estimate.Tolerance survives,
+      Estimate.Tolerance serves,
+      boolean servesWithoutDiskAndMachine,
+      long repairSeconds,
+      Loss yearlyLoss) {
+    static Layout of(Estimate one) {
+      return new Layout(
+          one.name(),
+          one.replicas(),
+          Math.round(one.usable()),
+          one.overhead(),
+          one.survives(),
+          one.serves(),
+          one.servesWithoutDiskAndMachine(),
+          Math.round(one.repairSeconds()),
+          new Loss(one.yearlyLoss(), one.yearlyLossOfBodies(), one.yearlyLossOfRecords()));
     }
-    root.putPOJO("notes", notes()).putPOJO("assumptions", assumed.inWords());
-    return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
+  }
+
+  private record Loss(double any, double bodies, double records) {}
+
+  String json() {
+    Input input =
+        new Input(
+            hardware.machines(),
+            hardware.disks(),
+            hardware.diskSize(),
+            hardware.partPower(),
+            assumed.fill(),
+            assumed.objectSize(),
+            assumed.failures(),
+            assumed.reactionHours(),
+            assumed.spreads(),
+            assumed.rates().budget(),
+            assumed.rates().requests(),
+            assumed.rates().disk(),
+            assumed.rates().network());
+    List<Layout> layouts = estimates.stream().map(Layout::of).toList();
+    return Json.indented(new Shown(input, layouts, notes(), assumed.inWords())) + "\n";
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.json.Golden;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,11 @@ class PlanCommandTest {
         .readTree(run("--json " + arguments))
         .at("/layouts/0/" + pointer)
         .doubleValue();
+  }
+
+  @Test
+  void programsGetWhatTheyGot() {
+    assertThat(run("--json --erasure 8+3")).isEqualTo(Golden.text("capacity-plan") + "\n");
   }
 
   @Test

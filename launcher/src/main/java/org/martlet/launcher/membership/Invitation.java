@@ -3,13 +3,13 @@ package org.martlet.launcher.membership;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import org.martlet.common.json.Json;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.JoinToken;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.RingKind;
 import org.martlet.control.operator.Words;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What a new machine needs to join.
 ///
@@ -37,11 +37,7 @@ record Invitation(String address, JoinToken token) {
   }
 
   String json() {
-    return JsonMapper.shared()
-        .createObjectNode()
-        .put("address", address)
-        .put("token", token.reveal())
-        .put("expires", token.expiry().toString())
-        .toString();
+    record Shown(String address, String token, Instant expires) {}
+    return Json.text(new Shown(address, token.reveal(), token.expiry()));
   }
 }
