@@ -37,5 +37,11 @@
       <groupId>org.mvnpm</groupId>
       <artifactId>htm</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-common</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,16 +1,13 @@
 package org.martlet.console;
 
-import java.nio.charset.StandardCharsets;
+import com.google.common.base.Strings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.audit.AuditEntry;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -18,11 +15,9 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.Json;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.identity.ProviderUnavailable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The requests under `api/`: JSON in and out.
 ///
@@ -44,7 +39,20 @@ final class Actions {
   /// A folder is one part, with an encoded slash at its end; the container itself has none.
   private static final Pattern FOLDER = Pattern.compile("/v1/[^/?#]+/[^/?#]+/([^/?#]*%2F)?");
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  /// @param zip whether the path is that of a folder
+  private record TicketRequest(Optional<String> path, Optional<Boolean> zip) {}
+
+  /// @param until in seconds since 1970
+  private record LinkRequest(
+      Optional<String> path, Optional<Long> until, Optional<Boolean> shown) {}
+
+  private record ExpiriesRequest(Optional<String> path, Optional<List<String>> names) {}
+
+  record Url(String url) {}
+
+  private record Dates(List<Long> dates) {}
+
+  record Failure(String error) {}
 
   private final ConsoleSettings settings;
   private final Users users;
@@ -121,12 +129,12 @@ final class Actions {
 
   private Response ticket(ServerRequest server, AuditEntry entry) throws HttpFault {
     Optional<Users.User> user = user(server, entry);
-    JsonNode given = given(server);
-    String path = given.path("path").asString("");
+    TicketRequest given = given(server).as(TicketRequest.class);
+    String path = given.path().orElse("");
     if (user.isEmpty()) {
       return told(401, "Sign in again.");
     }
-    if (given.path("zip").asBoolean(false)) {
+    if (given.zip().orElse(false)) {
       return FOLDER.matcher(path).matches()
           ? ticket(user.get(), path + Tickets.ZIP)
           : told(400, "This is not the path of a folder.");
@@ -137,14 +145,14 @@ final class Actions {
   }
 
   private Response ticket(Users.User user, String path) {
-    return json(200, Map.of("url", "get/" + tickets.issue(user, path) + path));
+    return json(200, new Url("get/" + tickets.issue(user, path) + path));
   }
 
   private Response link(ServerRequest server, AuditEntry entry) throws HttpFault {
-    JsonNode given = given(server);
-    String path = given.path("path").asString("");
+    LinkRequest given = given(server).as(LinkRequest.class);
+    String path = given.path().orElse("");
     Matcher object = OBJECT.matcher(path);
-    long until = given.path("until").asLong(0);
+    long until = given.until().orElse(0L);
     long now = clock.instant().getEpochSecond();
     if (user(server, entry).isEmpty()) {
       return told(401, "Sign in again.");
@@ -154,8 +162,8 @@ final class Actions {
     }
     String token = server.request().headers().getOr("X-Auth-Token", "");
     return links
-        .link(server, token, object.group(1), path, until, given.path("shown").asBoolean(false))
-        .map(link -> json(200, Map.of("url", settings.clientUrl(server.request()) + link)))
+        .link(server, token, object.group(1), path, until, given.shown().orElse(false))
+        .map(link -> json(200, new Url(settings.clientUrl(server.request()) + link)))
         .orElseGet(() -> told(403, "Only who owns the account can share its files."));
   }
 
@@ -163,15 +171,16 @@ final class Actions {
     if (user(server, entry).isEmpty()) {
       return told(401, "Sign in again.");
     }
-    JsonNode given = given(server, MOST_OF_NAMES);
-    String path = given.path("path").asString("");
-    List<String> names = new ArrayList<>();
-    given.path("names").forEach(name -> names.add(name.asString("")));
-    if (!CONTAINER.matcher(path).matches() || names.size() > Expiries.MOST || names.contains("")) {
+    ExpiriesRequest given = Given.by(server, MOST_OF_NAMES).as(ExpiriesRequest.class);
+    String path = given.path().orElse("");
+    List<String> names = given.names().orElse(List.of());
+    if (!CONTAINER.matcher(path).matches()
+        || names.size() > Expiries.MOST
+        || names.stream().anyMatch(Strings::isNullOrEmpty)) {
       return told(400, "This needs the path of a bucket, and up to 100 names of objects.");
     }
     String token = server.request().headers().getOr("X-Auth-Token", "");
-    return json(200, Map.of("dates", expiries.of(server, token, path, names)));
+    return json(200, new Dates(expiries.of(server, token, path, names)));
   }
 
   private Response cluster(ServerRequest server, AuditEntry entry) {
@@ -185,32 +194,21 @@ final class Actions {
     if (user.isEmpty()) {
       return told(403, "Only members of .reseller_admin can change the cluster.");
     }
-    JsonNode given = given(server);
-    ConsoleAudit.describe(given, entry);
+    Given given = given(server);
+    ConsoleAudit.describe(given.json(), entry);
     return cluster.change(server.request(), given, user.get().login());
   }
 
-  private static JsonNode given(ServerRequest server) throws HttpFault {
-    return given(server, MOST);
-  }
-
-  private static JsonNode given(ServerRequest server, int most) throws HttpFault {
-    try (BlockingBody body = new BlockingBody(server.request().body())) {
-      return JSON.readTree(body.readAll(most));
-    } catch (JacksonException e) {
-      return JSON.createObjectNode();
-    }
+  private static Given given(ServerRequest server) throws HttpFault {
+    return Given.by(server, MOST);
   }
 
   static Response told(int status, String text) {
-    return json(status, Map.of("error", text));
+    return json(status, new Failure(text));
   }
 
-  static Response json(int status, Map<String, Object> content) {
-    return new Response(
-        status,
-        headers(),
-        Body.of(JSON.writeValueAsString(content).getBytes(StandardCharsets.UTF_8)));
+  static Response json(int status, Object content) {
+    return new Response(status, headers(), Body.of(Json.bytes(content)));
   }
 
   static Headers headers() {

@@ -1,7 +1,8 @@
 package org.martlet.console;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -15,31 +16,29 @@ public record ClientEndpoints(OptionalInt httpsPort, String authPrefix, Optional
   /// @param publicHost its name at a reverse proxy
   public record S3(String region, OptionalInt port, Optional<String> publicHost) {}
 
-  /// `auth`, and `s3` with `region`. What the operator has named comes first, then HTTPS.
+  /// `s3` and `region` are empty if that API is off.
+  @JsonInclude(NON_ABSENT)
+  record Shown(String auth, Optional<String> s3, Optional<String> region) {}
+
+  /// What the operator has named comes first, then HTTPS.
   ///
   /// @param host by which the browser has reached the console
   /// @param isSecure whether it did so with HTTPS
-  Map<String, String> shown(ConsoleSettings settings, String host, boolean isSecure) {
+  Shown shown(ConsoleSettings settings, String host, boolean isSecure) {
     Optional<String> named = settings.clientUrl().map(url -> url.replaceFirst("/$", ""));
     boolean hasTls = settings.clientTls() || httpsPort.isPresent();
     String direct = scheme(hasTls) + host + ":";
     String inFront = scheme(named.map(url -> url.startsWith("https:")).orElse(isSecure || hasTls));
-    Map<String, String> shown = new LinkedHashMap<>();
-    shown.put(
-        "auth",
-        named.orElse(direct + httpsPort.orElse(settings.clientPort())) + authPrefix + "v1.0");
-    s3.ifPresent(
-        api -> {
-          shown.put(
-              "s3",
-              api.publicHost()
-                  .map(name -> inFront + name)
-                  // A signature covers the path, so S3 does not work below one.
-                  .or(() -> named.filter(url -> url.matches("https?://[^/]+")))
-                  .orElse(direct + httpsPort.orElse(api.port().orElse(settings.clientPort()))));
-          shown.put("region", api.region());
-        });
-    return shown;
+    return new Shown(
+        named.orElse(direct + httpsPort.orElse(settings.clientPort())) + authPrefix + "v1.0",
+        s3.map(
+            api ->
+                api.publicHost()
+                    .map(name -> inFront + name)
+                    // A signature covers the path, so S3 does not work below one.
+                    .or(() -> named.filter(url -> url.matches("https?://[^/]+")))
+                    .orElse(direct + httpsPort.orElse(api.port().orElse(settings.clientPort())))),
+        s3.map(S3::region));
   }
 
   private static String scheme(boolean tls) {

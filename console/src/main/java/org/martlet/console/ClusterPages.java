@@ -1,18 +1,19 @@
 package org.martlet.console;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.StrictJson;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
-import tools.jackson.databind.JsonNode;
+import org.martlet.control.log.LogPage;
+import tools.jackson.databind.ObjectWriter;
 
 /// The requests under `api/cluster/`. [Actions] lets only operators ask them.
 ///
@@ -35,41 +36,55 @@ final class ClusterPages {
       case "/api/cluster/levels" -> made(() -> facts.logLevels(query.getOr("server", "")));
       case "/api/cluster/accounts" -> made(facts::accounts);
       case "/api/cluster/some-accounts" -> made(facts::someAccounts);
-      case "/api/cluster/where" -> made(() -> facts.where(query.getOr("p", "")));
+      case "/api/cluster/where" ->
+          made(
+              () -> facts.where(query.getOr("p", "")),
+              Json.MAPPER.writerWithDefaultPrettyPrinter());
       case "/api/cluster/machines" -> made(() -> facts.changes().machines());
       case "/api/cluster/disks" -> made(() -> facts.changes().disks(query.getOr("machine", "")));
-      case "/api/cluster/plan" ->
-          made(() -> facts.changes().plan(wish(name -> query.getOr(name, ""))));
+      case "/api/cluster/plan" -> made(() -> facts.changes().plan(wish(query)));
       default -> unknown();
     };
   }
 
-  private interface Json {
-    byte[] make() throws IOException, ClusterFacts.Refused;
+  private interface Answer {
+    Object make() throws IOException, ClusterFacts.Refused;
   }
 
   private interface Change {
     void make() throws IOException, ClusterFacts.Refused;
   }
 
+  private record RingRequest(
+      Optional<String> ring,
+      Optional<List<String>> weights,
+      Optional<Long> version,
+      Optional<Integer> moving) {
+    ClusterFacts.RingOrder order() {
+      return new ClusterFacts.RingOrder(
+          ring.orElse(""), weights.orElse(List.of()), version.orElse(0L), moving.orElse(0));
+    }
+  }
+
+  private record LevelRequest(
+      Optional<String> server, Optional<String> logger, Optional<String> level) {}
+
+  private record Confirmation(
+      long revision,
+      List<String> changes,
+      Optional<String> act,
+      Optional<String> machine,
+      Optional<String> disk) {}
+
   /// Changes something for an administrator.
-  ///
-  /// @param given for a change of a ring: `ring`, `weights[]`, `version`, `moving`; for a log
-  ///     level: `server`, `logger`, `level`
-  Response change(Request request, JsonNode given, String user) {
+  Response change(Request request, Given given, String user) {
     if (!request.method().equals("POST")) {
       return unknown();
     }
     return switch (request.rawPath()) {
-      case "/api/cluster/ring" -> made(() -> facts.apply(order(given), user));
-      case "/api/cluster/levels" ->
-          made(
-              () ->
-                  facts.setLogLevel(
-                      given.path("server").asString(""),
-                      given.path("logger").asString(""),
-                      given.path("level").asString(""),
-                      user));
+      case "/api/cluster/ring" ->
+          made(() -> facts.apply(given.as(RingRequest.class).order(), user));
+      case "/api/cluster/levels" -> made(() -> setLevel(given.as(LevelRequest.class), user));
       case "/api/cluster/push" -> made(() -> facts.pushRings(user));
       case "/api/cluster/resume" -> done(() -> facts.resumeReplication(user));
       case "/api/cluster/mark" -> done(() -> facts.changes().mark(confirmed(given)));
@@ -82,14 +97,22 @@ final class ClusterPages {
     return Actions.told(404, "There is no such request.");
   }
 
-  private static Optional<ClusterChanges.Wish> wish(UnaryOperator<String> field) {
-    String machine = field.apply("machine");
-    Optional<String> disk = Optional.of(field.apply("disk")).filter(name -> !name.isEmpty());
-    if (field.apply("act").isEmpty() && machine.isEmpty() && disk.isEmpty()) {
+  private LogPage.Levels setLevel(LevelRequest given, String user) throws IOException {
+    return facts.setLogLevel(
+        given.server.orElse(""), given.logger.orElse(""), given.level.orElse(""), user);
+  }
+
+  private static Optional<ClusterChanges.Wish> wish(QueryString query) {
+    return wish(query.getOr("act", ""), query.getOr("machine", ""), query.getOr("disk", ""));
+  }
+
+  private static Optional<ClusterChanges.Wish> wish(String word, String machine, String diskName) {
+    Optional<String> disk = Optional.of(diskName).filter(name -> !name.isEmpty());
+    if (word.isEmpty() && machine.isEmpty() && disk.isEmpty()) {
       return Optional.empty();
     }
     ClusterChanges.Act act =
-        switch (field.apply("act")) {
+        switch (word) {
           case "drain" -> ClusterChanges.Act.DRAIN;
           case "drop" -> ClusterChanges.Act.DROP;
           case "keep" -> ClusterChanges.Act.KEEP;
@@ -98,37 +121,33 @@ final class ClusterPages {
     return Optional.of(new ClusterChanges.Wish(act, machine, disk));
   }
 
-  private static ClusterChanges.Order confirmed(JsonNode given) {
-    if (!given.path("revision").isIntegralNumber() || !given.path("changes").isArray()) {
-      throw new IllegalArgumentException("This needs \"revision\" and \"changes\" of the plan.");
+  private static ClusterChanges.Order confirmed(Given given) {
+    try {
+      Confirmation seen = StrictJson.read(given.json(), Confirmation.class);
+      return new ClusterChanges.Order(
+          wish(seen.act.orElse(""), seen.machine.orElse(""), seen.disk.orElse("")),
+          seen.revision,
+          seen.changes);
+    } catch (StrictJson.WrongField e) {
+      throw new IllegalArgumentException("This needs \"revision\" and \"changes\" of the plan.", e);
     }
-    return new ClusterChanges.Order(
-        wish(name -> given.path(name).asString("")),
-        given.path("revision").asLong(0),
-        given.path("changes").valueStream().map(change -> change.asString("")).toList());
   }
 
   private static Response done(Change change) {
     return made(
         () -> {
           change.make();
-          return "{}".getBytes(StandardCharsets.UTF_8);
+          return Map.of();
         });
   }
 
-  private static ClusterFacts.RingOrder order(JsonNode given) {
-    List<String> weights = new ArrayList<>();
-    given.path("weights").forEach(weight -> weights.add(weight.asString("")));
-    return new ClusterFacts.RingOrder(
-        given.path("ring").asString(""),
-        weights,
-        given.path("version").asLong(0),
-        given.path("moving").asInt(0));
+  private static Response made(Answer answer) {
+    return made(answer, Json.MAPPER.writer());
   }
 
-  private static Response made(Json json) {
+  private static Response made(Answer answer, ObjectWriter json) {
     try {
-      return new Response(200, Actions.headers(), Body.of(json.make()));
+      return new Response(200, Actions.headers(), Body.of(json.writeValueAsBytes(answer.make())));
     } catch (IllegalArgumentException e) {
       return Actions.told(400, String.valueOf(e.getMessage()));
     } catch (ClusterFacts.Refused e) {

@@ -13,8 +13,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.Json;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Records the console's log-ins, changes and refusals. The proxy records what is passed on to it.
 final class ConsoleAudit {
@@ -59,12 +59,12 @@ final class ConsoleAudit {
       return response;
     }
     byte[] error = BlockingHandlers.await(Bodies.readAll(response.body(), MAX_ERROR));
-    log.record(
-        entry.set(Field.REASON, JsonMapper.shared().readTree(error).path("error").asString("")));
+    log.record(entry.set(Field.REASON, Json.read(error, Actions.Failure.class).error()));
     return new Response(response.status(), response.headers(), Body.of(error));
   }
 
-  /// Adds what a change of the cluster asks for.
+  /// Adds what a change of the cluster asks for, as it was sent: also if it is refused as
+  // malformed.
   static void describe(JsonNode given, AuditEntry entry) {
     entry.set(Field.RESOURCE, given.path("ring").asString(""));
     for (String name :

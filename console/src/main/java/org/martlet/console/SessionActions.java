@@ -1,22 +1,24 @@
 package org.martlet.console;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static org.martlet.console.Actions.json;
 import static org.martlet.console.Actions.told;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.runtime.Attempts;
-import tools.jackson.databind.JsonNode;
 
 /// The requests that begin, resume and end sessions.
 ///
@@ -41,21 +43,41 @@ final class SessionActions {
     this.clock = clock;
   }
 
+  private record Offers(
+      List<ConsoleSettings.Sample> samples, List<SignOn.Offer> providers, boolean directory) {}
+
+  private record StartRequest(Optional<String> user, Optional<String> key) {}
+
+  private record DepartRequest(
+      Optional<String> provider, Optional<String> page, Optional<String> place) {}
+
+  private record ArriveRequest(Optional<String> query) {}
+
+  /// @param place where the page was before a sign-on
+  /// @param seconds how long the token is valid
+  @JsonInclude(NON_NULL)
+  private record Session(
+      @Nullable String place,
+      String user,
+      String name,
+      String account,
+      List<String> accountPrefixes,
+      String token,
+      long seconds,
+      boolean operator,
+      String url,
+      boolean external,
+      ClientEndpoints.Shown endpoints) {}
+
   /// The ways to sign in.
   Response offers() {
     return json(
-        200,
-        Map.of(
-            "samples",
-            settings.samples(),
-            "providers",
-            signOn.offers(),
-            "directory",
-            users.external().hasDirectory()));
+        200, new Offers(settings.samples(), signOn.offers(), users.external().hasDirectory()));
   }
 
-  Response start(ServerRequest server, JsonNode given, AuditEntry entry) {
-    String login = given.path("user").asString("");
+  Response start(ServerRequest server, Given body, AuditEntry entry) {
+    StartRequest given = body.as(StartRequest.class);
+    String login = given.user().orElse("");
     entry.set(AuditEntry.Field.CLAIMED, login);
     String address = String.valueOf(server.remoteAddress().getAddress());
     // Failures are remembered. If nobody can have such a long login, its beginning is enough.
@@ -70,7 +92,7 @@ final class SessionActions {
         users.logIn(
             Optional.ofNullable(server.remoteAddress().getAddress()),
             login,
-            given.path("key").asString(""));
+            given.key().orElse(""));
     if (user.isEmpty()) {
       attempts.failed(name, address);
       users.refused();
@@ -78,31 +100,31 @@ final class SessionActions {
     }
     attempts.succeeded(name, address);
     entry.set(AuditEntry.Field.USER, user.get().login());
-    return begun(server, user.get(), Map.of());
+    return begun(server, user.get(), null);
   }
 
   /// Tells the page where the provider asks for the user's password.
-  Response depart(ServerRequest server, JsonNode given) {
+  Response depart(ServerRequest server, Given body) {
+    DepartRequest given = body.as(DepartRequest.class);
     SignOn.Departure departure =
         signOn.begin(
-            given.path("provider").asString(""),
-            given.path("page").asString(""),
-            given.path("place").asString(""));
-    Response response = json(200, Map.of("url", departure.url()));
+            given.provider().orElse(""), given.page().orElse(""), given.place().orElse(""));
+    Response response = json(200, new Actions.Url(departure.url().toString()));
     Cookie.SIGN_ON.set(response, departure.cookie().reveal(), isSecure(server));
     return response;
   }
 
   /// Takes the query with which the provider has sent the browser back.
-  Response arrive(ServerRequest server, JsonNode given, AuditEntry entry) {
+  Response arrive(ServerRequest server, Given body, AuditEntry entry) {
+    ArriveRequest given = body.as(ArriveRequest.class);
     Optional<SignOn.Pending> pending = Cookie.SIGN_ON.read(server, signOn::pending);
     if (pending.isEmpty()) {
       return told(401, "The sign-on took too long, or began in another browser. Try again.");
     }
     SignOn.Arrival arrival =
-        signOn.finish(pending.get(), QueryString.parse(given.path("query").asString("")), entry);
+        signOn.finish(pending.get(), QueryString.parse(given.query().orElse("")), entry);
     entry.set(AuditEntry.Field.USER, arrival.user().login());
-    Response response = arrived(server, arrival, Map.of("place", pending.get().place()));
+    Response response = arrived(server, arrival, pending.get().place());
     Cookie.SIGN_ON.set(response, "", isSecure(server));
     return response;
   }
@@ -119,8 +141,8 @@ final class SessionActions {
           .flatMap(due -> signOn.renew(user.get(), due))
           // The session may have been revoked while the provider was asked.
           .filter(arrival -> sessions.resume(sessions.begin(user.get())).isPresent())
-          .map(arrival -> arrived(server, arrival, Map.of()))
-          .orElseGet(() -> session(server, user.get(), Map.of()));
+          .map(arrival -> arrived(server, arrival, null))
+          .orElseGet(() -> session(server, user.get(), null));
     } catch (Users.Refusal e) {
       return end(server);
     }
@@ -133,20 +155,20 @@ final class SessionActions {
     return response;
   }
 
-  private Response arrived(ServerRequest server, SignOn.Arrival arrival, Map<String, Object> more) {
-    Response response = begun(server, arrival.user(), more);
+  private Response arrived(ServerRequest server, SignOn.Arrival arrival, @Nullable String place) {
+    Response response = begun(server, arrival.user(), place);
     Cookie.RENEWAL.set(response, arrival.renewal().reveal(), isSecure(server));
     return response;
   }
 
-  private Response begun(ServerRequest server, Users.User user, Map<String, Object> more) {
-    Response response = session(server, user, more);
+  private Response begun(ServerRequest server, Users.User user, @Nullable String place) {
+    Response response = session(server, user, place);
     Cookie.SESSION.set(response, sessions.begin(user), isSecure(server));
     return response;
   }
 
   /// An external user gets no new token here: only the provider can prolong that session.
-  private Response session(ServerRequest server, Users.User user, Map<String, Object> more) {
+  private Response session(ServerRequest server, Users.User user, @Nullable String place) {
     Instant now = clock.instant();
     Users.Pass pass =
         user.pass()
@@ -156,22 +178,21 @@ final class SessionActions {
                         new Secret(users.token(user, Users.TOKEN_LIFE)),
                         now.plus(Users.TOKEN_LIFE),
                         user.login()));
-    Map<String, Object> session = new LinkedHashMap<>(more);
-    session.put("user", user.login());
-    session.put("name", pass.name());
-    session.put("account", user.account());
-    session.put("account_prefixes", users.accountPrefixes());
-    session.put("token", pass.token().reveal());
-    session.put("seconds", Duration.between(now, pass.expires()).toSeconds());
-    session.put("operator", user.isOperator());
-    session.put("url", settings.clientUrl(server.request()));
-    session.put("external", user.pass().isPresent());
-    session.put(
-        "endpoints",
-        settings
-            .endpoints()
-            .shown(settings, ConsoleSettings.host(server.request()), isSecure(server)));
-    return json(200, session);
+    String host = ConsoleSettings.host(server.request());
+    return json(
+        200,
+        new Session(
+            place,
+            user.login(),
+            pass.name(),
+            user.account(),
+            users.accountPrefixes(),
+            pass.token().reveal(),
+            Duration.between(now, pass.expires()).toSeconds(),
+            user.isOperator(),
+            settings.clientUrl(server.request()),
+            user.pass().isPresent(),
+            settings.endpoints().shown(settings, host, isSecure(server))));
   }
 
   private boolean isSecure(ServerRequest server) {

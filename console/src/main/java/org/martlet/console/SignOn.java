@@ -1,5 +1,6 @@
 package org.martlet.console;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.QueryString;
+import org.martlet.common.json.Json;
 import org.martlet.console.Users.Refusal;
 import org.martlet.identity.MappingRules;
 import org.martlet.identity.ProviderUnavailable;
@@ -18,7 +20,6 @@ import org.martlet.identity.oidc.CodeFlow;
 import org.martlet.identity.oidc.OidcProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Single sign-on with OpenID Connect. All state is sealed in cookies, so any proxy can go on.
 ///
@@ -59,7 +60,11 @@ final class SignOn {
   /// revoked or over cannot be renewed.
   ///
   /// @param subject the claim `sub`
-  record Renewal(String provider, String subject, Secret refreshToken, long ends) {}
+  record Renewal(
+      String provider,
+      String subject,
+      @JsonProperty("refreshToken") Secret refreshToken,
+      long ends) {}
 
   /// @param renewal the cookie; empty if the session cannot be renewed
   record Arrival(Users.User user, Secret renewal) {}
@@ -219,10 +224,10 @@ final class SignOn {
   }
 
   private String seal(Object content, String context) {
-    return users.seal(JsonMapper.shared().writeValueAsString(content), context);
+    return users.seal(Json.text(content), context);
   }
 
   private <T> Optional<T> open(String cookie, String context, Class<T> type) {
-    return users.open(cookie, context).map(json -> JsonMapper.shared().readValue(json, type));
+    return users.open(cookie, context).map(json -> Json.MAPPER.readValue(json, type));
   }
 }

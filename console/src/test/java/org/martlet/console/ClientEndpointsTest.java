@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.server.TrustedProxies;
+import org.martlet.common.json.Json;
 
 class ClientEndpointsTest {
   @ParameterizedTest
@@ -37,7 +38,7 @@ class ClientEndpointsTest {
     ConsoleSettings settings =
         new ConsoleSettings(
             TrustedProxies.NONE, Optional.ofNullable(clientUrl), tls, 8080, List.of(), endpoints);
-    assertThat(endpoints.shown(settings, "h", false))
+    assertThat(Json.MAPPER.convertValue(endpoints.shown(settings, "h", false), Object.class))
         .isEqualTo(Map.of("s3", s3, "region", "here", "auth", swift + "/in/v1.0"));
   }
 

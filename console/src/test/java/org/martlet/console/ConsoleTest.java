@@ -284,12 +284,11 @@ class ConsoleTest {
     String path = "/api/cluster/levels";
     String reader = "token of op:s";
     Response seen = ask("GET", path + "?server=n1:6200", "", "X-Auth-Token", reader);
-    assertThat(json(seen).path("server").asString("")).isEqualTo("n1:6200");
+    assertThat(json(seen)).hasToString("{\"n1:6200\":\"info\"}");
     String order = "{\"server\":\"n1:6200\",\"logger\":\"a.B\",\"level\":\"debug\"}";
     assertThat(ask("POST", path, order, "X-Auth-Token", reader).status()).isEqualTo(403);
     assertThat(json(ask("POST", path, order, "X-Auth-Token", "token of op:a")))
-        .extracting(JsonNode::asString)
-        .containsExactly("n1:6200", "a.B", "debug", "op:a");
+        .hasToString("{\"n1:6200 a.B op:a\":\"debug\"}");
   }
 
   @Test
@@ -317,11 +316,33 @@ class ConsoleTest {
         .as("from a page of another origin")
         .isEqualTo(403);
     JsonNode done = json(ask("POST", "/api/cluster/ring", order, "X-Auth-Token", token));
-    assertThat(done.path("user").asString("")).isEqualTo("op:a");
-    assertThat(done.path("order")).isEqualTo(JsonMapper.shared().readTree(order));
+    assertThat(done)
+        .hasToString(
+            "{\"version\":7,\"moving\":12,\"missing\":[\"op:a\",\"object\",\"1:50 2:0\"]}");
     Response refused = ask("POST", "/api/cluster/ring", "{\"version\":1}", "X-Auth-Token", token);
     assertThat(refused.status()).isEqualTo(409);
     assertThat(json(refused).path("error").asString("")).isEqualTo("the ring has changed");
+  }
+
+  /// A change of the whole machine must not come of a disk whose name cannot be read.
+  @Test
+  void aConfirmationThatIsNotUnderstoodChangesNothing() {
+    for (String body :
+        List.of(
+            "{'changes':[]}",
+            "{'revision':7}",
+            "{'revision':'7','changes':[]}",
+            "{'revision':7,'changes':[],'act':'drop','machine':'m','disk':{}}")) {
+      Response refused =
+          ask(
+              "POST",
+              "/api/cluster/apply",
+              body.replace('\'', '"'),
+              "X-Auth-Token",
+              "token of op:a");
+      assertThat(refused.status()).isEqualTo(400);
+      assertThat(json(refused).path("error").asString("")).as(body).startsWith("This needs");
+    }
   }
 
   @Test

@@ -1,58 +1,95 @@
 package org.martlet.console;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.control.api.RingPlan;
+import org.martlet.control.log.LogLevel;
+import org.martlet.control.log.LogPage;
+import org.martlet.control.status.AccountSurvey;
+import org.martlet.control.status.ClusterStatus;
+import org.martlet.control.status.History;
+import org.martlet.control.status.LogSurvey;
+import org.martlet.control.where.WhereReport;
 
 /// A cluster without servers, which repeats what it is asked.
 final class SilentCluster implements ClusterFacts {
   @Override
   public ClusterChanges changes() {
-    throw new IllegalArgumentException("it has no machines");
+    return new ClusterChanges() {
+      @Override
+      public Machines machines() {
+        throw none();
+      }
+
+      @Override
+      public Disks disks(String machine) {
+        throw none();
+      }
+
+      @Override
+      public Proposed plan(Optional<Wish> wish) {
+        throw none();
+      }
+
+      @Override
+      public void mark(Order order) {
+        throw none();
+      }
+
+      @Override
+      public void apply(Order order, String user) {
+        throw none();
+      }
+    };
+  }
+
+  private static IllegalArgumentException none() {
+    return new IllegalArgumentException("it has no machines");
   }
 
   @Override
-  public byte[] status() throws IOException {
+  public ClusterStatus status() throws IOException {
     throw new IOException("no server answers");
   }
 
   @Override
-  public byte[] lately() {
-    return "{}".getBytes(StandardCharsets.UTF_8);
+  public History.Lately lately() {
+    throw new IllegalArgumentException("it has no history");
   }
 
   @Override
-  public byte[] log(String text) {
-    return JsonMapper.shared().writeValueAsBytes(Map.of("text", text));
+  public LogSurvey.Report log(String text) {
+    return new LogSurvey.Report(0, List.of(), List.of());
   }
 
   @Override
-  public byte[] logLevels(String server) {
-    return JsonMapper.shared().writeValueAsBytes(Map.of("server", server));
+  public LogPage.Levels logLevels(String server) {
+    return new LogPage.Levels(Map.of(server, LogLevel.INFO));
   }
 
   @Override
-  public byte[] setLogLevel(String server, String logger, String level, String user) {
-    return JsonMapper.shared().writeValueAsBytes(List.of(server, logger, level, user));
+  public LogPage.Levels setLogLevel(String server, String logger, String level, String user) {
+    return new LogPage.Levels(
+        Map.of(String.join(" ", server, logger, user), LogLevel.parse(level)));
   }
 
   @Override
-  public byte[] accounts() {
-    return lately();
+  public AccountSurvey.Report accounts() {
+    return new AccountSurvey.Report("", true, 0, 0, 0, List.of());
   }
 
   @Override
-  public byte[] someAccounts() {
-    return lately();
+  public AccountSurvey.Report someAccounts() {
+    return accounts();
   }
 
   @Override
-  public byte[] ring(String name, List<String> weights) {
-    return JsonMapper.shared().writeValueAsBytes(Map.of("ring", name, "weights", weights));
+  public RingPlan ring(String name, List<String> weights) {
+    throw new IllegalArgumentException("it has no ring " + name);
   }
 
   @Override
@@ -61,23 +98,26 @@ final class SilentCluster implements ClusterFacts {
   }
 
   @Override
-  public byte[] pushRings(String user) throws Refused {
+  public RingsPushed pushRings(String user) throws Refused {
     throw new Refused("data still moves");
   }
 
   @Override
-  public byte[] apply(RingOrder order, String user) throws Refused {
+  public RingApplied apply(RingOrder order, String user) throws Refused {
     if (order.version() == 1) {
       throw new Refused("the ring has changed");
     }
-    return JsonMapper.shared().writeValueAsBytes(Map.of("order", order, "user", user));
+    List<String> asked = List.of(user, order.ring(), String.join(" ", order.weights()));
+    return new RingApplied(order.version(), order.moving(), asked);
   }
 
   @Override
-  public byte[] where(String path) {
+  public WhereReport where(String path) {
     if (path.isEmpty()) {
       throw new IllegalArgumentException("this is not a path");
     }
-    return JsonMapper.shared().writeValueAsBytes(Map.of("path", path));
+    return new WhereReport(
+        1, path, "object", 0, "", "object", 1, 0, false, true, List.of(), List.of(), List.of(),
+        List.of(), null);
   }
 }

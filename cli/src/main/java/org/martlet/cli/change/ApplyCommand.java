@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.control.change.DiskSurvey;
 import org.martlet.control.change.LoneMachine;
@@ -118,7 +119,7 @@ public final class ApplyCommand extends LayoutCommand {
         }
       }
       if (json) {
-        out.println(plan.json().toPrettyString());
+        out.println(Json.indented(plan.report()));
       }
       return;
     }

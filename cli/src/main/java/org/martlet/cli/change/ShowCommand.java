@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.change.Overview;
@@ -43,7 +44,7 @@ public final class ShowCommand extends LayoutCommand {
     }
     Overview overview = new Overview(layout);
     if (json) {
-      out.println(overview.json().toPrettyString());
+      out.println(Json.indented(overview.report()));
       return;
     }
     Sheet sheet = new Sheet().section("Machines");

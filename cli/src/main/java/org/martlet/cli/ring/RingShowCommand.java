@@ -1,24 +1,27 @@
 package org.martlet.cli.ring;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.RingVersions;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.ring.RingServers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet ring show`: shows the rings of all servers.
 @Command(
@@ -72,11 +75,11 @@ final class RingShowCommand extends RingServersCommand {
 
   private static List<List<String>> rows(
       String name, List<RingServers.Server> servers, List<String> complaints) {
-    long newest = servers.stream().mapToLong(server -> version(server, name)).max().orElse(-1);
+    long newest = servers.stream().mapToLong(server -> server.version(name)).max().orElse(-1);
     Map<String, Integer> md5s = new TreeMap<>();
     servers.stream()
-        .filter(server -> version(server, name) == newest)
-        .forEach(server -> md5s.merge(server.ring(name).path("md5").asString(""), 1, Integer::sum));
+        .filter(server -> server.version(name) == newest)
+        .forEach(server -> md5s.merge(server.md5(name), 1, Integer::sum));
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("server", "version", "md5", "moved", ""));
     for (RingServers.Server server : servers) {
@@ -84,10 +87,9 @@ final class RingShowCommand extends RingServersCommand {
         rows.add(List.of(server.address().toString(), "-", "-", "-", "does not answer"));
         continue;
       }
-      JsonNode ring = server.ring(name);
-      String md5 = ring.path("md5").asString("");
+      String md5 = server.md5(name);
       String note = "";
-      if (version(server, name) < newest) {
+      if (server.version(name) < newest) {
         note = "behind";
       } else if (md5s.size() > 1) {
         note = "differs";
@@ -98,35 +100,30 @@ final class RingShowCommand extends RingServersCommand {
                 + ": ring "
                 + name
                 + (note.equals("behind")
-                    ? " is at version " + version(server, name) + ", others at " + newest
+                    ? " is at version " + server.version(name) + ", others at " + newest
                     : ", version " + newest + ", is not the same file everywhere"));
       }
       rows.add(
           List.of(
               server.address().toString(),
-              Long.toString(version(server, name)),
+              Long.toString(server.version(name)),
               md5.substring(0, Math.min(MD5_SHOWN, md5.length())),
-              ring.path("settled").asBoolean(true) ? "all" : "not yet",
+              server.ring(name).map(RingVersions.State::settled).orElse(true) ? "all" : "not yet",
               note));
     }
     return rows;
   }
 
-  private static long version(RingServers.Server server, String name) {
-    return server.ring(name).path("version").asLong(-1);
+  private static String asJson(List<RingServers.Server> servers) {
+    Map<String, Shown> shown = new LinkedHashMap<>();
+    servers.forEach(server -> shown.put(server.address().toString(), Shown.of(server)));
+    return Json.indented(shown);
   }
 
-  private static String asJson(List<RingServers.Server> servers) {
-    JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-    ObjectNode root = mapper.createObjectNode();
-    for (RingServers.Server server : servers) {
-      ObjectNode node = root.putObject(server.address().toString());
-      if (server.rings() == null) {
-        node.put("fault", server.fault());
-      } else {
-        node.set("rings", server.rings().path("rings"));
-      }
+  @JsonInclude(NON_NULL)
+  private record Shown(@Nullable Map<String, RingVersions.State> rings, @Nullable String fault) {
+    static Shown of(RingServers.Server server) {
+      return new Shown(server.rings() == null ? null : server.rings().rings(), server.fault());
     }
-    return mapper.writeValueAsString(root);
   }
 }

@@ -1,5 +1,7 @@
 package org.martlet.cli.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.martlet.cli.options.ClusterFile;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
@@ -20,8 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet log-level`: shows and sets the log levels of a running process.
 @Command(
@@ -94,11 +95,9 @@ public final class LogLevelCommand implements Callable<Integer> {
   private void print(String levels) {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      JsonNode all = JsonMapper.shared().readTree(levels);
-      all.properties()
-          .forEach(
-              level ->
-                  out.println(Sheet.shown(level.getKey() + " = " + level.getValue().asString(""))));
+      Json.read(levels.getBytes(UTF_8), LogPage.Levels.class)
+          .byLogger()
+          .forEach((logger, level) -> out.println(Sheet.shown(logger + " = " + level)));
       out.flush();
     } catch (JacksonException e) {
       throw new UserMistake("its answer could not be read; does it run another version?", e);

@@ -29,7 +29,8 @@ public final class Backup {
       throw new UserMistake(file + " is not a file in a directory that exists");
     }
     if (Files.exists(file)
-        && !(Files.isRegularFile(file) && (Files.size(file) == 0 || hasSecretsOf(file, response)))) {
+        && !(Files.isRegularFile(file)
+            && (Files.size(file) == 0 || hasSecretsOf(file, response)))) {
       throw new UserMistake(
           file
               + " exists, and is not a backup of the same secrets: keep it, and name another file");

@@ -1,12 +1,15 @@
 package org.martlet.control.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.control.cluster.Progress;
 
-/// The cluster's machines and disks as JSON, and changes of them. `docs/run/console-cluster.md`
-/// has the fields. No method admits a machine: a join token would give a browser the cluster's
-/// secrets.
+/// The cluster's machines and disks, and changes of them. No method admits a machine: a join token
+/// would give a browser the cluster's secrets.
 ///
 /// - Errors: an [IllegalArgumentException] if the cluster has no such machine or disk; an
 ///   [IOException] if this process is busy. Their messages are for operators.
@@ -31,16 +34,37 @@ public interface ClusterChanges {
   /// @param changes as the plan names them
   record Order(Optional<Wish> wish, long revision, List<String> changes) {}
 
-  /// How the cluster was installed, its record, and the progress of the latest change.
-  byte[] machines();
+  /// @param installation how the cluster was installed
+  /// @param builders their directory, if this process may change them
+  /// @param progress of the latest change
+  /// @param layout empty if the rings are built by hand
+  record Machines(
+      String installation,
+      String clusterFile,
+      Optional<String> builders,
+      Optional<Progress> progress,
+      @JsonProperty("record") Optional<LayoutReport.Members> layout) {}
+
+  /// @param answers whether the machine does
+  record Disks(boolean answers, List<Disk> disks) {}
+
+  /// @param filled whether it has all that the rings place on it
+  record Disk(String name, String directory, boolean serves, boolean filled) {}
+
+  /// @param revision of the layout from which the plan was made
+  /// @param obstacles why it cannot be applied now
+  @JsonPropertyOrder("plan")
+  record Proposed(@JsonUnwrapped PlanReport plan, long revision, List<String> obstacles) {}
+
+  Machines machines();
 
   /// The disks that a machine has now, in the rings or not.
   ///
   /// @param machine the address of one of its storage servers
-  byte[] disks(String machine);
+  Disks disks(String machine);
 
   /// What `martlet cluster apply` would do, after a wish if there is one. Nothing is changed.
-  byte[] plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused;
+  Proposed plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused;
 
   /// Puts the wish into the record, as `martlet cluster remove` does. No data moves.
   void mark(Order order) throws IOException, ClusterFacts.Refused;

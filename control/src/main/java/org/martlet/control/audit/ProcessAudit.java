@@ -22,8 +22,8 @@ import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditEntry.Kind;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.event.HttpWebhook;
+import org.martlet.common.json.Json;
 import org.martlet.common.tls.Trust;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The audit log of this process: numbers the entries, and queues them as lines of JSON for each
 /// sink.
@@ -32,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ProcessAudit implements AuditLog, AutoCloseable {
   private static final Duration LAST_LINES = Duration.ofSeconds(4);
 
-  private final JsonMapper json = JsonMapper.shared();
   private final List<AuditDelivery> deliveries = new ArrayList<>();
   private final Map<Kind, Long> numbers = new EnumMap<>(Kind.class);
   private final String host = hostName();
@@ -109,7 +108,7 @@ public final class ProcessAudit implements AuditLog, AutoCloseable {
     fields.put("host", host);
     fields.put("process", process);
     number.ifPresent(seq -> fields.put("seq", seq));
-    return (json.writeValueAsString(fields) + "\n").getBytes(StandardCharsets.UTF_8);
+    return (Json.text(fields) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /// Delivers what waits, but does not wait long for a disk or a receiver that hangs.

@@ -22,14 +22,11 @@ import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
-import org.martlet.control.cluster.Progress;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Presence;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet cluster show`, `remove` and `apply` for the web console. This process takes the steps
 /// of a confirmed plan as the command would, and none after a restart.
@@ -46,7 +43,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   private final Cluster cluster;
   private final NodeClient client;
   private final Installation installation;
-  private final Function<String, byte[]> disks;
+  private final Function<String, Disks> disks;
   private final ThreadPoolExecutor planner = thread("plans", WAITING_PLANS);
   private final ThreadPoolExecutor mover = thread("rollout", 1);
 
@@ -61,7 +58,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
       Cluster cluster,
       NodeClient client,
       Installation installation,
-      Function<String, byte[]> disks) {
+      Function<String, Disks> disks) {
     this.cluster = cluster;
     this.client = client;
     this.installation = installation;
@@ -80,33 +77,28 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   }
 
   @Override
-  public byte[] machines() {
-    ObjectNode json =
-        JsonMapper.shared()
-            .createObjectNode()
-            .put("installation", installation.kind().name())
-            .put("cluster_file", cluster.file().toString())
-            .put("builders", installation.builders().map(Path::toString).orElse(null));
-    // First, so that a change that is done never comes with the record before it.
-    json.set("progress", cluster.progress().latest(Instant.now()).map(Progress::json).orElse(null));
-    json.set(
-        "record", cluster.layout().map(layout -> new Overview(layout).machinesJson()).orElse(null));
-    return JsonMapper.shared().writeValueAsBytes(json);
+  public Machines machines() {
+    return new Machines(
+        installation.kind().name(),
+        cluster.file().toString(),
+        installation.builders().map(Path::toString),
+        // First, so that a change that is done never comes with the record before it.
+        cluster.progress().latest(Instant.now()),
+        cluster.layout().map(layout -> new Overview(layout).members()));
   }
 
   @Override
-  public byte[] disks(String machine) {
+  public Disks disks(String machine) {
     return disks.apply(machine);
   }
 
   @Override
-  public byte[] plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused {
+  public Proposed plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused {
     return inTurn(
         () -> {
           Proposal proposal = propose(store().withoutMajority().read(), wish);
-          ObjectNode json = proposal.plan().json().put("revision", proposal.wished().revision());
-          proposal.obstacles().forEach(json.putArray("obstacles")::add);
-          return JsonMapper.shared().writeValueAsBytes(json);
+          return new Proposed(
+              proposal.plan().report(), proposal.wished().revision(), proposal.obstacles());
         });
   }
 

@@ -1,12 +1,13 @@
 package org.martlet.control.change;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.control.api.LayoutReport;
 import org.martlet.control.layout.AddedPolicy;
 import org.martlet.control.layout.Disk;
 import org.martlet.control.layout.FiveReplicas;
@@ -18,9 +19,6 @@ import org.martlet.control.layout.Pending;
 import org.martlet.control.layout.SchemeOffer;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A record for people and for scripts. Shares, replicas and room are those of the first storage
 /// policy.
@@ -111,11 +109,10 @@ public record Overview(Layout layout) {
     return layout.schemes().isEmpty() ? SchemeOffer.best(layout) : Optional.empty();
   }
 
-  private static ObjectNode put(SchemeOffer offer, ObjectNode to) {
-    return to.put("scheme", offer.scheme().toString())
-        .put("room_bytes", offer.room())
-        .put("survives_disks", offer.scheme().parity())
-        .put("survives_machines", offer.machines());
+  private static LayoutReport.Offer offer(SchemeOffer offer) {
+    Scheme scheme = offer.scheme();
+    return new LayoutReport.Offer(
+        scheme.toString(), offer.room(), scheme.parity(), offer.machines());
   }
 
   private Map<String, Outage> outages() {
@@ -133,58 +130,53 @@ public record Overview(Layout layout) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
-  /// Without what takes long to compute.
-  ObjectNode machinesJson() {
-    ObjectNode json = JsonMapper.shared().createObjectNode().put("revision", layout.revision());
-    ArrayNode machines = json.putArray("machines");
-    for (Member member : layout.members()) {
-      ObjectNode machine = machines.addObject().put("name", member.name());
-      machine
-          .put("address", member.endpoint().toString())
-          .put("presence", member.presence().name().toLowerCase(Locale.ROOT));
-      ArrayNode disks = machine.put("zone", member.zone().name()).putArray("disks");
-      for (Disk disk : member.disks()) {
-        disks
-            .addObject()
-            .put("name", disk.name())
-            .put("bytes", disk.bytes())
-            .put("presence", member.presenceOf(disk).name().toLowerCase(Locale.ROOT))
-            .put("in_rings", layout.isInRings(member, disk))
-            .put("share", layout.objects().shareOf(member, disk));
-      }
-    }
-    Pending.of(layout).lines().forEach(json.putArray("pending")::add);
-    return json;
+  public LayoutReport report() {
+    return new LayoutReport(members(), figures());
   }
 
-  public ObjectNode json() {
-    ObjectNode json = machinesJson();
-    json.put("replicas", layout.objects().replicas())
-        .put("room_bytes", layout.room(layout.objects()));
-    ArrayNode schemes = json.putArray("erasure");
-    for (LayoutRing ring : fragmentRings()) {
-      ObjectNode node =
-          put(SchemeOffer.of(layout, ring), schemes.addObject().put("ring", ring.name()));
-      policyOf(ring)
-          .ifPresent(
-              policy ->
-                  node.put("policy", policy.name())
-                      .put("storage_class", policy.storageClass())
-                      .put("default", policy.isDefault()));
-    }
-    offer().ifPresent(offer -> put(offer, json.putObject("erasure_offer")));
-    ObjectNode failures = json.putObject("failure_of");
+  LayoutReport.Members members() {
+    List<LayoutReport.Machine> machines = layout.members().stream().map(this::machine).toList();
+    return new LayoutReport.Members(layout.revision(), machines, Pending.of(layout).lines());
+  }
+
+  private LayoutReport.Machine machine(Member member) {
+    return new LayoutReport.Machine(
+        member.name(),
+        member.endpoint().toString(),
+        member.presence(),
+        member.zone().name(),
+        member.disks().stream().map(disk -> disk(member, disk)).toList());
+  }
+
+  private LayoutReport.Disk disk(Member member, Disk disk) {
+    double share = layout.objects().shareOf(member, disk);
+    return new LayoutReport.Disk(
+        disk.name(), disk.bytes(), member.presenceOf(disk), layout.isInRings(member, disk), share);
+  }
+
+  LayoutReport.Figures figures() {
     Map<String, Outage> outages = outages();
     if (FiveReplicas.suit(layout)) {
       outages.put("disk_and_machine", Outage.ofDiskAndMachine(layout));
     }
-    outages.forEach(
-        (what, outage) ->
-            failures
-                .putObject(what)
-                .put("without_majority", outage.withoutMajority())
-                .put("without_replica", outage.withoutReplica())
-                .put("text", outage.inWords()));
-    return json;
+    return new LayoutReport.Figures(
+        layout.objects().replicas(),
+        layout.room(layout.objects()),
+        fragmentRings().stream().map(this::erasure).toList(),
+        offer().map(Overview::offer),
+        Maps.transformValues(outages, Overview::failure));
+  }
+
+  private LayoutReport.Erasure erasure(LayoutRing ring) {
+    return new LayoutReport.Erasure(
+        ring.name(),
+        offer(SchemeOffer.of(layout, ring)),
+        policyOf(ring)
+            .map(one -> new LayoutReport.Policy(one.name(), one.storageClass(), one.isDefault()))
+            .orElse(null));
+  }
+
+  private static LayoutReport.Failure failure(Outage one) {
+    return new LayoutReport.Failure(one.withoutMajority(), one.withoutReplica(), one.inWords());
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.peer.Budget;
+import org.martlet.control.api.PlanReport;
 import org.martlet.control.layout.Forecast;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Outage;
@@ -15,7 +16,6 @@ import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What `apply` would do, for the operator to confirm.
 ///
@@ -97,14 +97,15 @@ public record Plan(
     return sheet.section("The cluster afterwards").rows(after.facts()).toString();
   }
 
-  public ObjectNode json() {
-    ObjectNode json = after.json();
-    json.remove(List.of("revision", "pending"));
-    changes.forEach(json.putArray("changes")::add);
-    return json.put("steps", steps)
-        .put("bytes", forecast.bytes())
-        .put("seconds", seconds())
-        .put("meanwhile", meanwhile.inWords())
-        .put("lost_share", forecast.lost());
+  public PlanReport report() {
+    return new PlanReport(
+        after.members().machines(),
+        after.figures(),
+        changes,
+        steps,
+        forecast.bytes(),
+        seconds(),
+        meanwhile.inWords(),
+        forecast.lost());
   }
 }

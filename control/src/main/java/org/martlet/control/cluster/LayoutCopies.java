@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFormat;
@@ -77,7 +78,7 @@ public final class LayoutCopies {
   /// Tells this process and all servers how far a change is, for their consoles.
   public void announce(Layout layout, Progress progress) {
     cluster.progress().post(progress, Instant.now());
-    put(LayoutPage.PROGRESS, new Headers(), progress.content(), servers(layout));
+    put(LayoutPage.PROGRESS, new Headers(), Json.bytes(progress), servers(layout));
   }
 
   /// The storage servers of the living machines, and proxies that run by themselves.

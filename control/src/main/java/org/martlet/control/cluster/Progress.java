@@ -1,12 +1,9 @@
 package org.martlet.control.cluster;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 
 /// How far a change of machines and disks is. It is only shown: the record decides what happens.
 ///
@@ -22,13 +19,8 @@ public record Progress(
     Figures figures,
     List<String> reasons) {
   static final int MAX_BYTES = 256 << 10;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
 
   public Progress {
-    Objects.requireNonNull(by);
-    Objects.requireNonNull(state);
-    Objects.requireNonNull(figures);
     changes = List.copyOf(changes);
     reasons = List.copyOf(reasons);
   }
@@ -50,18 +42,10 @@ public record Progress(
     return new Progress(by, startedMillis, State.STOPPED, changes, figures, List.of(why));
   }
 
-  public JsonNode json() {
-    return JSON.valueToTree(this);
-  }
-
-  byte[] content() {
-    return JSON.writeValueAsBytes(this);
-  }
-
   /// Empty if it is damaged.
   static Optional<Progress> read(byte[] content) {
     try {
-      return Optional.ofNullable(JSON.readValue(content, Progress.class));
+      return Optional.of(Json.read(content, Progress.class));
     } catch (JacksonException e) {
       return Optional.empty();
     }

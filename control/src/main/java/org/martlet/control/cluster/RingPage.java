@@ -3,6 +3,8 @@ package org.martlet.control.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.ring.Ring;
@@ -29,8 +32,6 @@ import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A server's rings, in front of its services: `GET /rings` lists them, `GET /rings/<name>.ring.gz`
 /// and `….seal` return them, and `PUT /rings/<name>.ring.gz` accepts a newer one.
@@ -55,7 +56,6 @@ public final class RingPage {
   private final Executor executor;
   private final Semaphore incoming = new Semaphore(1);
   private final Semaphore outgoing = new Semaphore(MAX_OUTGOING);
-  private final JsonMapper json = JsonMapper.builder().build();
   private volatile @Nullable RingMoves moves;
 
   /// @param instance identifies the process
@@ -119,8 +119,7 @@ public final class RingPage {
 
   private CompletableFuture<Response> read(String path) {
     if (path.equals(ALL)) {
-      return CompletableFuture.completedFuture(
-          answer("application/json", json.writeValueAsString(versions()).getBytes(UTF_8)));
+      return CompletableFuture.completedFuture(answer("application/json", Json.bytes(versions())));
     }
     boolean sealWanted = path.endsWith(SEAL);
     String name = name(path, sealWanted ? SEAL : FILE);
@@ -160,29 +159,26 @@ public final class RingPage {
     return new Response(200, Headers.of("Content-Type", type), Body.of(body));
   }
 
-  private ObjectNode versions() {
-    ObjectNode root = json.createObjectNode();
-    root.put("instance", instance.toString());
-    ObjectNode rings = root.putObject("rings");
-    inbox.rings().forEach((name, watcher) -> describe(name, watcher, rings.putObject(name)));
-    return root;
+  private RingVersions versions() {
+    Map<String, RingVersions.State> rings = new LinkedHashMap<>();
+    inbox.rings().forEach((name, watcher) -> rings.put(name, state(name, watcher)));
+    return new RingVersions(instance.toString(), rings);
   }
 
-  private void describe(String name, RingWatcher watcher, ObjectNode node) {
+  private RingVersions.State state(String name, RingWatcher watcher) {
     RingFile.Loaded loaded = watcher.loaded();
     Ring ring = loaded.ring();
-    node.put("version", ring.version());
-    node.put("md5", loaded.md5());
-    node.put("part_power", ring.partPower());
-    node.put("devices", ring.devices().size());
     // Read after the version, so that a ring that arrives in the meantime does not count as
     // settled.
     RingMoves known = moves;
-    node.put(
-        "settled",
+    return new RingVersions.State(
+        ring.version(),
+        loaded.md5(),
+        ring.partPower(),
+        ring.devices().size(),
         watcher.holder().previous().isEmpty()
-            || (known != null && known.hasSettled(name, ring.version())));
-    node.put("complete", known != null && known.isComplete(name, ring.version()));
+            || (known != null && known.hasSettled(name, ring.version())),
+        known != null && known.isComplete(name, ring.version()));
   }
 
   /// @return the name of a ring that this server has

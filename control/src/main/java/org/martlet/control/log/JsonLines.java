@@ -6,10 +6,11 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 import java.util.Set;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.LogFields;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectWriter;
 
 /// An event as a JSON object and a line end: `time`, `level`, `thread`, `logger`, `message`,
 /// `error` for a stack trace, and the fields of any [LogFields] among its arguments.
@@ -22,8 +23,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   /// Terminals treat some characters beyond ASCII as commands, and programs treat some as line
   /// ends.
-  private final JsonMapper json =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  private final ObjectWriter json = Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
   @Override
   public byte[] headerBytes() {

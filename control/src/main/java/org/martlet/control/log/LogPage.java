@@ -1,6 +1,9 @@
 package org.martlet.control.log;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -13,19 +16,18 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What a running process tells about its log, to requests that are signed with the cluster's
 /// secret:
 ///
 /// - `GET /log/levels` shows the levels of its loggers, and `POST /log/levels?logger=…&level=…`
 ///   sets one. Without `level`, the logger gets the level of the logger above it.
-/// - `GET /log/recent` shows the latest warnings and errors: `instance`, which identifies the
-///   process, and `events[]` (`time`, `count`, `level`, `logger`, `message`, `error`, `txn`).
+/// - `GET /log/recent` shows the latest warnings and errors.
 ///
 /// - Threads: any.
 public final class LogPage {
@@ -50,7 +52,6 @@ public final class LogPage {
   private final UUID instance;
   private final BackendSignature signature;
   private final boolean signs;
-  private final JsonMapper json = JsonMapper.builder().build();
 
   /// @param instance identifies the process
   /// @param signs whether requests are signed; if not, the page does not exist
@@ -96,19 +97,27 @@ public final class LogPage {
           throw new Refused(
               405, "The method is not allowed here", Headers.of("Allow", "GET, POST"));
     }
-    return json(json.writeValueAsBytes(log.levels()));
+    return json(new Levels(log.levels()));
   }
 
-  private static Response json(byte[] content) {
-    return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(content));
+  private static Response json(Record content) {
+    return new Response(
+        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(content)));
   }
 
   /// The answer to `GET /log/recent`.
-  public byte[] recent() {
-    return json.writeValueAsBytes(new Recent(instance.toString(), log.recent()));
+  public Recent recent() {
+    return new Recent(instance.toString(), log.recent());
   }
 
-  private record Recent(String instance, List<RecentEvents.Seen> events) {}
+  /// @param instance identifies the process
+  public record Recent(String instance, List<RecentEvents.Seen> events) {}
+
+  /// The levels of all loggers that have one.
+  public record Levels(@JsonValue Map<String, LogLevel> byLogger) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public Levels {}
+  }
 
   private void set(String query) {
     QueryString given = QueryString.parse(query);

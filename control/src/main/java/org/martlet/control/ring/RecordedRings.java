@@ -57,7 +57,7 @@ final class RecordedRings {
   }
 
   /// @param user who makes the change, for the log
-  RingDelivery.Outcome apply(ClusterFacts.RingOrder order, String user)
+  ClusterFacts.RingApplied apply(ClusterFacts.RingOrder order, String user)
       throws IOException, ClusterFacts.Refused {
     String name = order.ring();
     try (NodeClient client = new NodeClient(cluster, PATIENCE)) {
@@ -79,7 +79,7 @@ final class RecordedRings {
           copies.spread(stored).entrySet().stream()
               .map(server -> server.getKey() + ": " + server.getValue())
               .toList();
-      return new RingDelivery.Outcome(change.after().version(), change.moving(), missing);
+      return new ClusterFacts.RingApplied(change.after().version(), change.moving(), missing);
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);
     }

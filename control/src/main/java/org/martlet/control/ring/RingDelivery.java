@@ -35,14 +35,9 @@ final class RingDelivery {
     this.clock = clock;
   }
 
-  /// @param version of the new ring
-  /// @param moving copies of partitions that it moves
-  /// @param missing the servers that do not have it yet, each with the reason
-  record Outcome(long version, int moving, List<String> missing) {}
-
   /// @param file whose lock the caller has
   /// @param user who makes the change, for the log
-  Outcome deliver(String name, BuilderFile file, RingChange change, String user)
+  ClusterFacts.RingApplied deliver(String name, BuilderFile file, RingChange change, String user)
       throws IOException, RingBuilderException, ClusterFacts.Refused {
     try (NodeClient client = new NodeClient(cluster, PATIENCE)) {
       RingServers servers = new RingServers(client);
@@ -55,7 +50,7 @@ final class RingDelivery {
       change.log(LOG, name, user);
       List<String> missing = send(servers, found, GivenRing.read(file.ringPath()));
       backUp(file);
-      return new Outcome(version, change.moving(), missing);
+      return new ClusterFacts.RingApplied(version, change.moving(), missing);
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -87,8 +82,8 @@ final class RingDelivery {
       throws IOException, RingBuilderException, ClusterFacts.Refused {
     long known = change.before().version();
     for (RingServers.Server server : found) {
-      // 0: it has no such ring, or one of Swift that does not state its version.
-      long theirs = server.ring(name).path("version").asLong(0);
+      // Below 1: it has no such ring, or one of Swift that does not state its version.
+      long theirs = server.version(name);
       if (theirs > known) {
         throw new ClusterFacts.Refused(
             "Nothing was changed: " + server.address() + " has a newer ring than this proxy.");

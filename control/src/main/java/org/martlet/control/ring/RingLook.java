@@ -14,7 +14,6 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.operator.UserMistake;
-import tools.jackson.databind.JsonNode;
 
 /// How far servers are with given rings, at one moment.
 ///
@@ -70,9 +69,8 @@ public record RingLook(
       equal.put(Md5.hex(RingFile.content(Path.of(name + ".ring.gz"), ring)), true);
       List<String> foreign = new ArrayList<>();
       for (RingServers.Server server : answers) {
-        JsonNode theirs = server.ring(name);
-        long version = theirs.path("version").asLong(-1);
-        String md5 = theirs.path("md5").asString("");
+        long version = server.version(name);
+        String md5 = server.md5(name);
         if (version == ring.version() && !equal.containsKey(md5)) {
           equal.put(md5, servers.inForce(server.address(), name).map(ring::saysAs).orElse(true));
         }

@@ -4,19 +4,30 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.erasure.Scheme;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.api.ClusterFacts;
+import org.martlet.control.api.RingPlan;
+import org.martlet.control.api.RingPlan.Cost;
+import org.martlet.control.api.RingPlan.Device;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.layout.Forecast;
+import org.martlet.control.layout.Outage;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 import org.martlet.ringbuilder.file.BuilderFile;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Changes of rings by people who use the web console: tried in memory first, then made if the
 /// cluster's record or this process has the builder.
@@ -25,14 +36,13 @@ import tools.jackson.databind.json.JsonMapper;
 /// - Threads: any; blocks.
 public final class RingPlans {
   private static final int MOST = 1 << 20;
+  private static final String PLAIN = "[A-Za-z0-9_./:-]+";
 
   private final Cluster cluster;
   private final Builders builders;
   private final RecordedRings recorded;
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(1);
-  private final JsonMapper json =
-      JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
 
   /// @param builders the directory of the builder files, if this process may change them
   public RingPlans(Cluster cluster, Optional<Path> builders, InstantSource clock) {
@@ -42,14 +52,14 @@ public final class RingPlans {
     this.clock = clock;
   }
 
-  /// A [RingPlan] as JSON. It changes nothing.
+  /// It changes nothing.
   ///
   /// @param name of the ring, without `.ring.gz`
   /// @param weights new ones, each as `ID:WEIGHT`; without any, the answer is the present ring, and
   ///     what is left of earlier changes
   /// @throws IllegalArgumentException if the ring cannot be like that
   /// @throws IOException if somebody else is trying a change
-  public byte[] plan(String name, List<String> weights) throws IOException {
+  public RingPlan plan(String name, List<String> weights) throws IOException {
     Ring ring = ring(name);
     lock();
     try {
@@ -61,8 +71,7 @@ public final class RingPlans {
           changes
               ? RingChange.of(found.builder(), weights, clock)
               : RingChange.none(found.builder());
-      return json.writeValueAsBytes(
-          RingPlan.of(name, cluster.schemeOf(name), change, found.obstacle(), clock));
+      return describe(name, cluster.schemeOf(name), change, found.obstacle(), clock);
     } catch (RingBuilderException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     } finally {
@@ -71,27 +80,27 @@ public final class RingPlans {
   }
 
   /// Makes a change that an operator has seen as a plan: saves the builder, and gives the new ring
-  /// to all servers. Answers with a [RingDelivery.Outcome] as JSON.
+  /// to all servers.
   ///
   /// @throws IllegalArgumentException if the ring cannot be like that
   /// @throws ClusterFacts.Refused if something has changed since the operator looked, or data still
   ///     moves
   /// @throws IOException if a file cannot be written, or no server answers
-  public byte[] apply(ClusterFacts.RingOrder order, String user)
+  public ClusterFacts.RingApplied apply(ClusterFacts.RingOrder order, String user)
       throws IOException, ClusterFacts.Refused {
     Ring inForce = ring(order.ring());
     lock();
     try {
-      return json.writeValueAsBytes(
-          cluster.layout().isPresent()
-              ? recorded.apply(order, user)
-              : applyToFile(order, inForce, user));
+      return cluster.layout().isPresent()
+          ? recorded.apply(order, user)
+          : applyToFile(order, inForce, user);
     } finally {
       free.release();
     }
   }
 
-  private RingDelivery.Outcome applyToFile(ClusterFacts.RingOrder order, Ring inForce, String user)
+  private ClusterFacts.RingApplied applyToFile(
+      ClusterFacts.RingOrder order, Ring inForce, String user)
       throws IOException, ClusterFacts.Refused {
     String name = order.ring();
     try (BuilderFile file = builders.open(name)) {
@@ -109,17 +118,97 @@ public final class RingPlans {
     }
   }
 
-  /// Gives the rings of this process to all servers. Answers with a [RingUpdate.Outcome] as JSON.
+  /// Gives the rings of this process to all servers.
   ///
   /// @throws ClusterFacts.Refused if it is not possible now; nothing is sent
   /// @throws IOException if no server answers
-  public byte[] push(String user) throws IOException, ClusterFacts.Refused {
+  public ClusterFacts.RingsPushed push(String user) throws IOException, ClusterFacts.Refused {
     lock();
     try {
-      return json.writeValueAsBytes(new RingUpdate(cluster).push(user));
+      return new RingUpdate(cluster).push(user);
     } finally {
       free.release();
     }
+  }
+
+  private static Cost cost(RingChange change, Optional<Scheme> scheme) {
+    try {
+      Ring after = change.after().copy().toWrittenRing();
+      return new Cost(
+          Forecast.busiest(change.before().copy().toWrittenRing(), after),
+          Outage.ofAddress(after, scheme).inWords());
+    } catch (RingBuilderException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  static RingPlan describe(
+      String name,
+      Optional<Scheme> scheme,
+      RingChange change,
+      @Nullable String obstacle,
+      InstantSource clock) {
+    RingBuilder before = change.before();
+    return new RingPlan(
+        name,
+        before.version(),
+        before.partitionCount(),
+        before.partitionsByDevice().values().stream().mapToInt(n -> n).sum(),
+        change.moving(),
+        change.later(),
+        before.minPartTimeLeft(clock).toSeconds(),
+        before.dispersion(),
+        change.after().dispersion(),
+        devices(before, change.after()),
+        Budget.USUAL_RATE.bytes(),
+        change.moving() == 0 ? null : cost(change, scheme),
+        commands(name, change),
+        obstacle);
+  }
+
+  private static List<Device> devices(RingBuilder before, RingBuilder after) {
+    Map<DeviceId, Integer> copies = before.partitionsByDevice();
+    Map<DeviceId, Integer> planned = after.partitionsByDevice();
+    Map<DeviceId, RingDevice> changed = new LinkedHashMap<>();
+    after.devices().forEach(device -> changed.put(device.id(), device));
+    return before.devices().stream()
+        .map(
+            device ->
+                new Device(
+                    device.id().value(),
+                    device.address(),
+                    device.device(),
+                    device.region(),
+                    device.zone(),
+                    device.weight(),
+                    changed.getOrDefault(device.id(), device).weight(),
+                    copies.getOrDefault(device.id(), 0),
+                    planned.getOrDefault(device.id(), 0)))
+        .toList();
+  }
+
+  private static List<String> commands(String name, RingChange change) {
+    if (change.weights().isEmpty() && change.moving() == 0) {
+      return List.of();
+    }
+    List<String> commands = new ArrayList<>();
+    String builder = "martlet ring-builder " + name + ".builder ";
+    for (RingDevice device : change.before().devices()) {
+      String weight = change.weights().get(device.id());
+      if (weight != null) {
+        String place =
+            "r%dz%d-%s/%s"
+                .formatted(device.region(), device.zone(), device.address(), device.device());
+        commands.add(builder + "set_weight --yes " + quoted(place) + " " + weight);
+      }
+    }
+    commands.add(builder + "rebalance");
+    commands.add("martlet ring push " + name + ".ring.gz");
+    return commands;
+  }
+
+  private static String quoted(String argument) {
+    return argument.matches(PLAIN) ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }
 
   private Ring ring(String name) {

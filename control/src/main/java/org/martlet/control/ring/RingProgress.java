@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.martlet.common.http.Endpoint;
+import org.martlet.control.cluster.RingVersions;
 import org.martlet.control.operator.Sheet;
-import tools.jackson.databind.JsonNode;
 
 /// How many servers have the newest rings, and have moved their data. A pure function of their
 /// answers at one moment.
@@ -76,16 +76,16 @@ public record RingProgress(List<One> rings, List<String> silent) {
 
   private static One of(
       String name, long here, List<RingServers.Server> servers, Collection<Endpoint> proxies) {
-    long newest = servers.stream().mapToLong(s -> version(s, name)).max().orElse(here);
+    long newest = servers.stream().mapToLong(s -> s.version(name)).max().orElse(here);
     newest = Math.max(here, newest);
     int having = 0;
     List<String> behind = new ArrayList<>();
     List<String> moving = new ArrayList<>();
     List<String> copying = new ArrayList<>();
     for (RingServers.Server server : servers) {
-      JsonNode ring = server.ring(name);
+      RingVersions.State ring = server.ring(name).orElse(null);
       String address = server.address().toString();
-      if (version(server, name) < newest) {
+      if (ring == null || ring.version() < newest) {
         behind.add(address);
         continue;
       }
@@ -93,17 +93,13 @@ public record RingProgress(List<One> rings, List<String> silent) {
       if (proxies.contains(server.address())) {
         continue;
       }
-      if (!ring.path("settled").asBoolean(false)) {
+      if (!ring.settled()) {
         moving.add(address);
-      } else if (!ring.path("complete").asBoolean(false)) {
+      } else if (!ring.complete()) {
         copying.add(address);
       }
     }
     return new One(name, newest, having, behind, moving, copying);
-  }
-
-  private static long version(RingServers.Server server, String name) {
-    return server.ring(name).path("version").asLong(-1);
   }
 
   /// Whether all data is where the newest rings place it.

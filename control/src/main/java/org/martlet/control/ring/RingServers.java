@@ -1,5 +1,7 @@
 package org.martlet.control.ring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,17 +21,16 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingFileException;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.RingVersions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /// The servers that need rings: those in the rings, and further ones from the command line, e.g.
 /// proxies.
@@ -52,10 +53,20 @@ public final class RingServers {
   ///
   /// @param rings its answer about its rings; null if there is a fault
   /// @param fault why there is no answer; null if there is one
-  public record Server(Endpoint address, @Nullable JsonNode rings, @Nullable String fault) {
-    /// Its answer about one ring.
-    public JsonNode ring(String name) {
-      return rings == null ? MissingNode.getInstance() : rings.path("rings").path(name);
+  public record Server(Endpoint address, @Nullable RingVersions rings, @Nullable String fault) {
+    /// Empty if it has no such ring, or does not answer.
+    public Optional<RingVersions.State> ring(String name) {
+      return Optional.ofNullable(rings).map(all -> all.rings().get(name));
+    }
+
+    /// -1 if it has no such ring, or does not answer.
+    public long version(String name) {
+      return ring(name).map(RingVersions.State::version).orElse(-1L);
+    }
+
+    /// Empty if it has no such ring, or does not answer.
+    public String md5(String name) {
+      return ring(name).map(RingVersions.State::md5).orElse("");
     }
   }
 
@@ -86,22 +97,20 @@ public final class RingServers {
     calls.forEach(
         (address, call) -> {
           Server server = server(address, NodeClient.await(call, deadline, MAX_BYTES));
-          if (server.rings() == null || seen.add(server.rings().path("instance").asString())) {
+          if (server.rings() == null || seen.add(server.rings().instance())) {
             servers.add(server);
           }
         });
     return servers;
   }
 
-  private static Server server(Endpoint address, NodeClient.Answer answer) {
+  static Server server(Endpoint address, NodeClient.Answer answer) {
     if (answer.fault() != null) {
       return new Server(address, null, answer.fault());
     }
     try {
-      JsonNode rings = JsonMapper.shared().readTree(answer.body());
-      if (rings.path("instance").isString() && rings.path("rings").isObject()) {
-        return new Server(address, rings, null);
-      }
+      return new Server(
+          address, Json.read(answer.body().getBytes(UTF_8), RingVersions.class), null);
     } catch (JacksonException e) {
       LOG.debug("{} answers no JSON", address, e);
     }
@@ -145,10 +154,9 @@ public final class RingServers {
     Map<String, Boolean> displaced = new HashMap<>();
     for (Map.Entry<String, Ring> ring : rings.entrySet()) {
       for (Server server : nodes) {
-        JsonNode theirs = server.ring(ring.getKey());
-        boolean older = theirs.path("version").asLong(Long.MAX_VALUE) < ring.getValue().version();
-        if (older && !theirs.path("settled").asBoolean(true)) {
-          String file = ring.getKey() + " " + theirs.path("md5").asString("");
+        RingVersions.State theirs = server.ring(ring.getKey()).orElse(null);
+        if (theirs != null && theirs.version() < ring.getValue().version() && !theirs.settled()) {
+          String file = ring.getKey() + " " + theirs.md5();
           Boolean known = displaced.get(file);
           boolean moves = known == null ? displaces(server.address(), ring) : known;
           displaced.put(file, moves);

@@ -29,14 +29,11 @@ final class RingUpdate {
     this.cluster = cluster;
   }
 
-  /// @param missing the servers that do not have all rings yet, each with the reason
-  record Outcome(List<String> missing) {}
-
   /// @param user who wants it, for the log
   /// @throws ClusterFacts.Refused if a server has a newer ring, or data still moves; nothing is
   ///     sent
   /// @throws IOException if no server answers
-  Outcome push(String user) throws IOException, ClusterFacts.Refused {
+  ClusterFacts.RingsPushed push(String user) throws IOException, ClusterFacts.Refused {
     Map<String, RingWatcher> here = new TreeMap<>(cluster.inbox().rings());
     Map<String, RingFile.Loaded> checked = new TreeMap<>();
     here.forEach((name, watcher) -> checked.put(name, watcher.loaded()));
@@ -59,10 +56,7 @@ final class RingUpdate {
       for (Map.Entry<String, RingWatcher> ring : here.entrySet()) {
         RingFile.Loaded loaded = Objects.requireNonNull(checked.get(ring.getKey()));
         List<RingServers.Server> others =
-            alive.stream()
-                .filter(
-                    one -> !one.ring(ring.getKey()).path("md5").asString("").equals(loaded.md5()))
-                .toList();
+            alive.stream().filter(one -> !one.md5(ring.getKey()).equals(loaded.md5())).toList();
         if (!others.isEmpty()) {
           GivenRing given = GivenRing.read(ring.getValue().file());
           if (!loaded.isOf(given.content())) {
@@ -72,7 +66,7 @@ final class RingUpdate {
           missing.addAll(servers.give(others, given, given.seal(cluster.ringSeal())));
         }
       }
-      return new Outcome(missing);
+      return new ClusterFacts.RingsPushed(missing);
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -82,7 +76,7 @@ final class RingUpdate {
       throws IOException, ClusterFacts.Refused {
     for (RingServers.Server server : alive) {
       for (Map.Entry<String, Ring> ring : rings.entrySet()) {
-        if (server.ring(ring.getKey()).path("version").asLong(0) > ring.getValue().version()) {
+        if (server.version(ring.getKey()) > ring.getValue().version()) {
           throw new ClusterFacts.Refused(
               "Nothing was sent: "
                   + server.address()

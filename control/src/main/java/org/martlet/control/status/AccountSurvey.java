@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.ring.Ring;
@@ -50,7 +49,7 @@ public final class AccountSurvey {
 
   private final Cluster cluster;
   private final InstantSource clock;
-  private byte[] last = {};
+  private @Nullable Report last;
   private Instant stale = Instant.EPOCH;
 
   public AccountSurvey(Cluster cluster, InstantSource clock) {
@@ -86,24 +85,22 @@ public final class AccountSurvey {
   /// @param rank 0 for the first primary; that of the lowest rank counts
   private record Told(int rank, Account account) {}
 
-  /// A [Report] as JSON.
-  ///
   /// @throws IOException if no server answers
-  public synchronized byte[] accounts() throws IOException {
+  public synchronized Report accounts() throws IOException {
     Instant start = clock.instant();
-    if (stale.isBefore(start)) {
+    if (last == null || stale.isBefore(start)) {
       try (StorageNodes nodes = new StorageNodes(cluster)) {
-        last = Json.bytes(take(nodes));
+        last = take(nodes);
       }
       Instant end = clock.instant();
       stale = end.plus(Comparators.min(FRESH, Duration.between(start, end).multipliedBy(10)));
     }
-    return last.clone();
+    return last;
   }
 
-  /// A [Report] as JSON that costs the same with any number of accounts: one short page from each
+  /// A report that costs the same with any number of accounts: one short page from each
   /// of a few devices. It is complete in a small cluster, but leaves out open uploads.
-  public byte[] glance() {
+  public Report glance() {
     Ring ring = cluster.accountRing().current();
     Map<RingDevice, String> pages = new HashMap<>();
     ring.devices().stream()
@@ -115,7 +112,7 @@ public final class AccountSurvey {
           read(nodes, ring, pages, found).values().stream()
                   .allMatch(page -> page.isThere() && page.text("next").isEmpty())
               && pages.size() == ring.devices().size();
-      return Json.bytes(report(found, complete));
+      return report(found, complete);
     }
   }
 

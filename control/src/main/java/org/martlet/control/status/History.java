@@ -15,7 +15,7 @@ import org.martlet.control.capacity.Sample;
 ///
 /// - Bound: 24 hours, and 1,000 events. After a restart of the process, it is empty.
 /// - Threads: one at a time.
-final class History {
+public final class History {
   private static final int MINUTES = 24 * 60;
   private static final int EVENTS = 1000;
 
@@ -41,7 +41,7 @@ final class History {
   /// @param freeBytes space for clients, of the policy that is full first
   /// @param proxies with their requests in the last minute
   /// @param capacity of each policy, over a longer time
-  record Lately(
+  public record Lately(
       String since,
       List<Events.Event> events,
       List<Long> times,

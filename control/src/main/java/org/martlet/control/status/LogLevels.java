@@ -23,12 +23,12 @@ public final class LogLevels {
     this.cluster = cluster;
   }
 
-  /// The levels of all loggers that have one, as JSON.
+  /// The levels of all loggers that have one.
   ///
   /// @param server the address of a storage server, or of a proxy that the cluster's file names
   /// @throws IllegalArgumentException if it is another one
   /// @throws IOException if the server does not answer
-  public byte[] show(String server) throws IOException {
+  public LogPage.Levels show(String server) throws IOException {
     return ask(server, "GET", LogPage.PATH);
   }
 
@@ -38,14 +38,15 @@ public final class LogLevels {
   /// @param user who wants it, for the log
   /// @throws IllegalArgumentException if the server, the logger or the level is invalid
   /// @throws IOException if the server does not answer
-  public byte[] set(String server, String logger, String level, String user) throws IOException {
+  public LogPage.Levels set(String server, String logger, String level, String user)
+      throws IOException {
     String target = LogPage.setting(logger, level);
-    byte[] levels = ask(server, "POST", target);
+    LogPage.Levels levels = ask(server, "POST", target);
     LOG.info("{} set the level of logger {} at {} in the web console", user, logger, server);
     return levels;
   }
 
-  private byte[] ask(String address, String method, String target) throws IOException {
+  private LogPage.Levels ask(String address, String method, String target) throws IOException {
     try (StorageNodes nodes = new StorageNodes(cluster)) {
       Endpoint server =
           Stream.concat(nodes.services().keySet().stream(), cluster.proxies().stream())
@@ -57,7 +58,7 @@ public final class LogLevels {
       if (reply.json() == null) {
         throw new IOException(address + " does not do this: " + reply.fault());
       }
-      return Json.bytes(reply.json());
+      return Json.MAPPER.treeToValue(reply.json(), LogPage.Levels.class);
     }
   }
 }

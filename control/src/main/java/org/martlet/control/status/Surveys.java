@@ -21,7 +21,7 @@ import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
 
 /// Reads the state of the cluster for everybody who watches it on a page: at most every five
 /// seconds while somebody asks, and every minute otherwise, for the history. The history begins
@@ -46,7 +46,7 @@ public final class Surveys implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("surveys").factory());
   private @Nullable StorageNodes nodes;
-  private byte[] last = {};
+  private @Nullable ClusterStatus last;
   private List<ClusterStatus.Proxy> proxies = List.of();
   private Instant taken = Instant.EPOCH;
   private @Nullable LogSurvey lastLog;
@@ -89,15 +89,15 @@ public final class Surveys implements AutoCloseable {
   /// The output of `martlet status --json`.
   ///
   /// @throws IOException if no server answers
-  public synchronized byte[] status() throws IOException {
+  public synchronized ClusterStatus status() throws IOException {
     watch();
-    if (taken.plus(FRESH).isBefore(clock.instant())) {
+    if (last == null || taken.plus(FRESH).isBefore(clock.instant())) {
       try {
         ClusterStatus status = new Survey(nodes(), clock).take();
         history.looked(status);
         proxies = status.proxies();
         copies.set(status.copies());
-        last = Json.bytes(status);
+        last = status;
       } catch (UserMistake e) {
         history.silent(clock.instant());
         copies.set(null);
@@ -106,7 +106,7 @@ public final class Surveys implements AutoCloseable {
       }
       taken = clock.instant();
     }
-    return last.clone();
+    return last;
   }
 
   private StorageNodes nodes() {
@@ -118,26 +118,26 @@ public final class Surveys implements AutoCloseable {
   /// The output of `martlet log --json`.
   ///
   /// @param text that the events contain; may be empty
-  public synchronized byte[] log(String text) {
+  public synchronized LogSurvey.Report log(String text) {
     LogSurvey survey = lastLog;
     if (survey == null
         || !text.equals(lastText)
         || logTaken.plus(FRESH).isBefore(clock.instant())) {
-      Facts own = Facts.of(JsonMapper.shared().readTree(log.recent()));
+      Facts own = Facts.of(Json.MAPPER.<JsonNode>valueToTree(log.recent()));
       survey = LogSurvey.take(nodes(), List.of(), own, text);
       lastText = text;
       lastLog = survey;
       logTaken = clock.instant();
     }
-    return Json.bytes(survey.report());
+    return survey.report();
   }
 
   /// The events and figures of the last 24 hours, and the history of the capacity.
-  public byte[] lately() {
+  public History.Lately lately() {
     watch();
     List<CapacityHistory.Trend> trends = space().stream().map(capacity::trend).toList();
     synchronized (this) {
-      return Json.bytes(history.lately(trends));
+      return history.lately(trends);
     }
   }
 

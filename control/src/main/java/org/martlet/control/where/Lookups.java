@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.martlet.common.json.Json;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.operator.UserMistake;
@@ -32,14 +31,12 @@ public final class Lookups {
   ///
   /// @throws IllegalArgumentException if this is not a path, or can mean several
   /// @throws IOException if no device answers, or others are searching
-  public byte[] find(String name) throws IOException {
+  public WhereReport find(String name) throws IOException {
     if (!free.tryAcquire()) {
       throw new IOException("Other searches are still running. Try again in a moment.");
     }
     try (Asking asking = new Asking(cluster, PATIENCE)) {
-      return Json.MAPPER
-          .writerWithDefaultPrettyPrinter()
-          .writeValueAsBytes(new Search(cluster, asking, null).find(name, accounts.get(), null));
+      return new Search(cluster, asking, null).find(name, accounts.get(), null);
     } catch (UserMistake e) {
       throw new IOException(e.getMessage(), e);
     } finally {

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.json.Golden;
+import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Progress.State;
 import tools.jackson.databind.JsonNode;
 
@@ -42,14 +44,23 @@ class ProgressTest {
   }
 
   @Test
+  void itIsSentAsItWas() {
+    assertThat(Golden.roundTrip("change-progress", Progress.class))
+        .isEqualTo(progress(1, State.DONE));
+  }
+
+  @Test
   void aDamagedReportIsRefusedOrWhole() {
     Progress sent = progress(1, State.DONE);
-    assertThat(Progress.read(sent.content())).contains(sent);
+    assertThat(Progress.read(Json.bytes(sent))).contains(sent);
     Random random = new Random(1);
     for (int i = 0; i < 3000; i++) {
-      byte[] content = sent.content();
+      byte[] content = Json.bytes(sent);
       content[random.nextInt(content.length)] = (byte) random.nextInt(256);
-      Progress.read(content).ifPresent(read -> assertThat(read.json()).noneMatch(JsonNode::isNull));
+      Progress.read(content)
+          .ifPresent(
+              read ->
+                  assertThat(Json.MAPPER.<JsonNode>valueToTree(read)).noneMatch(JsonNode::isNull));
     }
   }
 }

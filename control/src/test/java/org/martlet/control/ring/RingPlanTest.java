@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.control.api.RingPlan;
 import org.martlet.ringbuilder.builder.RingBuilder;
 
 final class RingPlanTest {
@@ -73,7 +74,7 @@ final class RingPlanTest {
   }
 
   private static RingPlan plan(RingBuilder builder, String... weights) {
-    return RingPlan.of(
+    return RingPlans.describe(
         "object",
         Optional.empty(),
         RingChange.of(builder, List.of(weights), CLOCK),

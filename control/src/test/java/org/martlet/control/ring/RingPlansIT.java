@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
@@ -24,7 +25,6 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.file.BuilderFile;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Changes of rings from the web console, with a storage server over loopback.
 class RingPlansIT {
@@ -85,14 +85,14 @@ class RingPlansIT {
   }
 
   private JsonNode plan(String... weights) throws IOException {
-    return JsonMapper.shared().readTree(plans.plan("object", List.of(weights)));
+    return Json.MAPPER.<JsonNode>valueToTree(plans.plan("object", List.of(weights)));
   }
 
   private JsonNode apply(JsonNode seen, String... weights) throws IOException, Refused {
     RingOrder order =
         new RingOrder(
             "object", List.of(weights), seen.path("version").asLong(), seen.path("moving").asInt());
-    return JsonMapper.shared().readTree(plans.apply(order, "admin:admin"));
+    return Json.MAPPER.<JsonNode>valueToTree(plans.apply(order, "admin:admin"));
   }
 
   private void save(RingBuilder builder) throws Exception {
@@ -158,10 +158,10 @@ class RingPlansIT {
     assertThat(plan("3:10")).isEqualTo(seen);
 
     // Its other rings have the same versions as those here, but are not the same.
-    JsonNode pushed = JsonMapper.shared().readTree(plans.push("admin:admin"));
+    JsonNode pushed = Json.MAPPER.<JsonNode>valueToTree(plans.push("admin:admin"));
     assertThat(pushed.path("missing")).hasSize(2).allMatch(one -> one.asString("").contains("409"));
     assertThat(node.version("object")).isEqualTo(ring.ring().version());
-    assertThat(JsonMapper.shared().readTree(plans.push("admin:admin"))).isEqualTo(pushed);
+    assertThat(Json.MAPPER.<JsonNode>valueToTree(plans.push("admin:admin"))).isEqualTo(pushed);
   }
 
   @Test

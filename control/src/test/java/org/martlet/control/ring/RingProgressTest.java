@@ -6,16 +6,26 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Endpoint;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.common.json.Golden;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.RingVersions;
 
 class RingProgressTest {
   private static RingServers.Server server(String host, String rings) {
-    return new RingServers.Server(
-        new Endpoint(host, 6200), JsonMapper.shared().readTree("{\"rings\":" + rings + "}"), null);
+    String all =
+        rings.replace("\"version\"", "\"md5\":\"\",\"part_power\":4,\"devices\":3,\"version\"");
+    String body = "{\"instance\":\"%s\",\"rings\":%s}".formatted(host, all);
+    return RingServers.server(new Endpoint(host, 6200), new NodeClient.Answer(200, body, null));
   }
 
   private static RingProgress of(RingServers.Server... servers) {
     return RingProgress.of(Map.of("object", 7L), List.of(servers), List.of());
+  }
+
+  @Test
+  void serversSendTheirRingsAsTheyDid() {
+    assertThat(Golden.roundTrip("rings", RingVersions.class).rings())
+        .containsKeys("account", "container", "object");
   }
 
   @Test
@@ -60,7 +70,7 @@ class RingProgressTest {
   void namesThoseThatStillMoveData() {
     RingProgress progress =
         of(
-            server("n1", "{\"object\":{\"version\":7,\"settled\":false}}"),
+            server("n1", "{\"object\":{\"version\":7,\"settled\":false,\"complete\":false}}"),
             server("n2", "{\"object\":{\"version\":7,\"settled\":true,\"complete\":true}}"));
 
     assertThat(progress.isDone()).isFalse();

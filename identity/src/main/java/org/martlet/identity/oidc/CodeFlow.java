@@ -2,6 +2,7 @@ package org.martlet.identity.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -40,7 +41,11 @@ public final class CodeFlow {
   private final UserInfo userInfo;
 
   /// What must be kept, in secret, while a browser is at the provider.
-  public record Attempt(String redirectUrl, String state, String nonce, Secret verifier) {
+  public record Attempt(
+      @JsonProperty("redirectUrl") String redirectUrl,
+      String state,
+      String nonce,
+      Secret verifier) {
     /// @param random must not be guessed
     public static Attempt to(String redirectUrl, RandomGenerator random) {
       return new Attempt(redirectUrl, drawn(random), drawn(random), new Secret(drawn(random)));

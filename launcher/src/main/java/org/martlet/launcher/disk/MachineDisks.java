@@ -1,19 +1,18 @@
 package org.martlet.launcher.disk;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
+import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.change.Reports;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.health.Votes;
 import org.martlet.control.layout.Member;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What a machine says about its disks, so that the console sees what `martlet disk` has done
 /// there.
@@ -22,28 +21,24 @@ import tools.jackson.databind.node.ObjectNode;
 public record MachineDisks(Cluster cluster, NodeClient client) {
   /// @param machine the address of a storage server
   /// @throws IllegalArgumentException unless the rings or the record have that address
-  public byte[] json(String machine) {
+  public ClusterChanges.Disks of(String machine) {
     Endpoint first = known(machine);
     List<Endpoint> servers = serversBeside(first);
     JsonNode node =
         Reports.of(client, List.of(first), "martlet/node")
             .getOrDefault(first, MissingNode.getInstance());
-    ObjectNode json = JsonMapper.shared().createObjectNode().put("answers", node.has("disks"));
     Votes votes = Votes.ask(cluster, client, node.has("disks") ? servers : List.of());
-    ArrayNode disks = json.putArray("disks");
+    List<ClusterChanges.Disk> disks = new ArrayList<>();
     for (JsonNode disk : node.path("disks")) {
       String name = disk.path("device").asString("");
       Bay bay = new Bay(name, Path.of(""), servers);
-      disks
-          .addObject()
-          .put("name", name)
-          .put("directory", disk.path("directory").asString(""))
-          .put("serves", votes.isServed(name))
-          .put(
-              "filled",
-              votes.areWhole(bay::is) && new FragmentPlaces(cluster, client).areFilledOn(bay));
+      boolean filled =
+          votes.areWhole(bay::is) && new FragmentPlaces(cluster, client).areFilledOn(bay);
+      disks.add(
+          new ClusterChanges.Disk(
+              name, disk.path("directory").asString(""), votes.isServed(name), filled));
     }
-    return JsonMapper.shared().writeValueAsBytes(json);
+    return new ClusterChanges.Disks(node.has("disks"), disks);
   }
 
   private Stream<Endpoint> inRings() {

@@ -105,7 +105,8 @@ final class Joining {
   }
 
   /// @param disks empty ones, or those of an earlier release
-  private void settleAnew(JoinResponse response, Endpoint through, List<Path> disks) throws IOException {
+  private void settleAnew(JoinResponse response, Endpoint through, List<Path> disks)
+      throws IOException {
     if (disks.isEmpty()) {
       throw new UserMistake(
           "these disks hold data of other machines. Join with an empty disk beside them, and then move each with martlet disk add. To put this machine in the place of one of those, see martlet cluster restore. Nothing was changed");

@@ -18,16 +18,22 @@ import org.martlet.console.ConsoleSettings;
 import org.martlet.console.Users;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
+import org.martlet.control.api.RingPlan;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.change.ConsoleChanges;
 import org.martlet.control.change.Installation;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.log.LogPage;
 import org.martlet.control.ring.RingPlans;
 import org.martlet.control.status.AccountSurvey;
+import org.martlet.control.status.ClusterStatus;
+import org.martlet.control.status.History;
 import org.martlet.control.status.LogLevels;
+import org.martlet.control.status.LogSurvey;
 import org.martlet.control.status.Surveys;
 import org.martlet.control.where.Lookups;
+import org.martlet.control.where.WhereReport;
 import org.martlet.launcher.disk.MachineDisks;
 import org.martlet.proxyserver.ConsoleConfig;
 import org.martlet.proxyserver.ProxyServer;
@@ -114,8 +120,7 @@ public final class ConsoleService {
   private static ConsoleChanges changes(
       Cluster cluster, SharedRuntime runtime, Installation installation) {
     NodeClient client = NodeClient.over(runtime.client(), cluster, ANSWER);
-    return new ConsoleChanges(
-        cluster, client, installation, new MachineDisks(cluster, client)::json);
+    return new ConsoleChanges(cluster, client, installation, new MachineDisks(cluster, client)::of);
   }
 
   private static boolean isUnchanged(ReloadableAuth users, ConsoleSettings.Sample sample) {
@@ -156,48 +161,48 @@ public final class ConsoleService {
       ClusterChanges changes)
       implements ClusterFacts {
     @Override
-    public byte[] status() throws IOException {
+    public ClusterStatus status() throws IOException {
       return surveys.status();
     }
 
     @Override
-    public byte[] lately() {
+    public History.Lately lately() {
       return surveys.lately();
     }
 
     @Override
-    public byte[] log(String text) {
+    public LogSurvey.Report log(String text) {
       return surveys.log(text);
     }
 
     @Override
-    public byte[] logLevels(String server) throws IOException {
+    public LogPage.Levels logLevels(String server) throws IOException {
       return levels.show(server);
     }
 
     @Override
-    public byte[] setLogLevel(String server, String logger, String level, String user)
+    public LogPage.Levels setLogLevel(String server, String logger, String level, String user)
         throws IOException {
       return levels.set(server, logger, level, user);
     }
 
     @Override
-    public byte[] accounts() throws IOException {
+    public AccountSurvey.Report accounts() throws IOException {
       return accountSurvey.accounts();
     }
 
     @Override
-    public byte[] someAccounts() {
+    public AccountSurvey.Report someAccounts() {
       return accountSurvey.glance();
     }
 
     @Override
-    public byte[] where(String path) throws IOException {
+    public WhereReport where(String path) throws IOException {
       return lookups.find(path);
     }
 
     @Override
-    public byte[] ring(String name, List<String> weights) throws IOException {
+    public RingPlan ring(String name, List<String> weights) throws IOException {
       return plans.plan(name, weights);
     }
 
@@ -207,12 +212,12 @@ public final class ConsoleService {
     }
 
     @Override
-    public byte[] pushRings(String user) throws IOException, Refused {
+    public RingsPushed pushRings(String user) throws IOException, Refused {
       return plans.push(user);
     }
 
     @Override
-    public byte[] apply(RingOrder order, String user) throws IOException, Refused {
+    public RingApplied apply(RingOrder order, String user) throws IOException, Refused {
       return plans.apply(order, user);
     }
   }

@@ -41,6 +41,7 @@ import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterChanges.Act;
 import org.martlet.control.api.ClusterChanges.Wish;
 import org.martlet.control.api.ClusterFacts;
+import org.martlet.control.api.RingPlan;
 import org.martlet.control.change.ConsoleChanges;
 import org.martlet.control.change.FirstVotes;
 import org.martlet.control.change.Plan;
@@ -55,8 +56,6 @@ import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The commands about the cluster's record, with real servers in this process.
 @Tag("operations")
@@ -220,12 +219,10 @@ class ClusterChangesIT {
 
     RingPlans console = new RingPlans(second.cluster(), Optional.empty(), InstantSource.system());
     List<String> weights = List.of("0:7");
-    JsonNode plan = JsonMapper.shared().readTree(console.plan("object", weights));
-    assertThat(plan.path("obstacle").isNull()).isTrue();
+    RingPlan plan = console.plan("object", weights);
+    assertThat(plan.obstacle()).isNull();
     console.apply(
-        new ClusterFacts.RingOrder(
-            "object", weights, plan.path("version").asLong(), plan.path("moving").asInt()),
-        "operator");
+        new ClusterFacts.RingOrder("object", weights, plan.version(), plan.moving()), "operator");
     assertThat(first.run(new ApplyCommand(), "--yes")).endsWith(DONE);
     assertThat(objects(first.copy()).devices().getFirst().weight()).isEqualTo(7);
 
@@ -345,11 +342,8 @@ class ClusterChangesIT {
 
   private static ClusterChanges.Order seen(ConsoleChanges console, Optional<Wish> wish)
       throws Exception {
-    JsonNode plan = JsonMapper.shared().readTree(console.plan(wish));
-    return new ClusterChanges.Order(
-        wish,
-        plan.path("revision").asLong(),
-        plan.path("changes").valueStream().map(JsonNode::asString).toList());
+    ClusterChanges.Proposed shown = console.plan(wish);
+    return new ClusterChanges.Order(wish, shown.revision(), shown.plan().changes());
   }
 
   @Test

@@ -248,7 +248,7 @@ public final class TestMachine implements AutoCloseable {
             cluster,
             client,
             Installation.of(cluster, false, Optional.empty()),
-            new MachineDisks(cluster, client)::json));
+            new MachineDisks(cluster, client)::of));
   }
 
   /// New disks vote only after their first pass of replication.

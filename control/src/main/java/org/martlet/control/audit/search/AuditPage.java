@@ -17,12 +17,12 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.audit.ProcessAudit;
 import org.martlet.control.audit.search.FileSearch.Found;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What a process tells about its audit log, to requests that are signed with the cluster's secret:
 /// `GET /log/audit-source` has its [Source], and `GET /log/audit` searches its files.
@@ -105,9 +105,7 @@ public final class AuditPage implements AutoCloseable {
 
   private static Response json(Object content) {
     return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(JsonMapper.shared().writeValueAsBytes(content)));
+        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(content)));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.martlet.control.audit.search;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,13 +21,12 @@ import org.martlet.common.audit.AuditQuery;
 import org.martlet.common.audit.AuditSearch;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Json;
 import org.martlet.control.audit.search.AuditPage.Source;
 import org.martlet.control.audit.search.FileSearch.Found;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Merges the audit logs of this process and of all that the cluster's files name, and says whose
 /// entries are missing. A process has several addresses, so it first asks each address who is
@@ -36,8 +37,6 @@ public final class ClusterSearch implements AuditSearch {
   private static final Duration SEARCH = AuditPage.PATIENCE.plus(GREETING);
   private static final int AT_ONCE = 64;
   private static final int MAX_ANSWER = 8 * NewestEntries.MAX_CHARS;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
 
   private final Cluster cluster;
   private final HttpClient client;
@@ -163,7 +162,7 @@ public final class ClusterSearch implements AuditSearch {
       String fault = answer.fault();
       if (fault == null) {
         try {
-          return Optional.ofNullable(JSON.readValue(answer.body(), type));
+          return Optional.of(Json.read(answer.body().getBytes(UTF_8), type));
         } catch (JacksonException e) {
           fault = "its answer could not be read; does it run another version?";
         }

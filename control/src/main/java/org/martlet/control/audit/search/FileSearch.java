@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditEntry.Kind;
 import org.martlet.common.audit.AuditQuery;
+import org.martlet.common.json.Json;
 import org.martlet.control.audit.AuditFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// One search of a directory. Lines need not be in the order of their times: processes share the
 /// files, and clocks are set back. So it looks at the time of every line, from the last to the
@@ -60,7 +60,7 @@ final class FileSearch {
     this.parts =
         Stream.of(query.user(), query.text(), query.outcome().map(Enum::name).orElse(""))
             .filter(part -> !part.isEmpty())
-            .map(part -> lower(JsonMapper.shared().writeValueAsString(part)))
+            .map(part -> lower(Json.text(part)))
             .map(quoted -> quoted.substring(1, quoted.length() - 1))
             .toList();
   }
@@ -135,7 +135,7 @@ final class FileSearch {
       return;
     }
     try {
-      JsonNode entry = JsonMapper.shared().readTree(line);
+      JsonNode entry = Json.MAPPER.readTree(line);
       if (entry.path("time").asString("").equals(time) && matches(entry)) {
         page.add(entry);
       }

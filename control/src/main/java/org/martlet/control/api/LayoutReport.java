@@ -1,0 +1,50 @@
+package org.martlet.control.api;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.control.layout.Presence;
+
+/// The output of `martlet cluster show --json`.
+@JsonPropertyOrder({"members", "figures"})
+public record LayoutReport(@JsonUnwrapped Members members, @JsonUnwrapped Figures figures) {
+  /// @param pending the changes that are not applied yet, in words
+  public record Members(long revision, List<Machine> machines, List<String> pending) {}
+
+  public record Machine(
+      String name, String address, Presence presence, String zone, List<Disk> disks) {}
+
+  /// @param share of all objects
+  public record Disk(String name, long bytes, Presence presence, boolean inRings, double share) {}
+
+  /// What takes long to compute.
+  ///
+  /// @param erasureOffer the best scheme for a cluster that has none
+  /// @param failureOf by what fails
+  @JsonInclude(NON_ABSENT)
+  public record Figures(
+      double replicas,
+      long roomBytes,
+      List<Erasure> erasure,
+      Optional<Offer> erasureOffer,
+      Map<String, Failure> failureOf) {}
+
+  /// @param policy null if it is not in the layout
+  @JsonPropertyOrder({"ring", "offer", "policy"})
+  public record Erasure(
+      String ring, @JsonUnwrapped Offer offer, @JsonUnwrapped @Nullable Policy policy) {}
+
+  public record Offer(String scheme, long roomBytes, int survivesDisks, int survivesMachines) {}
+
+  public record Policy(
+      String policy, String storageClass, @JsonProperty("default") boolean isDefault) {}
+
+  public record Failure(double withoutMajority, double withoutReplica, String text) {}
+}

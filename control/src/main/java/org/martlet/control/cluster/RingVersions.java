@@ -1,0 +1,15 @@
+package org.martlet.control.cluster;
+
+import java.util.Map;
+
+/// The response to `GET /rings`. Every release sends all of its fields.
+///
+/// @param instance identifies the process
+/// @param rings by name
+public record RingVersions(String instance, Map<String, State> rings) {
+  /// @param md5 of the file
+  /// @param settled whether the server has moved all data that this version places elsewhere
+  /// @param complete whether it has also found that no replica of its data is missing
+  public record State(
+      long version, String md5, int partPower, int devices, boolean settled, boolean complete) {}
+}
