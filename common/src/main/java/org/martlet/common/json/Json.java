@@ -11,7 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// - Names: a component `bytesPerSecond` is the field `bytes_per_second`; the order stays.
 /// - Missing fields: a field that is missing or null is refused, unless its component is
-///   `@Nullable` or `Optional`. So a reader must say what an older writer's silence means.
+///   `@Nullable`, `Optional` or [OrEmpty]. So a reader must say what an older writer's silence
+///   means.
 /// - Unknown fields: they are skipped, since the writer may be newer.
 /// - Bounds: callers limit the bytes.
 /// - Threads: any.

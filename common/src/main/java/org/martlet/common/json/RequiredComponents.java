@@ -31,8 +31,7 @@ final class RequiredComponents extends JacksonAnnotationIntrospector {
         .map(
             component ->
                 JsonSetter.Value.construct(
-                        isRequired(component) ? Nulls.FAIL : Nulls.DEFAULT,
-                        hasNullableItems(component) ? Nulls.DEFAULT : Nulls.FAIL)
+                        nulls(component), hasNullableItems(component) ? Nulls.DEFAULT : Nulls.FAIL)
                     .withOverrides(stated))
         .orElse(stated);
   }
@@ -50,8 +49,17 @@ final class RequiredComponents extends JacksonAnnotationIntrospector {
     return Optional.empty();
   }
 
-  private static boolean isRequired(RecordComponent component) {
-    return component.getType() != Optional.class && !isNullable(component.getAnnotatedType());
+  private static Nulls nulls(RecordComponent component) {
+    if (component.isAnnotationPresent(OrEmpty.class)) {
+      return Nulls.AS_EMPTY;
+    }
+    return isRequired(component) ? Nulls.FAIL : Nulls.DEFAULT;
+  }
+
+  static boolean isRequired(RecordComponent component) {
+    return component.getType() != Optional.class
+        && !component.isAnnotationPresent(OrEmpty.class)
+        && !isNullable(component.getAnnotatedType());
   }
 
   private static boolean hasNullableItems(RecordComponent component) {
