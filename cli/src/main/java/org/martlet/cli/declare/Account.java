@@ -11,9 +11,10 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Sha256;
+import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
+import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
 import org.martlet.storageservice.policy.Action;
-import tools.jackson.databind.JsonNode;
 
 /// Sends an operator's requests about one account and its buckets, to either API.
 ///
@@ -24,7 +25,7 @@ public final class Account {
 
   private final UserApi api;
   private final String name;
-  private JsonNode key;
+  private AccountKeys.Lent key;
   private Instant borrowed = Instant.now();
   private int plannedBuckets;
 
@@ -54,7 +55,7 @@ public final class Account {
 
   /// As in Swift's URLs.
   String storageName() {
-    return key.path("storage_account").asString("");
+    return key.storageAccount();
   }
 
   /// Whether a name is that of any account in Swift's URLs.
@@ -70,9 +71,8 @@ public final class Account {
     String query =
         "?account=%s&as=%1$s:.operator&group=.admin&group=.reseller_admin&path=%s&do=%s"
             .formatted(PercentCoding.encode(name), path, action.text());
-    JsonNode verdict = api.json(api.ask("GET", AccessRequests.PATH + query, ""));
-    return Optional.of(verdict.path("rule").asString(""))
-        .filter(rule -> !verdict.path("allowed").asBoolean(true));
+    Explanation verdict = api.get(AccessRequests.PATH + query, Explanation.class);
+    return verdict.isAllowed() ? Optional.empty() : Optional.of(verdict.rule());
   }
 
   /// Sends a request to the S3 API.
@@ -83,11 +83,7 @@ public final class Account {
       borrowed = now;
     }
     S3Signature signature =
-        new S3Signature(
-            key.path("access_key_id").asString(""),
-            key.path("secret_access_key").asString(""),
-            api.proxy().host(),
-            now);
+        new S3Signature(key.accessKeyId(), key.secretAccessKey(), api.proxy().host(), now);
     Headers signed = signature.of(call.method(), call.target(), Sha256.hex(call.bytes()));
     return api.proxy()
         .send(new Call(call.method(), call.target(), signed.addAll(call.headers()), call.body()));

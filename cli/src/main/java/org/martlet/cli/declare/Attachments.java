@@ -11,15 +11,15 @@ import org.martlet.cli.declare.Plan.Step;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
-import tools.jackson.databind.JsonNode;
 
 /// Who has which policies of one account, and the steps that change it.
 ///
 /// - Threads: one.
 final class Attachments {
   private final PolicyApi api;
-  private final List<JsonNode> present;
+  private final List<Policy> present;
   private final List<Planned> planned = new ArrayList<>();
 
   private record Planned(Phase phase, Step step) {}
@@ -37,11 +37,9 @@ final class Attachments {
 
   /// Whether a policy with a `Deny` is attached to a group now.
   boolean denies(String group) throws Refused {
-    for (JsonNode policy : present) {
-      if (Holders.of(policy).groups().contains(group)
-          && IdentityPolicy.stored(
-                  api.get(policy.path("name").asString("")).path("policy").asString(""))
-              .hasDenial()) {
+    for (Policy policy : present) {
+      if (policy.groups().contains(group)
+          && IdentityPolicy.stored(api.get(policy.name()).policy()).hasDenial()) {
         return true;
       }
     }

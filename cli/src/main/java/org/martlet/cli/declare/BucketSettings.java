@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.martlet.cli.declare.DeclaredBucket.Conflict;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.TextFile;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Failures;
 import org.martlet.proxyserver.s3.BucketName;
@@ -27,7 +28,7 @@ import org.martlet.storageservice.policy.PolicyReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /// Reads the settings in a table `[[bucket]]`. What the table does not name is no setting: the
 /// bucket keeps what it has.
@@ -42,8 +43,8 @@ final class BucketSettings {
   private static final String WRITE_ACL = "X-Container-Write";
   private static final String ENABLED = "Enabled";
 
-  private static final JsonMapper STRICT =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final ObjectReader STRICT =
+      Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   private final ConfigTable table;
   private final String bucket;
@@ -273,7 +274,7 @@ final class BucketSettings {
   /// One line for each statement, and for each other part of a valid policy.
   static List<String> statements(String policy) {
     List<String> lines = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> part : JsonMapper.shared().readTree(policy).properties()) {
+    for (Map.Entry<String, JsonNode> part : Json.MAPPER.readTree(policy).properties()) {
       if (part.getValue().isArray()) {
         part.getValue().forEach(statement -> lines.add(statement.toString()));
       } else {

@@ -1,7 +1,6 @@
 package org.martlet.cli.declare;
 
 import java.util.List;
-import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 
@@ -48,7 +47,6 @@ record DeclaredGroup(int line, String account, String name, boolean disabled)
     return plan.planned(account).users().entrySet().stream()
             .anyMatch(
                 user -> user.getKey().startsWith(account + ":") && user.getValue().contains(name))
-        || plan.api().users(account).stream()
-            .anyMatch(user -> PolicyApi.texts(user, "groups").contains(name));
+        || plan.api().users(account).stream().anyMatch(user -> user.groups().contains(name));
   }
 }

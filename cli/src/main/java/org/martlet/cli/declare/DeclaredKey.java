@@ -14,8 +14,7 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Change;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 
 /// A table `[[key]]`.
 record DeclaredKey(int line, String user, String id, Secret secret, KeyProperties stated)
@@ -44,10 +43,10 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
 
   @Override
   public void addTo(Plan plan) throws Refused {
-    JsonNode listed = listed(plan.api());
+    Optional<KeyInfo> listed = listed(plan.api());
     Wanted present = KeyProperties.of(user, listed);
-    Wanted wanted = stated.over(present, listed.isMissingNode());
-    if (hasExpired(plan, !listed.isMissingNode())) {
+    Wanted wanted = stated.over(present, listed.isEmpty());
+    if (hasExpired(plan, listed.isPresent())) {
       return;
     }
     if (stated.expires().isEmpty() && present.expires().isPresent()) {
@@ -56,8 +55,8 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
           "%s keeps its expiry. After that, this file would create it again without one: add expires = %s"
               .formatted(subject(), present.expires().get()));
     }
-    boolean isDisabled = listed.path(Disabling.KEY).asBoolean(false);
-    if (!listed.isMissingNode() && stated.disabled().orElse(isDisabled) != isDisabled) {
+    boolean isDisabled = listed.filter(KeyInfo::disabled).isPresent();
+    if (listed.isPresent() && stated.disabled().orElse(isDisabled) != isDisabled) {
       Disabling.add(
           plan, this, !isDisabled, () -> plan.api().setKeyDisabled(id, !isDisabled, true));
     }
@@ -93,7 +92,7 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
   /// The proxy's dry run does not know the file's other keys.
   private void mustHaveRoom(Plan plan) throws Refused {
     Set<String> ids = new HashSet<>();
-    plan.api().keys(user).forEach(key -> ids.add(key.path("access_key_id").asString("")));
+    plan.api().keys(user).forEach(key -> ids.add(key.accessKeyId()));
     plan.file().keys().stream()
         .filter(key -> key.user.equals(user) && !key.stated.hasExpired(plan.now()))
         .forEach(key -> ids.add(key.id));
@@ -117,8 +116,8 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
 
   /// Looks again: somebody may have limited or revoked the key since the plan was made.
   private void store(UserApi api, Change planned) throws Refused {
-    JsonNode listed = listed(api);
-    boolean exists = !listed.isMissingNode();
+    Optional<KeyInfo> listed = listed(api);
+    boolean exists = listed.isPresent();
     if (!exists && planned == Change.REPLACED) {
       throw new Refused(409, "the key has expired or was revoked just now");
     }
@@ -126,11 +125,8 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
     api.importKey(new AccessKeys.Import(pair(), wanted, exists, false));
   }
 
-  private JsonNode listed(UserApi api) throws Refused {
-    return api.keys(user).stream()
-        .filter(key -> key.path("access_key_id").asString("").equals(id))
-        .findFirst()
-        .orElse(MissingNode.getInstance());
+  private Optional<KeyInfo> listed(UserApi api) throws Refused {
+    return api.keys(user).stream().filter(key -> key.accessKeyId().equals(id)).findFirst();
   }
 
   private KeyPair pair() {

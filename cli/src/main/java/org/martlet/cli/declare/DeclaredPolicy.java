@@ -10,9 +10,8 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// A table `[[policy]]`.
 ///
@@ -69,8 +68,8 @@ record DeclaredPolicy(
   @Override
   public void addTo(Plan plan) throws Refused {
     PolicyApi api = new PolicyApi(plan.api(), Optional.of(account));
-    JsonNode now = present(api);
-    String before = now.path("policy").asString("");
+    Policy now = present(api);
+    String before = now.policy();
     IdentityPolicy old = IdentityPolicy.stored(before);
     boolean denies = document.orElse(old).hasDenial();
     Phase phase = denies ? Phase.RESTRICT : Phase.USUAL;
@@ -113,21 +112,21 @@ record DeclaredPolicy(
         : new Step(subject(), "document", line, List.of(before), List.of(after.text()), set);
   }
 
-  private JsonNode present(PolicyApi api) throws Refused {
+  private Policy present(PolicyApi api) throws Refused {
     try {
       return api.get(name);
     } catch (Refused e) {
       if (e.status() != 404 || document.isEmpty()) {
         throw e;
       }
-      return JsonMapper.shared().createObjectNode();
+      return new Policy(account, name, false, List.of(), List.of(), "", List.of());
     }
   }
 
   /// Those to whom a policy is attached.
   record Holders(List<String> users, List<String> groups) {
-    static Holders of(JsonNode policy) {
-      return new Holders(PolicyApi.texts(policy, "users"), PolicyApi.texts(policy, "groups"));
+    static Holders of(Policy policy) {
+      return new Holders(policy.users(), policy.groups());
     }
 
     Holders without(Holders others) {

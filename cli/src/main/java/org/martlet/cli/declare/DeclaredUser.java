@@ -9,10 +9,12 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.martlet.storageservice.rights.OwnUsers;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A table `[[user]]`.
 ///
@@ -99,19 +101,18 @@ record DeclaredUser(
   }
 
   private boolean isDisabled(Plan plan) throws Refused {
-    return plan.api().users(login).stream()
-        .anyMatch(user -> user.path(Disabling.KEY).asBoolean(false));
+    return plan.api().users(login).stream().anyMatch(User::disabled);
   }
 
   private void addCreation(Plan plan, List<String> groups) {
-    ObjectNode wanted = UserApi.withGroups(groups, true).put("user", login);
-    key.ifPresent(given -> wanted.put("key", given.reveal()));
+    NewUser wanted =
+        new NewUser(login, groups, key.map(Secret::reveal), disabled.orElse(false), true);
     List<String> words = new ArrayList<>(groups);
     if (disabled.orElse(false)) {
-      wanted.put(Disabling.KEY, true);
+
       words.add(Disabling.KEY);
     }
-    plan.add(step("", List.of(), words, () -> plan.api().createUser(wanted.toString())));
+    plan.add(step("", List.of(), words, () -> plan.api().createUser(wanted)));
   }
 
   /// What the table leaves out must not free the user from a `Deny`.
@@ -140,7 +141,7 @@ record DeclaredUser(
   private void mustNotWidenOtherKeys(Plan plan) throws Refused {
     List<String> others =
         plan.api().keys(login).stream()
-            .map(found -> found.path("access_key_id").asString(""))
+            .map(KeyInfo::accessKeyId)
             .filter(id -> !plan.file().hasKey(id))
             .toList();
     if (!others.isEmpty() && !keepAccessKeys) {

@@ -12,7 +12,6 @@ import org.martlet.cli.declare.Setting.Target;
 import org.martlet.cli.minio.Archive;
 import org.martlet.cli.minio.BucketExport;
 import org.martlet.cli.minio.Policies;
-import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.event.EventReceiver;
@@ -44,7 +43,7 @@ final class ImportedBuckets {
         "%s/event-receivers?bucket=-&account=%s"
             .formatted(BucketRequests.PATH, PercentCoding.encode(account.storageName()));
     this.receivers =
-        PolicyApi.texts(run.api().json(run.api().ask("GET", path, "")), "receivers").stream()
+        run.api().get(path, BucketRequests.Receivers.class).receivers().stream()
             .flatMap(arn -> EventReceiver.nameIn(arn).stream())
             .collect(Collectors.toSet());
   }

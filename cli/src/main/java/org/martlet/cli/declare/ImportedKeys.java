@@ -17,8 +17,8 @@ import org.martlet.cli.minio.Policies;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
-import tools.jackson.databind.JsonNode;
 
 /// Plans the access keys of an archive: its service accounts, and the name and password of each
 /// user. A key that might gain a right is created disabled, and one that would lose a limit of its
@@ -29,7 +29,7 @@ final class ImportedKeys {
   private final Import run;
 
   /// The keys of the account, by id.
-  private final Map<String, JsonNode> present = new TreeMap<>();
+  private final Map<String, KeyInfo> present = new TreeMap<>();
 
   /// Each login as often as it has keys.
   private final Multiset<String> holders = HashMultiset.create();
@@ -46,9 +46,9 @@ final class ImportedKeys {
   ImportedKeys(Import run) throws Refused {
     this.run = run;
     this.maxPerUser = run.api().maxKeys(run.account());
-    for (JsonNode key : run.api().keys(run.account())) {
-      present.put(key.path("access_key_id").asString(""), key);
-      holders.add(key.path("user").asString(""));
+    for (KeyInfo key : run.api().keys(run.account())) {
+      present.put(key.accessKeyId(), key);
+      holders.add(key.user());
     }
   }
 
@@ -136,8 +136,8 @@ final class ImportedKeys {
       ServiceAccount key, KeyPair pair, Parent parent, Optional<IdentityPolicy> policy)
       throws Refused {
     String subject = "key " + key.id();
-    JsonNode found = present.get(key.id());
-    if (found != null && found.path("user").asString("").equals(parent.login)) {
+    KeyInfo found = present.get(key.id());
+    if (found != null && found.user().equals(parent.login)) {
       compare(key, pair, found, policy);
       return;
     }
@@ -206,16 +206,16 @@ final class ImportedKeys {
   }
 
   private void compare(
-      ServiceAccount key, KeyPair pair, JsonNode found, Optional<IdentityPolicy> policy)
+      ServiceAccount key, KeyPair pair, KeyInfo found, Optional<IdentityPolicy> policy)
       throws Refused {
     String subject = "key " + key.id();
     run.record().notice(subject);
-    Optional<String> text = found.path("policy").stringValueOpt();
+    Optional<String> text = found.policy();
     // With the policy and the description that it has, only a secret or an expiry can differ.
     AccessKeys.Wanted same =
         new AccessKeys.Wanted(
-            found.path("user").asString(""),
-            found.path("description").asString(""),
+            found.user(),
+            found.description(),
             key.expires(),
             false,
             text.map(IdentityPolicy::stored));
@@ -226,7 +226,7 @@ final class ImportedKeys {
     run.compareStatus(
         subject,
         !key.status().isEnabled(),
-        found.path("disabled").asBoolean(false),
+        found.disabled(),
         () -> run.api().setKeyDisabled(key.id(), true, false));
   }
 

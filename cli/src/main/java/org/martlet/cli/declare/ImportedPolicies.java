@@ -16,6 +16,7 @@ import org.martlet.cli.minio.Policies;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
 
@@ -44,11 +45,10 @@ final class ImportedPolicies {
     this.run = run;
     this.api = new PolicyApi(run.api(), Optional.of(run.account()));
     this.archived = archived;
-    for (JsonNode listed : api.list()) {
-      String name = listed.path("name").asString("");
-      Set<String> holders = new HashSet<>(PolicyApi.texts(listed, "users"));
-      holders.addAll(PolicyApi.texts(listed, "groups"));
-      all.put(name, new Held(api.get(name).path("policy").asString(""), holders));
+    for (Policy listed : api.list()) {
+      Set<String> holders = new HashSet<>(listed.users());
+      holders.addAll(listed.groups());
+      all.put(listed.name(), new Held(api.get(listed.name()).policy(), holders));
     }
     for (Map.Entry<String, JsonNode> one : archived.entrySet()) {
       String subject = "policy " + one.getKey();

@@ -16,18 +16,14 @@ import org.martlet.cli.minio.IamExport;
 import org.martlet.cli.minio.IamExport.Group;
 import org.martlet.cli.minio.IamExport.Status;
 import org.martlet.cli.minio.IamExport.User;
-import org.martlet.cli.user.PolicyApi;
-import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.Secret;
-import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
-import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.rights.OwnUsers;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Plans the policies, groups and users of an archive, in this order: nobody exists for a moment
 /// without a `Deny`. A user who might gain a right is created disabled.
@@ -42,11 +38,13 @@ final class ImportedUsers {
   private final ImportedPolicies policies;
   private final ImportedKeys keys;
   private final PresentGrants grants;
-  private final JsonNode providers;
+  private final List<IdentityOverview.Provider> providers;
   private final Set<String> userNames;
 
   /// The stored and configured users of all accounts, by login: groups count in all of them.
-  private final Map<String, JsonNode> present = new HashMap<>();
+  private final Map<String, Present> present = new HashMap<>();
+
+  private record Present(List<String> groups, boolean isDisabled) {}
 
   /// By MinIO's name, the name here.
   private final Map<String, String> groups = new HashMap<>();
@@ -57,12 +55,14 @@ final class ImportedUsers {
     this.keys = keys;
     this.policies = new ImportedPolicies(run, export.policies());
     this.grants = new PresentGrants(run);
-    this.providers =
-        run.api().json(run.api().ask("GET", IdentityRequests.PATH, "")).path("providers");
+    this.providers = run.api().identity().providers();
     this.userNames = export.users().stream().map(User::name).collect(Collectors.toSet());
-    JsonNode first = run.api().json(run.api().ask("GET", UserRequests.PATH + "?limit=1", ""));
-    Stream.concat(run.api().users(null).stream(), first.path("configured").valueStream())
-        .forEach(user -> present.put(user.path("user").asString(""), user));
+    for (var user : run.api().users(null)) {
+      present.put(user.user(), new Present(user.groups(), user.disabled()));
+    }
+    for (var user : run.api().firstUsers().configured().orElse(List.of())) {
+      present.put(user.user(), new Present(user.groups(), false));
+    }
   }
 
   /// @return by MinIO's name, the users that exist after the import
@@ -90,12 +90,12 @@ final class ImportedUsers {
     present.forEach(
         (login, user) -> {
           used.add(OwnUsers.tenantOf(login));
-          used.addAll(PolicyApi.texts(user, "groups"));
+          used.addAll(user.groups);
         });
-    for (JsonNode provider : providers) {
-      for (JsonNode rule : provider.path("rules")) {
-        used.add(rule.path("account").asString(""));
-        used.addAll(PolicyApi.texts(rule, "groups"));
+    for (var provider : providers) {
+      for (var rule : provider.rules()) {
+        used.add(rule.account());
+        used.addAll(rule.groups());
       }
     }
     List<String> all = export.groups().stream().map(Group::name).toList();
@@ -220,7 +220,7 @@ final class ImportedUsers {
                 .sorted()
                 .toList();
     Wanted wanted = new Wanted(user, name.get(), before + name.get().here(), here, own);
-    JsonNode found = present.get(wanted.login);
+    Present found = present.get(wanted.login);
     if (found == null && !isValid(wanted.login, here)) {
       run.warn(wanted.subject(), "it is left out: it is in more groups than a user can be");
       return Optional.empty();
@@ -239,9 +239,7 @@ final class ImportedUsers {
 
   /// A local user with such a name would take the place of an external one.
   private boolean isOfProvider(String name) {
-    return providers
-        .valueStream()
-        .anyMatch(provider -> name.endsWith("@" + provider.path("name").asString("")));
+    return providers.stream().anyMatch(provider -> name.endsWith("@" + provider.name()));
   }
 
   /// @return why new keys could gain rights: never, because the user is disabled then
@@ -262,18 +260,16 @@ final class ImportedUsers {
       run.warn(subject, "MinIO's " + wanted.user.name() + " cannot have that name here");
     }
     boolean isDisabled = wanted.isOff() || !gains.isEmpty();
-    ObjectNode body = UserApi.object().put("user", wanted.login).put("disabled", isDisabled);
-    wanted.groups.forEach(body.putArray("groups")::add);
-    if (!isRoot) {
-      password(wanted).ifPresent(key -> body.put("key", key));
-    }
+    Optional<String> key = isRoot ? Optional.empty() : password(wanted);
+    NewUser asked =
+        new NewUser(false, wanted.groups, Optional.of(wanted.login), Optional.of(isDisabled), key);
     run.create(
         subject,
         words(wanted.name.here(), wanted.user.name(), wanted.groups, attached, isDisabled),
         () -> {
           run.record().add(wanted.name.claim());
           policies.attach(attached, List.of(wanted.login), List.of());
-          run.api().ask("POST", UserRequests.PATH, body.toString());
+          run.api().createUser(asked);
           if (wanted.isOff()) {
             run.record().add(Import.disabled(subject));
           }
@@ -291,10 +287,10 @@ final class ImportedUsers {
   }
 
   /// @return why new keys could gain rights
-  private List<String> compare(Wanted wanted, JsonNode found, boolean isRoot) {
+  private List<String> compare(Wanted wanted, Present found, boolean isRoot) {
     String subject = wanted.subject();
     run.record().notice(subject);
-    List<String> now = PolicyApi.texts(found, "groups");
+    List<String> now = found.groups;
     if (!now.equals(wanted.groups)) {
       run.stays(subject, "its list of groups differs");
     }
@@ -304,7 +300,7 @@ final class ImportedUsers {
     run.compareStatus(
         subject,
         wanted.isOff(),
-        found.path("disabled").asBoolean(false),
+        found.isDisabled,
         () -> run.api().setUserDisabled(wanted.login, true));
     List<String> gains = gains(wanted, now, isRoot);
     gains.forEach(gain -> run.warn(subject, gain));

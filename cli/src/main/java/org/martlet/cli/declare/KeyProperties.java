@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
-import tools.jackson.databind.JsonNode;
 
 /// What a table `[[key]]` says about a key besides its secret. What is empty stays as it is.
 ///
@@ -68,18 +68,14 @@ record KeyProperties(
     }
   }
 
-  /// The properties of a key in a proxy's list; those of a key without limits for a missing node.
-  static Wanted of(String user, JsonNode listed) {
+  /// The properties of a key in a proxy's list, or else those of a key without limits.
+  static Wanted of(String user, Optional<KeyInfo> listed) {
     return new Wanted(
         user,
-        listed.path("description").asString(""),
-        text(listed, "expires").map(Instant::parse),
-        listed.path("read_only").asBoolean(false),
-        text(listed, "policy").map(IdentityPolicy::stored));
-  }
-
-  private static Optional<String> text(JsonNode listed, String field) {
-    return Optional.of(listed.path(field)).filter(JsonNode::isString).map(JsonNode::stringValue);
+        listed.map(KeyInfo::description).orElse(""),
+        listed.flatMap(KeyInfo::expires),
+        listed.filter(KeyInfo::readOnly).isPresent(),
+        listed.flatMap(KeyInfo::policy).map(IdentityPolicy::stored));
   }
 
   /// An import leaves a key disabled if it is, so only a new key needs to be told.

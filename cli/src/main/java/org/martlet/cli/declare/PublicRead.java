@@ -7,12 +7,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.cli.declare.Plan.Step;
-import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.json.Json;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.policy.BucketPolicy;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `public_read`: one statement of a bucket's policy. All others stay.
@@ -98,14 +97,14 @@ record PublicRead(int line, String bucket, boolean isOn, Optional<Boolean> block
     }
     ObjectNode document =
         policy.isEmpty()
-            ? UserApi.object().put("Version", "2012-10-17")
-            : (ObjectNode) JsonMapper.shared().readTree(policy);
+            ? Json.MAPPER.createObjectNode().put("Version", "2012-10-17")
+            : (ObjectNode) Json.MAPPER.readTree(policy);
     document.putArray(STATEMENT).addAll(all);
     return all.isEmpty() ? "" : document.toString();
   }
 
   private static List<JsonNode> statements(String policy) {
-    JsonNode all = JsonMapper.shared().readTree(policy).path(STATEMENT);
+    JsonNode all = Json.MAPPER.readTree(policy).path(STATEMENT);
     return all.isObject() ? List.of(all) : all.valueStream().toList();
   }
 
@@ -127,7 +126,8 @@ record PublicRead(int line, String bucket, boolean isOn, Optional<Boolean> block
   }
 
   private JsonNode statement(String sid) {
-    return UserApi.object()
+    return Json.MAPPER
+        .createObjectNode()
         .put("Sid", sid)
         .put("Effect", "Allow")
         .put("Principal", "*")

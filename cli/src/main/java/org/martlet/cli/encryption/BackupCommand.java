@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -38,7 +40,7 @@ final class BackupCommand extends ScopeKeyCommand {
     String text =
         keys.stream()
             .filter(isRead)
-            .map(key -> key.fields().path("document").toString())
+            .map(key -> Objects.requireNonNull(key.document()).toString())
             .collect(Collectors.joining(",\n", "{\"" + FIELD + "\":[\n", "\n]}\n"));
     if (file.equals("-")) {
       out.print(text);

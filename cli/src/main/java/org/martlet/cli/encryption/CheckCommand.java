@@ -3,6 +3,8 @@ package org.martlet.cli.encryption;
 import java.io.PrintWriter;
 import java.util.List;
 import org.martlet.cli.user.UserApi;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Overview;
 import picocli.CommandLine.Command;
 
 /// `martlet encryption check`.
@@ -11,7 +13,7 @@ final class CheckCommand extends ScopeKeyCommand {
   @Override
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
     List<ListedKey> keys = api.keys("GET", "/check");
-    say(out, "unwrapped " + count(keys, key -> key.isWrapped() && key.problem().isEmpty()));
-    requireNoProblem(keys, ScopeKeyApi.problemsIn(api.overview()), "not all keys can be used");
+    say(out, "unwrapped " + count(keys, key -> key.hasMaster() && key.problem().isEmpty()));
+    requireNoProblem(keys, api.overview(Overview.class).problems(), "not all keys can be used");
   }
 }

@@ -5,16 +5,18 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Overview;
 import org.martlet.storageservice.keystore.StoredScopeKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet encryption erase`.
 @Command(
@@ -46,12 +48,12 @@ final class EraseCommand extends ScopeKeyCommand {
     if (all.stream().noneMatch(this::isOwn)) {
       throw refused(account + " has no scope key; martlet accounts lists the accounts");
     }
-    List<ListedKey> own = all.stream().filter(this::isOwn).filter(ListedKey::isWrapped).toList();
+    List<ListedKey> own = all.stream().filter(this::isOwn).filter(ListedKey::hasMaster).toList();
     if (own.isEmpty()) {
       say(out, "the scope keys of " + account + " are erased already");
       return;
     }
-    String usualMaster = api.overview().path("key").asString("");
+    String usualMaster = api.overview(Overview.class).key();
     if (confirmed == null) {
       say(out, "would erase " + count(own, key -> true) + " of " + account);
       explain(all, own, usualMaster, out);
@@ -65,35 +67,36 @@ final class EraseCommand extends ScopeKeyCommand {
         out,
         "erased %s of %s; all proxies follow within %d seconds"
             .formatted(
-                count(done, ListedKey::isErased), account, StoredScopeKeys.RECHECK.toSeconds()));
+                count(done, ListedKey::wasErased), account, StoredScopeKeys.RECHECK.toSeconds()));
     requireNoProblem(done, List.of(), "the erasure is not complete: run it again");
     explain(all, own, usualMaster, out);
   }
 
   private boolean isOwn(ListedKey key) {
-    return key.account().equals(stored);
+    return key.belongsTo(stored);
   }
 
   @CanIgnoreReturnValue
   private List<ListedKey> erase(ScopeKeyApi api, List<ListedKey> keys) throws UserApi.Refused {
-    ObjectNode body = UserApi.object().put("account", stored);
-    keys.stream().map(ListedKey::id).forEach(body.putArray("ids")::add);
-    return ListedKey.in(api.post("/erase", body));
+    List<String> ids = keys.stream().map(ListedKey::id).toList();
+    return api.change("/erase", new EncryptionRequests.Erase(stored, ids));
   }
 
   private void explain(
       List<ListedKey> all, List<ListedKey> own, String usualMaster, PrintWriter out) {
     say(out, "Names, tags and objects that are not encrypted stay readable.");
-    if (all.stream().anyMatch(key -> key.isWrapped() && key.account().isEmpty())) {
+    if (all.stream().anyMatch(key -> key.hasMaster() && key.belongsTo(""))) {
       say(out, "So do objects that were written with scope = \"cluster\".");
     }
     say(
         out,
         "Wrapped copies of the keys stay on disks and in backups, where their master key opens them:");
-    for (String master : own.stream().map(ListedKey::master).distinct().sorted().toList()) {
+    for (String master :
+        own.stream().flatMap(key -> key.master().stream()).distinct().sorted().toList()) {
       boolean isShared =
           master.equals(usualMaster)
-              || all.stream().anyMatch(key -> !isOwn(key) && key.master().equals(master));
+              || all.stream()
+                  .anyMatch(key -> !isOwn(key) && key.master().equals(Optional.of(master)));
       say(
           out,
           master

@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.martlet.cli.move.JobReport;
 import org.martlet.cli.user.UserApi;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Overview;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -26,57 +27,57 @@ final class KeyStatusCommand extends ScopeKeyCommand {
 
   @Override
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
-    JsonNode overview = api.overview();
-    List<ListedKey> keys = api.keys("GET", "/keys");
+    ObjectNode all = api.overview(ObjectNode.class);
+    Overview overview = api.proxy().read(all, Overview.class);
+    List<JsonNode> pages = api.pages("GET", "/keys");
+    List<ListedKey> keys = api.keysIn(pages);
     JobReport job = EncryptJob.ifKnown(api.proxy());
     if (asJson) {
-      ObjectNode all = UserApi.object();
-      overview.forEachEntry(all::set);
-      keys.stream().map(ListedKey::fields).forEach(all.putArray("keys")::add);
+      pages.stream()
+          .flatMap(page -> page.path("keys").valueStream())
+          .forEach(all.putArray("keys")::add);
       all.set("stored_objects", job.fields());
       out.println(all.toPrettyString());
     } else {
       out.print(job.addTo(sheet(overview, keys)));
     }
     out.flush();
-    requireNoProblem(
-        keys, ScopeKeyApi.problemsIn(overview), "'martlet encryption check' tries every scope key");
+    requireNoProblem(keys, overview.problems(), "'martlet encryption check' tries every scope key");
   }
 
-  private static Sheet sheet(JsonNode overview, List<ListedKey> keys) {
+  private static Sheet sheet(Overview overview, List<ListedKey> keys) {
     Sheet sheet = new Sheet().section("Settings");
     sheet.table(
-        Stream.of("key", "objects", "scope")
-            .map(name -> List.of(name, overview.path(name).asString("")))
-            .toList());
+        List.of(
+            List.of("key", overview.key()),
+            List.of("objects", overview.objects()),
+            List.of("scope", overview.scope())));
     sheet.section("Master keys in use");
     Map<String, List<ListedKey>> groups =
         new TreeMap<>(
             keys.stream()
-                .filter(ListedKey::isWrapped)
-                .collect(Collectors.groupingBy(key -> key.master() + " " + key.version())));
+                .filter(ListedKey::hasMaster)
+                .collect(
+                    Collectors.groupingBy(
+                        key -> key.master().orElse("") + " " + key.version().orElse(""))));
     sheet.table(groups.values().stream().map(KeyStatusCommand::row).toList());
     if (keys.isEmpty()) {
       sheet.line("none: there is no scope key yet");
     }
-    if (keys.stream().anyMatch(ListedKey::isErased)) {
-      sheet.line("erased: " + count(keys, ListedKey::isErased));
+    if (keys.stream().anyMatch(ListedKey::wasErased)) {
+      sheet.line("erased: " + count(keys, ListedKey::wasErased));
     }
-    Predicate<ListedKey> isDue = key -> key.needsRewrap(overview.path("newest_versions"));
+    Predicate<ListedKey> isDue = key -> key.needsRewrap(overview.newestVersions());
     if (keys.stream().anyMatch(isDue)) {
       sheet.line(
           "under an old master key or version: "
               + count(keys, isDue)
               + "; run 'martlet encryption rewrap'");
     }
-    Set<String> withKeys = keys.stream().map(ListedKey::account).collect(Collectors.toSet());
+    Set<String> withKeys =
+        keys.stream().flatMap(key -> key.account().stream()).collect(Collectors.toSet());
     List<String> idle =
-        overview
-            .path("accounts")
-            .valueStream()
-            .map(name -> name.asString(""))
-            .filter(name -> !withKeys.contains(name))
-            .toList();
+        overview.accounts().stream().filter(name -> !withKeys.contains(name)).toList();
     if (!idle.isEmpty()) {
       sheet.line("in [encryption.accounts], but unused or misspelt: " + String.join(", ", idle));
     }
@@ -84,7 +85,8 @@ final class KeyStatusCommand extends ScopeKeyCommand {
   }
 
   private static List<String> row(List<ListedKey> group) {
+    ListedKey first = group.getFirst();
     return List.of(
-        group.getFirst().master(), group.getFirst().version(), count(group, key -> true));
+        first.master().orElse(""), first.version().orElse(""), count(group, key -> true));
   }
 }

@@ -8,7 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.GivenFile;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Restore;
 import org.martlet.storageservice.keystore.KeyDocument;
 import org.martlet.storageservice.keystore.KeyProblem;
 import picocli.CommandLine.Command;
@@ -16,8 +19,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet encryption restore`.
 @Command(
@@ -42,17 +43,14 @@ final class RestoreCommand extends ScopeKeyCommand {
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
     List<ListedKey> keys = new ArrayList<>();
     for (KeyDocument saved : read()) {
-      ObjectNode body = UserApi.object().put("erased", saved.scope().account().equals(erased));
-      keys.addAll(ListedKey.in(api.post("/restore", body.set("document", saved.json()))));
+      boolean undoes = saved.scope().account().equals(erased);
+      keys.addAll(api.change("/restore", new Restore(undoes, saved.json())));
     }
     say(
         out,
-        "restored "
-            + count(keys, key -> key.isChanged() && !key.isErased())
-            + " of "
-            + keys.size());
-    if (keys.stream().anyMatch(ListedKey::isErased)) {
-      say(out, "still erased: " + count(keys, ListedKey::isErased));
+        "restored " + count(keys, key -> key.changed() && !key.wasErased()) + " of " + keys.size());
+    if (keys.stream().anyMatch(ListedKey::wasErased)) {
+      say(out, "still erased: " + count(keys, ListedKey::wasErased));
     }
     requireNoProblem(keys, List.of(), "not all keys are restored");
   }
@@ -62,9 +60,7 @@ final class RestoreCommand extends ScopeKeyCommand {
     String wrong = name + " is cut off, or was not written by 'martlet encryption backup'";
     try {
       JsonNode listed =
-          JsonMapper.shared()
-              .readTree(GivenFile.text(file, name, MAX_BYTES))
-              .path(BackupCommand.FIELD);
+          Json.MAPPER.readTree(GivenFile.text(file, name, MAX_BYTES)).path(BackupCommand.FIELD);
       if (!listed.isArray()) {
         throw new UserMistake(wrong);
       }

@@ -3,6 +3,8 @@ package org.martlet.cli.encryption;
 import java.io.PrintWriter;
 import java.util.List;
 import org.martlet.cli.user.UserApi;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Page;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
@@ -16,12 +18,12 @@ import tools.jackson.databind.JsonNode;
 final class RewrapCommand extends ScopeKeyCommand {
   @Override
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
-    List<JsonNode> pages = api.pages("POST", "/rewrap", "");
-    List<ListedKey> keys = ScopeKeyApi.keysIn(pages);
-    say(out, "rewrapped " + count(keys, ListedKey::isChanged));
+    List<JsonNode> pages = api.pages("POST", "/rewrap");
+    List<ListedKey> keys = api.keysIn(pages);
+    say(out, "rewrapped " + count(keys, ListedKey::changed));
     requireNoProblem(
         keys,
-        ScopeKeyApi.problemsIn(pages.getFirst()),
+        api.proxy().read(pages.getFirst(), Page.class).problems().orElse(List.of()),
         "the rewrap is not complete: keep the old master keys, and run it again");
     say(
         out,

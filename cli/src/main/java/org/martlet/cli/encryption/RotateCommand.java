@@ -1,11 +1,15 @@
 package org.martlet.cli.encryption;
 
 import java.io.PrintWriter;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Rotate;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Rotated;
 import org.martlet.storageservice.keystore.StoredScopeKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,15 +36,16 @@ final class RotateCommand extends ScopeKeyCommand {
       throw new UserMistake("name either an ACCOUNT or --all");
     }
     String stored = account == null ? "" : StorageAccounts.named(api.proxy(), account);
-    JsonNode body =
-        all ? UserApi.object().put("all", true) : UserApi.object().put("account", stored);
+    Function<JsonNode, Rotated> read = page -> api.proxy().read(page, Rotated.class);
+    String body = Json.text(new Rotate(stored, all));
     long scopes =
-        api.pages("POST", "/rotate", body.toString()).stream()
-            .mapToLong(page -> page.path("scopes").asLong(0))
+        api.pages("POST", "/rotate", body, read.andThen(Rotated::next)).stream()
+            .map(read)
+            .mapToLong(Rotated::scopes)
             .sum();
     if (scopes == 0
         && !all
-        && api.keys("GET", "/keys").stream().noneMatch(key -> key.account().equals(stored))) {
+        && api.keys("GET", "/keys").stream().noneMatch(key -> key.belongsTo(stored))) {
       throw refused(account + " has no scope key; martlet accounts lists the accounts");
     }
     say(

@@ -2,45 +2,48 @@ package org.martlet.cli.encryption;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Changed;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.Page;
 import tools.jackson.databind.JsonNode;
 
 /// A proxy's API for scope keys.
 record ScopeKeyApi(UserApi proxy) {
-  JsonNode overview() throws Refused {
-    return ask("GET", "", "");
+  <T> T overview(Class<T> type) throws Refused {
+    return proxy.get(EncryptionRequests.PATH, type);
   }
 
-  JsonNode post(String verb, JsonNode body) throws Refused {
-    return ask("POST", verb, body.toString());
+  List<ListedKey> change(String verb, Record message) throws Refused {
+    return proxy.ask("POST", EncryptionRequests.PATH + verb, message, Changed.class).keys();
   }
 
   List<ListedKey> keys(String method, String verb) throws Refused {
-    return keysIn(pages(method, verb, ""));
+    return keysIn(pages(method, verb));
   }
 
-  static List<ListedKey> keysIn(List<JsonNode> pages) {
-    return pages.stream().flatMap(page -> ListedKey.in(page).stream()).toList();
+  List<ListedKey> keysIn(List<JsonNode> pages) {
+    return pages.stream().flatMap(page -> proxy.read(page, Page.class).keys().stream()).toList();
   }
 
-  List<JsonNode> pages(String method, String verb, String body) throws Refused {
+  /// Each is a [Page], as the proxy has sent it.
+  List<JsonNode> pages(String method, String verb) throws Refused {
+    return pages(method, verb, "", page -> proxy.read(page, Page.class).next());
+  }
+
+  List<JsonNode> pages(String method, String verb, String body, Function<JsonNode, String> next)
+      throws Refused {
     List<JsonNode> pages = new ArrayList<>();
     String after = "";
     do {
-      pages.add(ask(method, verb + "?after=" + PercentCoding.encode(after), body));
-      after = pages.getLast().path("next").asString("");
+      String target = EncryptionRequests.PATH + verb + "?after=" + PercentCoding.encode(after);
+      pages.add(proxy.json(proxy.ask(method, target, body)));
+      after = next.apply(pages.getLast());
     } while (!after.isEmpty());
     return pages;
-  }
-
-  static List<String> problemsIn(JsonNode answer) {
-    return answer.path("problems").valueStream().map(problem -> problem.asString("")).toList();
-  }
-
-  private JsonNode ask(String method, String target, String body) throws Refused {
-    return proxy.json(proxy.ask(method, EncryptionRequests.PATH + target, body));
   }
 }

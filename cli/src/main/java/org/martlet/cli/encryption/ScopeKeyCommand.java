@@ -12,6 +12,7 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -43,14 +44,15 @@ abstract class ScopeKeyCommand extends ApiCommand {
   final void requireNoProblem(List<ListedKey> keys, List<String> others, String ending)
       throws Refused {
     Map<String, List<ListedKey>> byProblem =
-        new TreeMap<>(keys.stream().collect(Collectors.groupingBy(ListedKey::problem)));
+        new TreeMap<>(
+            keys.stream().collect(Collectors.groupingBy(key -> key.problem().orElse(""))));
     others.forEach(problem -> byProblem.putIfAbsent(problem, List.of()));
     byProblem.remove("");
     byProblem.forEach(
         (problem, concerned) -> {
           err().println(Sheet.shown("problem: " + problem));
           concerned.forEach(
-              key -> err().println(Sheet.shown("  " + key.id() + "  " + key.scope())));
+              key -> err().println(Sheet.shown("  " + key.id() + "  " + key.scope().orElse(""))));
         });
     if (!byProblem.isEmpty()) {
       throw refused(ending);

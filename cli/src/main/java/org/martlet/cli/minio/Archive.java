@@ -16,13 +16,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.martlet.cli.user.GivenFile;
 import org.martlet.common.config.TextFile;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /// The text files of a ZIP file.
 ///
@@ -41,8 +42,8 @@ public record Archive(String source, SortedMap<String, SortedMap<String, String>
   private static final int END_BYTES = 22;
   private static final int END_COUNT = 10;
   private static final int MAX_COMMENT = 0xffff;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final ObjectReader JSON =
+      Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   /// @param file `-` for standard input
   public static Archive read(String file) {

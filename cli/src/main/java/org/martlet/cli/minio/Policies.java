@@ -8,12 +8,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.martlet.cli.user.MinioPolicy;
-import org.martlet.cli.user.UserApi;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.PolicyReader;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,7 +66,7 @@ public final class Policies {
   private static ForAnonymous forAnonymous(String bucket, JsonNode document) {
     JsonNode plain = document.deepCopy();
     statements(plain).forEach(statement -> ((ObjectNode) statement).remove(List.of("Principal")));
-    ObjectNode policy = UserApi.object().put("Version", "2012-10-17");
+    ObjectNode policy = Json.MAPPER.createObjectNode().put("Version", "2012-10-17");
     ArrayNode all = policy.putArray(STATEMENT);
     IdentityPolicy meant = MinioPolicy.read(plain);
     for (JsonNode translated : statements(tree(meant.text()))) {
@@ -156,7 +155,7 @@ public final class Policies {
   }
 
   private static JsonNode with(JsonNode document, List<JsonNode> statements) {
-    ObjectNode copy = UserApi.object();
+    ObjectNode copy = Json.MAPPER.createObjectNode();
     document.forEachEntry(copy::set);
     copy.putArray(STATEMENT).addAll(statements);
     return copy;
@@ -197,7 +196,7 @@ public final class Policies {
   }
 
   private static JsonNode sorted(JsonNode value) {
-    ObjectNode copy = UserApi.object();
+    ObjectNode copy = Json.MAPPER.createObjectNode();
     if (value.isArray()) {
       return copy.arrayNode()
           .addAll(
@@ -212,6 +211,6 @@ public final class Policies {
   }
 
   private static JsonNode tree(String json) {
-    return JsonMapper.shared().readTree(json);
+    return Json.MAPPER.readTree(json);
   }
 }

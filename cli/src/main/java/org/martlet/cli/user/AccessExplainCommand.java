@@ -6,6 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.policy.AccessRequests;
+import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,12 +96,12 @@ final class AccessExplainCommand extends UserCommand {
     if (account != null || api.isCluster()) {
       query.append("&account=").append(PercentCoding.encode(new DefaultAccount(api).or(account)));
     }
-    JsonNode answer = api.explain(query.toString());
+    JsonNode answer = api.get(AccessRequests.PATH + "?" + query, JsonNode.class);
     if (json) {
       out.println(answer);
       return;
     }
-    String verdict = answer.path("allowed").asBoolean(false) ? "allowed: " : "denied: ";
-    out.println(verdict + Sheet.shown(answer.path("rule").asString("")));
+    Explanation verdict = api.read(answer, Explanation.class);
+    out.println((verdict.isAllowed() ? "allowed: " : "denied: ") + Sheet.shown(verdict.rule()));
   }
 }

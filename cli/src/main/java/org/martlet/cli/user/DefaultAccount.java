@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import tools.jackson.databind.JsonNode;
 
 /// The account that a command means if it names none: that of the user who has logged in, or else
@@ -22,11 +21,7 @@ public record DefaultAccount(UserApi api) {
 
   /// Empty without a log-in, unless all users are in one account.
   public Optional<String> find() throws Refused {
-    JsonNode name =
-        api.isCluster()
-            ? api.json(api.ask("GET", UserApi.USERS + "?limit=1", "")).path("only_account")
-            : api.json(api.ask("GET", IdentityRequests.PATH, "")).path("account");
-    return name.stringValueOpt();
+    return api.isCluster() ? api.firstUsers().onlyAccount() : Optional.of(api.identity().account());
   }
 
   /// @param option the value of `--account`

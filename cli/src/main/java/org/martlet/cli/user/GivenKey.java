@@ -1,11 +1,12 @@
 package org.martlet.cli.user;
 
 import java.io.PrintWriter;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The log-in key of a user. The operator can choose it, but not as an argument, because everybody
 /// on a machine can see those.
@@ -21,10 +22,8 @@ final class GivenKey {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  void addTo(ObjectNode wanted) {
-    if (file != null) {
-      wanted.put("key", GivenFile.line("--key-file", file));
-    }
+  Optional<String> read() {
+    return Optional.ofNullable(file).map(name -> GivenFile.line("--key-file", name));
   }
 
   boolean isJson() {
@@ -34,19 +33,14 @@ final class GivenKey {
   /// Prints what the server answered.
   ///
   /// @param done what has happened to the user
-  void print(JsonNode user, String done, PrintWriter out) {
-    String key = user.path("key").asString("");
+  void print(UserApi api, JsonNode answer, String done, PrintWriter out) {
     if (json) {
-      out.println(user);
-    } else if (key.isEmpty()) {
-      out.println(Sheet.shown(user.path("user").asString("")) + " " + done);
-    } else {
-      out.println(
-          Sheet.shown(user.path("user").asString(""))
-              + " "
-              + done
-              + "; the key is shown only this once:");
-      out.println(Sheet.shown(key));
+      out.println(answer);
+      return;
     }
+    User user = api.read(answer, User.class);
+    String more = user.key().isEmpty() ? "" : "; the key is shown only this once:";
+    out.println(Sheet.shown(user.user()) + " " + done + more);
+    user.key().ifPresent(key -> out.println(Sheet.shown(key)));
   }
 }

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet groups`.
 @Command(
@@ -54,11 +54,9 @@ public final class GroupsCommand implements Runnable {
     /// The stored users of each group.
     static Map<String, List<String>> members(UserApi api, String account) throws UserApi.Refused {
       Map<String, List<String>> members = new TreeMap<>();
-      for (JsonNode user : api.users(account)) {
-        for (String group : PolicyApi.texts(user, "groups")) {
-          members
-              .computeIfAbsent(group, first -> new ArrayList<>())
-              .add(user.path("user").asString(""));
+      for (User user : api.users(account)) {
+        for (String group : user.groups()) {
+          members.computeIfAbsent(group, first -> new ArrayList<>()).add(user.user());
         }
       }
       return members;
@@ -75,6 +73,8 @@ public final class GroupsCommand implements Runnable {
     @Option(names = "--json", description = "Print one JSON object per line, one for each group.")
     private boolean json;
 
+    record Line(String group, boolean disabled, List<String> members) {}
+
     @Override
     void run(UserApi api, PrintWriter out) throws UserApi.Refused {
       String account = account(api);
@@ -88,9 +88,7 @@ public final class GroupsCommand implements Runnable {
             boolean isDisabled = disabled.contains(group);
             rows.add(List.of(group, isDisabled ? "disabled" : "enabled", String.join(" ", users)));
             if (json) {
-              ObjectNode line = UserApi.object().put("group", group).put("disabled", isDisabled);
-              users.forEach(line.putArray("members")::add);
-              out.println(line);
+              out.println(Json.text(new Line(group, isDisabled, users)));
             }
           });
       if (!json) {

@@ -1,13 +1,19 @@
 package org.martlet.cli.user;
 
 import java.io.PrintWriter;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.federation.IdentityCheck.State;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import org.martlet.proxyserver.auth.federation.IdentityRequests.Checked;
+import org.martlet.proxyserver.auth.federation.IdentityRequests.Question;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet identity check`.
 @Command(
@@ -47,46 +53,42 @@ final class IdentityCheckCommand extends LoginCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
-    ObjectNode question = UserApi.object().put("user", user).put("role", role);
-    if (password != null) {
-      question.put("password", GivenFile.line("--password-file", password));
-    }
-    if (token != null) {
-      question.put("token", GivenFile.line("--token-file", token));
-    }
-    JsonNode answer = api.identity("check", question);
+    Question question =
+        new Question(
+            Optional.ofNullable(user),
+            Optional.ofNullable(role),
+            Optional.ofNullable(password).map(file -> GivenFile.line("--password-file", file)),
+            Optional.ofNullable(token).map(file -> GivenFile.line("--token-file", file)));
+    JsonNode sent = api.ask("POST", IdentityRequests.PATH + "/check", question, JsonNode.class);
+    Checked answer = api.read(sent, Checked.class);
     if (json) {
-      out.println(answer);
+      out.println(sent);
     } else {
       print(answer, out);
     }
-    if (!answer.path("providers").valueStream().allMatch(IdentityCheckCommand::works)) {
+    if (!answer.providers().stream().allMatch(State::works)) {
       throw new UserApi.Refused(503, "an identity provider does not work");
     }
-    if (answer.path("identity").has("refused")) {
+    if (answer.refuses()) {
       throw new UserApi.Refused(
           403, "the " + (user == null ? "token" : "user") + " would be refused");
     }
   }
 
-  private static boolean works(JsonNode provider) {
-    return provider.path("works").asBoolean(false);
-  }
-
-  private void print(JsonNode answer, PrintWriter out) {
-    if (answer.path("providers").isEmpty()) {
+  private void print(Checked answer, PrintWriter out) {
+    if (answer.providers().isEmpty()) {
       out.println(
           "no identity provider is configured: see [identity] and [keystone] in proxy-server.toml");
     }
-    for (JsonNode provider : answer.path("providers")) {
+    for (State provider : answer.providers()) {
       out.println(
-          text(provider.path("name"))
-              + (works(provider) ? " works: " : " FAILS: ")
-              + text(provider.path("detail")));
+          Sheet.shown(provider.name())
+              + (provider.works() ? " works: " : " FAILS: ")
+              + Sheet.shown(provider.detail()));
     }
-    answer.path("warnings").forEach(warning -> err().println("warning: " + text(warning)));
-    answer
-        .path("identity")
+    answer.warnings().forEach(warning -> err().println("warning: " + Sheet.shown(warning)));
+    Json.MAPPER
+        .<JsonNode>valueToTree(answer.identity().orElse(Map.of()))
         .forEachEntry(
             (name, value) -> {
               if (value.isObject()) {

@@ -4,9 +4,11 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import org.martlet.proxyserver.auth.federation.IdentityRequests.Revoke;
+import org.martlet.proxyserver.auth.federation.IdentityRequests.Revoked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet identity revoke`.
 @Command(
@@ -27,12 +29,10 @@ final class IdentityRevokeCommand extends LoginCommand {
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     for (String user : users) {
-      JsonNode done = api.identity("revoke", UserApi.object().put("subject", user));
-      out.println(
-          "the sessions of " + Sheet.shown(done.path("subject").asString("")) + " are revoked");
-      done.path("warning")
-          .stringValueOpt()
-          .ifPresent(text -> err().println("warning: " + Sheet.shown(text)));
+      Revoked done =
+          api.ask("POST", IdentityRequests.PATH + "/revoke", new Revoke(user), Revoked.class);
+      out.println("the sessions of " + Sheet.shown(done.subject()) + " are revoked");
+      done.warning().ifPresent(text -> err().println("warning: " + Sheet.shown(text)));
     }
   }
 }

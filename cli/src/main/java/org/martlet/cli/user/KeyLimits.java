@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
 
@@ -77,14 +78,12 @@ public record KeyLimits(
   }
 
   /// Adds those limits of a stored key that are of another kind.
-  ///
-  /// @param stored as the API lists it
-  KeyLimits keeping(JsonNode stored) {
+  KeyLimits keeping(KeyInfo stored) {
     return new KeyLimits(
         end,
-        expires.or(() -> stored.path("expires").stringValueOpt().map(Instant::parse)),
-        readOnly || stored.path("read_only").asBoolean(false),
-        policy.or(() -> stored.path("policy").stringValueOpt().map(IdentityPolicy::stored)),
+        expires.or(stored::expires),
+        readOnly || stored.readOnly(),
+        policy.or(() -> stored.policy().map(IdentityPolicy::stored)),
         lost);
   }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.martlet.common.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads a line of `[ACCOUNT:USER] ACCESS_KEY SECRET_KEY`. Any two words would fit, so it tells
@@ -57,7 +58,8 @@ final class KeyLines {
           "this looks like a title, not a key: put # before it. If it is a key, put ACCOUNT:USER"
               + " before it");
     }
-    ObjectNode fields = UserApi.object().put("access_key", id).put("secret_key", secret);
+    ObjectNode fields =
+        Json.MAPPER.createObjectNode().put("access_key", id).put("secret_key", secret);
     return Optional.of(hasUser ? fields.put("user", words.getFirst()) : fields);
   }
 

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A file of access keys: lines of `[ACCOUNT:USER] ID SECRET`, CSV with a heading, or the JSON in
@@ -20,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// - Errors: a [UserMistake] that names the place, and quotes no secret.
 final class KeyList {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final ObjectReader JSON =
+      Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   private final String source;
   private final Optional<String> user;
@@ -118,7 +119,7 @@ final class KeyList {
   /// Some tools print one JSON object for each key.
   private void json(String text) {
     try {
-      JSON.readerFor(JsonNode.class)
+      JSON.forType(JsonNode.class)
           .<JsonNode>readValues(text)
           .readAll()
           .forEach(node -> find(node, Optional.empty(), new ArrayList<>()));

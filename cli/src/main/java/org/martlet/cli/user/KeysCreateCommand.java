@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.DurationText;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.keys.KeyRequests;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.keys.KeyRequests.Made;
+import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
@@ -16,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet keys create`.
 @Command(
@@ -35,7 +38,7 @@ final class KeysCreateCommand extends LoginCommand {
   private @Nullable String user;
 
   @Option(names = "--description", paramLabel = "TEXT", description = "What the key is for.")
-  private @Nullable String description;
+  private String description = "";
 
   @Option(
       names = "--expires",
@@ -68,22 +71,23 @@ final class KeysCreateCommand extends LoginCommand {
     if (user != null) {
       user = new DefaultAccount(api).login(user);
     }
-    JsonNode key = api.create(wanted(api));
+    JsonNode answer = api.ask("POST", KeyRequests.PATH, wanted(api), JsonNode.class);
 
     if (json) {
-      out.println(key);
+      out.println(answer);
       return;
     }
-    warn("--policy", PolicyApi.texts(key, "warnings"));
-    String end = key.path("expires").asString("");
+    Made made = api.read(answer, Made.class);
+    KeyInfo key = made.key();
+    warn("--policy", key.warnings());
     out.printf(
         "# key of %s%s%s%s%s; the secret is shown only this once%n",
-        Sheet.shown(key.path("user").asString("")),
-        key.path("read_only").asBoolean(false) ? ", read-only" : "",
+        Sheet.shown(key.user()),
+        key.readOnly() ? ", read-only" : "",
         disabled ? ", disabled" : "",
-        key.has("policy") ? ", limited by a policy" : "",
-        end.isEmpty() ? "" : ", until " + Sheet.shown(end));
-    Exports.key(UserApi.pair(key), out);
+        key.policy().isPresent() ? ", limited by a policy" : "",
+        key.expires().map(end -> ", until " + end).orElse(""));
+    Exports.key(UserApi.pair(made), out);
   }
 
   private String document(UserApi api, String given) throws UserApi.Refused {
@@ -98,30 +102,14 @@ final class KeysCreateCommand extends LoginCommand {
     IdentityPolicy builtIn = NamedPolicy.BUILT_IN.get(given);
     return builtIn != null
         ? builtIn.text()
-        : new PolicyApi(api, Optional.ofNullable(user).map(OwnUsers::tenantOf))
-            .get(given)
-            .path("policy")
-            .asString("");
+        : new PolicyApi(api, Optional.ofNullable(user).map(OwnUsers::tenantOf)).get(given).policy();
   }
 
-  private String wanted(UserApi api) throws UserApi.Refused {
-    ObjectNode wanted = UserApi.object();
-    if (policy != null) {
-      wanted.put("policy", document(api, policy));
-    }
-    if (user != null) {
-      wanted.put("user", user);
-    }
-    if (description != null) {
-      wanted.put("description", description);
-    }
-    if (expires != null) {
-      wanted.put("expires", Instant.now().plus(life(expires)).toString());
-    }
-    if (disabled) {
-      wanted.put("disabled", true);
-    }
-    return wanted.put("read_only", readOnly).toString();
+  private NewKey wanted(UserApi api) throws UserApi.Refused {
+    Optional<String> limit = policy == null ? Optional.empty() : Optional.of(document(api, policy));
+    Optional<String> end =
+        Optional.ofNullable(expires).map(text -> Instant.now().plus(life(text)).toString());
+    return new NewKey(Optional.ofNullable(user), description, end, readOnly, limit, disabled);
   }
 
   private static Duration life(String text) {

@@ -8,14 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet keys import`.
 @Command(
@@ -87,6 +88,8 @@ final class KeysImportCommand extends LoginCommand {
   @Option(names = "--json", description = "Print one JSON object per line, one for each key.")
   private boolean json;
 
+  record Line(String accessKeyId, String user, String change) {}
+
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     if (user != null && (id != null ? secretFile : file) != null) {
@@ -112,10 +115,7 @@ final class KeysImportCommand extends LoginCommand {
       String key = entry.pair().id();
       out.println(
           json
-              ? UserApi.object()
-                  .put("access_key_id", key)
-                  .put("user", entry.user())
-                  .put("change", change)
+              ? Json.text(new Line(key, entry.user(), change))
               : Sheet.shown(
                   "%s of %s is %s%s".formatted(key, entry.user(), change, remark(entry.limits()))));
     }
@@ -124,9 +124,9 @@ final class KeysImportCommand extends LoginCommand {
   /// A new secret takes no limit from a key.
   private static List<KeyList.Entry> keepingLimits(UserApi api, List<KeyList.Entry> entries)
       throws UserApi.Refused {
-    Map<String, JsonNode> stored = new HashMap<>();
+    Map<String, KeyInfo> stored = new HashMap<>();
     for (String login : entries.stream().map(KeyList.Entry::user).distinct().toList()) {
-      api.keys(login).forEach(key -> stored.put(key.path("access_key_id").asString(""), key));
+      api.keys(login).forEach(key -> stored.put(key.accessKeyId(), key));
     }
     return entries.stream()
         .map(
@@ -135,9 +135,9 @@ final class KeysImportCommand extends LoginCommand {
                     entry.place(),
                     entry.user(),
                     entry.pair(),
-                    entry
-                        .limits()
-                        .keeping(stored.getOrDefault(entry.pair().id(), UserApi.object()))))
+                    Optional.ofNullable(stored.get(entry.pair().id()))
+                        .map(entry.limits()::keeping)
+                        .orElse(entry.limits())))
         .toList();
   }
 

@@ -1,10 +1,13 @@
 package org.martlet.cli.user;
 
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.keys.KeyRequests.Listed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,13 +37,13 @@ final class KeysListCommand extends LoginCommand {
     rows.add(List.of("access key", "user", "created", "expires", "may", "for"));
     List<JsonNode> keys =
         whose == null
-            ? api.keys(api.isCluster() ? "" : null)
-            : new DefaultAccount(api).list(whose, api::keys);
+            ? api.keysAsSent(api.isCluster() ? "" : null)
+            : new DefaultAccount(api).list(whose, api::keysAsSent);
     for (JsonNode key : keys) {
       if (json) {
         out.println(key);
       } else {
-        rows.add(row(key));
+        rows.add(row(api.read(key, Listed.class)));
       }
     }
     if (!json) {
@@ -48,29 +51,31 @@ final class KeysListCommand extends LoginCommand {
     }
   }
 
-  private static List<String> row(JsonNode key) {
+  private static List<String> row(Listed listed) {
+    KeyInfo key = listed.key();
     return List.of(
-        key.path("access_key_id").asString(""),
-        key.path("user").asString(""),
-        key.path("created").asString(""),
-        key.path("expires").asString("never"),
-        rights(key),
-        key.path("description").asString(""));
+        key.accessKeyId(),
+        key.user(),
+        key.created().toString(),
+        key.expires().map(Instant::toString).orElse("never"),
+        rights(listed),
+        key.description());
   }
 
-  private static String rights(JsonNode key) {
-    if (key.path("ended").asBoolean(false)) {
+  private static String rights(Listed listed) {
+    KeyInfo key = listed.key();
+    if (listed.ended()) {
       return "nothing";
     }
-    if (key.path("disabled").asBoolean(false)) {
+    if (key.disabled()) {
       return "nothing, disabled";
     }
-    if (key.path("user_disabled").asBoolean(false)) {
+    if (listed.userDisabled()) {
       return "nothing, user disabled";
     }
-    if (key.path("read_only").asBoolean(false)) {
-      return key.has("policy") ? "read, by policy" : "read";
+    if (key.readOnly()) {
+      return key.policy().isPresent() ? "read, by policy" : "read";
     }
-    return key.has("policy") ? "by policy" : "all";
+    return key.policy().isPresent() ? "by policy" : "all";
   }
 }

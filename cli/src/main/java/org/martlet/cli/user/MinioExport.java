@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.martlet.common.config.TextFile;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.JsonFaults;
 import org.martlet.control.operator.UserMistake;
@@ -24,7 +25,7 @@ import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /// The policies that MinIO's tools have written: the archive of `mc admin cluster iam export`, its
 /// `policies.json`, or the output of `mc admin policy info`.
@@ -40,8 +41,8 @@ record MinioExport(
     SetMultimap<String, String> groups,
     List<String> disabled) {
   private static final int MAX_BYTES = 16 << 20;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final ObjectReader JSON =
+      Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   static MinioExport read(String file) {
     String source = GivenFile.name(file);
@@ -122,7 +123,12 @@ record MinioExport(
     Map<String, JsonNode> groups = turnedOff(entry(zip, "groups.json"), source);
     Set<String> users = new TreeSet<>(turnedOff(entry(zip, "users.json"), source).keySet());
     // MinIO refuses the members of a disabled group everything.
-    groups.values().forEach(group -> users.addAll(PolicyApi.texts(group, "members")));
+    groups
+        .values()
+        .forEach(
+            group ->
+                users.addAll(
+                    group.path("members").valueStream().map(name -> name.asString("")).toList()));
     export.withhold("user", export.users, users);
     export.withhold("group", export.groups, groups.keySet());
     return export;
@@ -179,7 +185,7 @@ record MinioExport(
 
   private static List<JsonNode> values(String text, String source) {
     try {
-      return JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+      return JSON.forType(JsonNode.class).<JsonNode>readValues(text).readAll();
     } catch (JacksonException e) {
       throw new UserMistake(source + " is no JSON: " + JsonFaults.inWords(e), e);
     }

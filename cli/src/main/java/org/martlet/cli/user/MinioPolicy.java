@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.common.json.Json;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.PolicyReader;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,7 +22,7 @@ public final class MinioPolicy {
   /// @throws IllegalArgumentException with a text for the policy's author
   public static IdentityPolicy read(JsonNode document) {
     String valid = IdentityPolicy.read(document.toString()).text();
-    ObjectNode policy = (ObjectNode) JsonMapper.shared().readTree(valid);
+    ObjectNode policy = (ObjectNode) Json.MAPPER.readTree(valid);
     JsonNode given = policy.path(STATEMENT);
     List<JsonNode> statements = given.isArray() ? given.valueStream().toList() : List.of(given);
     // Each statement keeps its number: what it needs besides comes at the end.
@@ -54,7 +54,8 @@ public final class MinioPolicy {
   }
 
   private static ObjectNode givingNothing(String name) {
-    return UserApi.object()
+    return Json.MAPPER
+        .createObjectNode()
         .put("Sid", name)
         .put("Effect", "Allow")
         .put("NotAction", "*")

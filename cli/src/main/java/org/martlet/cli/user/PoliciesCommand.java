@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
 import picocli.CommandLine.Command;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet policies`.
 @Command(
@@ -72,27 +72,27 @@ public final class PoliciesCommand implements Runnable {
     }
 
     /// @param warns whether to print the warnings of the document's reader, and of the cluster
-    final JsonNode set(PolicyApi policies, String name, IdentityPolicy document, boolean warns)
+    final Policy set(PolicyApi policies, String name, IdentityPolicy document, boolean warns)
         throws Refused {
-      JsonNode policy = policies.set(name, document);
+      Policy policy = policies.set(name, document);
       if (warns) {
         Set<String> warnings = new LinkedHashSet<>(document.warnings());
-        warnings.addAll(PolicyApi.texts(policy, "warnings"));
+        warnings.addAll(policy.warnings());
         warn(name, List.copyOf(warnings));
       }
       return policy;
     }
 
-    final void reportHolders(JsonNode policy, PrintWriter out) {
-      String name = policy.path("name").asString("");
-      warn(name, PolicyApi.texts(policy, "warnings"));
+    final void reportHolders(Policy policy, PrintWriter out) {
+      String name = policy.name();
+      warn(name, policy.warnings());
       out.println(Sheet.shown(name + " is attached to " + holders(policy)));
     }
   }
 
-  private static String holders(JsonNode policy) {
-    List<String> all = new ArrayList<>(PolicyApi.texts(policy, "users"));
-    PolicyApi.texts(policy, "groups").forEach(group -> all.add("group " + group));
+  private static String holders(Policy policy) {
+    List<String> all = new ArrayList<>(policy.users());
+    policy.groups().forEach(group -> all.add("group " + group));
     return all.isEmpty() ? "nobody" : String.join(", ", all);
   }
 
@@ -139,17 +139,13 @@ public final class PoliciesCommand implements Runnable {
     @Override
     void run(PolicyApi policies, PrintWriter out) throws Refused {
       if (json) {
-        policies.list().forEach(out::println);
+        policies.listAsSent().path("policies").forEach(out::println);
         return;
       }
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("policy", "built in", "attached to"));
-      for (JsonNode policy : policies.list()) {
-        rows.add(
-            List.of(
-                policy.path("name").asString(""),
-                policy.path("built_in").asBoolean(false) ? "yes" : "no",
-                holders(policy)));
+      for (Policy policy : policies.list()) {
+        rows.add(List.of(policy.name(), policy.builtIn() ? "yes" : "no", holders(policy)));
       }
       out.print(new Sheet().table(rows));
     }
@@ -167,8 +163,7 @@ public final class PoliciesCommand implements Runnable {
 
     @Override
     void run(PolicyApi policies, PrintWriter out) throws Refused {
-      out.println(
-          policies.api().json(policies.get(name).path("policy").asString("")).toPrettyString());
+      out.println(policies.api().json(policies.get(name).policy()).toPrettyString());
     }
   }
 
@@ -273,11 +268,10 @@ public final class PoliciesCommand implements Runnable {
         Set<String> users = export.users().get(name);
         Set<String> groups = export.groups().get(name);
         boolean isAttached = !users.isEmpty() || !groups.isEmpty();
-        JsonNode policy =
-            set(policies, here, one.getValue(), isAttached || !OF_MINIO.contains(name));
+        Policy policy = set(policies, here, one.getValue(), isAttached || !OF_MINIO.contains(name));
         out.println(Sheet.shown(here + " is imported"));
         if (isAttached) {
-          String account = policy.path("account").asString("");
+          String account = policy.account();
           reportHolders(
               policies.attach(
                   here, users.stream().map(user -> account + ":" + user).toList(), groups),

@@ -2,57 +2,65 @@ package org.martlet.cli.user;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.proxyserver.auth.policy.PolicyRequests;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Holders;
+import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
+import org.martlet.proxyserver.auth.policy.WarningRequests.Question;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A proxy's API for the identity policies of one account.
 ///
 /// @param account empty for that of the user who has logged in
 public record PolicyApi(UserApi api, Optional<String> account) {
-  public List<JsonNode> list() throws Refused {
-    return ask("GET", "", "").path("policies").valueStream().toList();
+  public List<Policy> list() throws Refused {
+    return api.read(listAsSent(), PolicyRequests.Listing.class).policies();
+  }
+
+  JsonNode listAsSent() throws Refused {
+    return api.get(target(""), JsonNode.class);
   }
 
   /// A policy with its attachments.
-  public JsonNode get(String name) throws Refused {
-    return ask("GET", path(name), "");
+  public Policy get(String name) throws Refused {
+    return api.get(target(path(name)), Policy.class);
   }
 
-  public JsonNode set(String name, IdentityPolicy policy) throws Refused {
-    return ask("PUT", path(name), policy.text());
+  public Policy set(String name, IdentityPolicy policy) throws Refused {
+    return api.read(api.json(api.ask("PUT", target(path(name)), policy.text())), Policy.class);
   }
 
   void remove(String name) throws Refused {
-    ask("DELETE", path(name), "");
+    api.ask("DELETE", target(path(name)), "");
   }
 
   void reset() throws Refused {
-    ask("DELETE", "", "");
+    api.ask("DELETE", target(""), "");
   }
 
-  public JsonNode attach(String name, Collection<String> users, Collection<String> groups)
+  public Policy attach(String name, Collection<String> users, Collection<String> groups)
       throws Refused {
-    return ask("POST", path(name) + "/attach", holders(users, groups).toString());
+    return api.ask("POST", target(path(name) + "/attach"), holders(users, groups), Policy.class);
   }
 
-  public JsonNode detach(String name, Collection<String> users, Collection<String> groups)
+  public Policy detach(String name, Collection<String> users, Collection<String> groups)
       throws Refused {
-    return ask("POST", path(name) + "/detach", holders(users, groups).toString());
+    return api.ask("POST", target(path(name) + "/detach"), holders(users, groups), Policy.class);
   }
 
   /// What does not exist yet, and counts for warnings as if it did.
@@ -65,40 +73,43 @@ public record PolicyApi(UserApi api, Optional<String> account) {
   public List<String> warnings(
       IdentityPolicy policy, Collection<String> users, Collection<String> groups, Planned planned)
       throws Refused {
-    return warnings(holders(users, groups).put("policy", policy.text()), planned)
+    return warnings(holders(users, groups), Optional.empty(), policy.text(), planned)
         .orElse(policy.warnings());
   }
 
   /// The warnings for a bucket policy. Nothing is stored, and the bucket need not exist.
   public List<String> warnings(String bucket, BucketPolicy policy, Planned planned) throws Refused {
-    return warnings(UserApi.object().put("bucket", bucket).put("policy", policy.text()), planned)
+    return warnings(holders(List.of(), List.of()), Optional.of(bucket), policy.text(), planned)
         .orElse(policy.warnings());
   }
 
   /// @return empty if the proxy does not take the request, as one of an earlier release
-  private Optional<List<String>> warnings(ObjectNode body, Planned planned) throws Refused {
+  private Optional<List<String>> warnings(
+      Holders holders, Optional<String> bucket, String policy, Planned planned) throws Refused {
     // A request is small: it has the names that are asked about, and one user for each kind.
-    String asked = body.toString();
+    String asked = Json.text(List.of(holders, bucket.orElse(""), policy));
     Set<List<Object>> kinds = new HashSet<>();
-    ObjectNode users = body.putObject("planned_users");
+    Map<String, List<String>> users = new LinkedHashMap<>();
     planned
         .users()
         .forEach(
             (login, groups) -> {
               String tenant = OwnUsers.tenantOf(login);
-              boolean matters = account.filter(tenant::equals).isPresent() || body.has("bucket");
+              boolean matters = account.filter(tenant::equals).isPresent() || bucket.isPresent();
               if (matters
                   && (kinds.add(List.of(tenant, groups))
                       || asked.contains(login.substring(login.indexOf(':') + 1)))) {
-                groups.forEach(users.putArray(login)::add);
+                users.put(login, groups);
               }
             });
-    planned.buckets().stream()
-        .filter(asked::contains)
-        .forEach(body.putArray("planned_buckets")::add);
+    List<String> buckets = planned.buckets().stream().filter(asked::contains).toList();
+    Question question =
+        new Question(
+            holders.users(), holders.groups(), bucket, Optional.of(policy), users, buckets);
     try {
-      String answer = api.ask("POST", WarningRequests.PATH + query(), body.toString());
-      return Optional.of(texts(api.json(answer), "warnings"));
+      String target = WarningRequests.PATH + query();
+      return Optional.of(
+          api.ask("POST", target, question, WarningRequests.Warnings.class).warnings());
     } catch (Refused e) {
       if (e.status() >= 500 && e.status() != 501) {
         throw e;
@@ -107,16 +118,8 @@ public record PolicyApi(UserApi api, Optional<String> account) {
     }
   }
 
-  /// A list of texts in a response.
-  public static List<String> texts(JsonNode answer, String field) {
-    return answer.path(field).valueStream().map(text -> text.asString("")).toList();
-  }
-
-  private static ObjectNode holders(Collection<String> users, Collection<String> groups) {
-    ObjectNode body = UserApi.object();
-    users.forEach(body.putArray("users")::add);
-    groups.forEach(body.putArray("groups")::add);
-    return body;
+  private static Holders holders(Collection<String> users, Collection<String> groups) {
+    return new Holders(List.copyOf(users), List.copyOf(groups));
   }
 
   static String checkedName(String name) {
@@ -131,8 +134,8 @@ public record PolicyApi(UserApi api, Optional<String> account) {
     return "/" + PercentCoding.encode(checkedName(name));
   }
 
-  private JsonNode ask(String method, String path, String body) throws Refused {
-    return api.json(api.ask(method, PolicyRequests.PATH + path + query(), body));
+  private String target(String path) {
+    return PolicyRequests.PATH + path + query();
   }
 
   private String query() {

@@ -4,27 +4,41 @@ import com.google.common.base.Enums;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.keys.KeyRequests;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.keys.KeyRequests.Listed;
+import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.GroupRequests;
+import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.auth.users.UserRequests.KeyCheck;
+import org.martlet.proxyserver.auth.users.UserRequests.LogInKey;
+import org.martlet.proxyserver.auth.users.UserRequests.NewGroups;
+import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
+import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A proxy's API for users, with the rights of one user or of an operator.
@@ -32,9 +46,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// - Errors: [Refused] if the proxy refuses; a [UserMistake] if it does not answer.
 /// - Threads: one.
 public final class UserApi implements AutoCloseable {
-  static final String USERS = "/api/v1/users";
-  private static final String KEYS = "/api/v1/keys";
-  private static final String ACCESS = "/api/v1/access";
+  static final String USERS = UserRequests.PATH;
+  private static final String KEYS = KeyRequests.PATH;
 
   private final ProxyClient proxy;
   private final Sender sender;
@@ -109,22 +122,20 @@ public final class UserApi implements AutoCloseable {
   }
 
   public static ObjectNode object() {
-    return JsonMapper.shared().createObjectNode();
-  }
-
-  JsonNode create(String body) throws Refused {
-    return json(ask("POST", KEYS, body));
+    return Json.MAPPER.createObjectNode();
   }
 
   /// Makes an access key.
   public KeyPair createKey(String login, String description) throws Refused {
-    return pair(create(object().put("user", login).put("description", description).toString()));
+    NewKey key =
+        new NewKey(
+            Optional.of(login), description, Optional.empty(), false, Optional.empty(), false);
+    return pair(ask("POST", KEYS, key, KeyRequests.Made.class));
   }
 
-  static KeyPair pair(JsonNode key) {
+  static KeyPair pair(KeyRequests.Made made) {
     try {
-      return new KeyPair(
-          key.path("access_key_id").asString(""), key.path("secret_access_key").asString(""));
+      return new KeyPair(made.key().accessKeyId(), made.secretAccessKey());
     } catch (IllegalArgumentException e) {
       throw new UserMistake(
           "the proxy's answer could not be read; does it run another version?", e);
@@ -138,21 +149,20 @@ public final class UserApi implements AutoCloseable {
   }
 
   public AccessKeys.Change importKey(AccessKeys.Import key) throws Refused {
-    ObjectNode body =
-        object()
-            .put("user", key.wanted().user())
-            .put("description", key.wanted().description())
-            .put("read_only", key.wanted().readOnly())
-            .put("access_key_id", key.pair().id())
-            .put("secret_access_key", key.pair().secret())
-            .put("replace", key.replace())
-            .put("dry_run", key.dryRun());
-    if (key.wanted().disabled()) {
-      body.put("disabled", true);
-    }
-    key.wanted().policy().ifPresent(policy -> body.put("policy", policy.text()));
-    key.wanted().expires().ifPresent(end -> body.put("expires", end.toString()));
-    String change = create(body.toString()).path("change").asString("");
+    AccessKeys.Wanted wanted = key.wanted();
+    NewKey asked =
+        new NewKey(
+            Optional.of(wanted.user()),
+            wanted.description(),
+            wanted.expires().map(Instant::toString),
+            wanted.readOnly(),
+            wanted.policy().map(IdentityPolicy::text),
+            wanted.disabled(),
+            key.pair().id(),
+            key.pair().secret(),
+            key.replace(),
+            key.dryRun());
+    String change = ask("POST", KEYS, asked, KeyRequests.Imported.class).change();
     return Enums.getIfPresent(AccessKeys.Change.class, change.toUpperCase(Locale.ROOT))
         .toJavaUtil()
         .orElseThrow(() -> new UserMistake(strange()));
@@ -166,9 +176,9 @@ public final class UserApi implements AutoCloseable {
   /// Empty if the cluster stores no such user.
   public Optional<List<String>> groupsOf(String login) throws Refused {
     return users(login).stream()
-        .filter(user -> user.path("user").asString("").equals(login))
+        .filter(user -> user.user().equals(login))
         .findFirst()
-        .map(user -> user.path("groups").valueStream().map(name -> name.asString("")).toList());
+        .map(User::groups);
   }
 
   /// Creates a user, whose name must have no access keys.
@@ -183,27 +193,19 @@ public final class UserApi implements AutoCloseable {
   public String createUser(
       String login, List<String> groups, Optional<String> key, boolean keepAccessKeys)
       throws Refused {
-    ObjectNode wanted = withGroups(groups, keepAccessKeys).put("user", login);
-    key.ifPresent(given -> wanted.put("key", given));
-    JsonNode user = createUser(wanted.toString());
-    return key.orElseGet(() -> user.path("key").asString(""));
-  }
-
-  public static ObjectNode withGroups(List<String> groups, boolean keepAccessKeys) {
-    ObjectNode wanted = object().put("keep_access_keys", keepAccessKeys);
-    groups.forEach(wanted.putArray("groups")::add);
-    return wanted;
+    User user = createUser(new NewUser(login, groups, key, false, keepAccessKeys));
+    return key.or(user::key).orElseThrow(() -> new UserMistake(strange()));
   }
 
   /// Whether a stored user logs in with this key.
   public boolean hasKey(String login, String key) throws Refused {
-    String body = object().put("key", key).toString();
-    return json(ask("POST", user(login) + "/check-key", body)).path("matches").asBoolean(false);
+    LogInKey asked = new LogInKey(Optional.of(key));
+    return ask("POST", user(login) + "/check-key", asked, KeyCheck.class).matches();
   }
 
   /// Gives a stored user this key to log in with.
   public void setKey(String login, String key) throws Refused {
-    changeKey(login, object().put("key", key).toString());
+    changeKey(login, Optional.of(key));
   }
 
   /// The storage policies that new buckets can have; empty if the proxy does not tell.
@@ -218,44 +220,56 @@ public final class UserApi implements AutoCloseable {
   }
 
   /// A key with which an operator reaches an account's buckets for some minutes.
-  public JsonNode accountKey(String account) throws Refused {
-    return json(ask("POST", AccountKeys.PATH, object().put("account", account).toString()));
+  public AccountKeys.Lent accountKey(String account) throws Refused {
+    return ask("POST", AccountKeys.PATH, new AccountKeys.Borrow(account), AccountKeys.Lent.class);
   }
 
   /// All keys of a user or an account.
   ///
   /// @param whose null for the caller's own
-  public List<JsonNode> keys(@Nullable String whose) throws Refused {
-    return all(KEYS, "keys", whose);
+  public List<KeyInfo> keys(@Nullable String whose) throws Refused {
+    return keysAsSent(whose).stream().map(key -> read(key, Listed.class).key()).toList();
+  }
+
+  List<JsonNode> keysAsSent(@Nullable String whose) throws Refused {
+    return all(KEYS, "keys", whose, page -> read(page, KeyRequests.Page.class).next());
   }
 
   /// The most keys that a user can have, as far as the proxy tells.
   public int maxKeys(String login) throws Refused {
-    return json(ask("GET", KEYS + "?limit=1&of=" + PercentCoding.encode(login), ""))
-        .path("max_per_user")
-        .asInt(Integer.MAX_VALUE);
+    return get(KEYS + "?limit=1&of=" + PercentCoding.encode(login), KeyRequests.Page.class)
+        .maxPerUser()
+        .orElse(Integer.MAX_VALUE);
   }
 
   /// All users that the cluster stores.
   ///
   /// @param whose one of them, or an account; null for all
-  public List<JsonNode> users(@Nullable String whose) throws Refused {
-    return all(USERS, "users", whose);
+  public List<User> users(@Nullable String whose) throws Refused {
+    return usersAsSent(whose).stream().map(user -> read(user, User.class)).toList();
   }
 
-  public JsonNode createUser(String body) throws Refused {
-    return json(ask("POST", USERS, body));
+  List<JsonNode> usersAsSent(@Nullable String whose) throws Refused {
+    return all(USERS, "users", whose, page -> read(page, UserRequests.Page.class).next());
+  }
+
+  /// The page that also tells of the configured users, and of the only account.
+  public UserRequests.Page firstUsers() throws Refused {
+    return get(USERS + "?limit=1", UserRequests.Page.class);
+  }
+
+  public User createUser(NewUser user) throws Refused {
+    return ask("POST", USERS, user, User.class);
   }
 
   /// @param keepAccessKeys whether the user's access keys may get the rights of new groups
-  public JsonNode changeGroups(String login, List<String> groups, boolean keepAccessKeys)
+  public User changeGroups(String login, List<String> groups, boolean keepAccessKeys)
       throws Refused {
-    String body = withGroups(groups, keepAccessKeys).toString();
-    return json(ask("PUT", user(login) + "/groups", body));
+    return ask("PUT", user(login) + "/groups", new NewGroups(keepAccessKeys, groups), User.class);
   }
 
-  JsonNode changeKey(String login, String body) throws Refused {
-    return json(ask("POST", user(login) + "/key", body));
+  JsonNode changeKey(String login, Optional<String> key) throws Refused {
+    return ask("POST", user(login) + "/key", new LogInKey(key), JsonNode.class);
   }
 
   /// @param force whether to do it even if the server's variables name the user
@@ -281,7 +295,7 @@ public final class UserApi implements AutoCloseable {
   }
 
   public List<String> disabledGroups(String account) throws Refused {
-    return PolicyApi.texts(json(ask("GET", groups("", account), "")), "disabled");
+    return get(groups("", account), GroupRequests.Disabled.class).disabled();
   }
 
   private static String groups(String path, String account) {
@@ -300,7 +314,9 @@ public final class UserApi implements AutoCloseable {
     return USERS + "/" + PercentCoding.encode(login);
   }
 
-  private List<JsonNode> all(String path, String name, @Nullable String whose) throws Refused {
+  private List<JsonNode> all(
+      String path, String name, @Nullable String whose, Function<JsonNode, Optional<String>> next)
+      throws Refused {
     List<JsonNode> all = new ArrayList<>();
     String of = whose == null ? "" : "&of=" + PercentCoding.encode(whose);
     String after = "";
@@ -309,7 +325,7 @@ public final class UserApi implements AutoCloseable {
       JsonNode page =
           json(ask("GET", path + "?limit=100&after=" + PercentCoding.encode(after) + of, ""));
       page.path(name).forEach(all::add);
-      after = page.path("next").asString("");
+      after = next.apply(page).orElse("");
     } while (!after.isEmpty());
     return all;
   }
@@ -325,20 +341,22 @@ public final class UserApi implements AutoCloseable {
     ask("DELETE", KEYS + "/" + PercentCoding.encode(id) + forced(force), "");
   }
 
-  JsonNode identity(String verb, JsonNode body) throws Refused {
-    return json(ask("POST", IdentityRequests.PATH + "/" + verb, body.toString()));
-  }
-
-  /// Asks which rule decides whether somebody may do something.
-  ///
-  /// @param query percent-encoded, without question mark
-  JsonNode explain(String query) throws Refused {
-    return json(ask("GET", ACCESS + "?" + query, ""));
+  public IdentityOverview identity() throws Refused {
+    return get(IdentityRequests.PATH, IdentityOverview.class);
   }
 
   /// Sends any request with the rights of the caller.
   public HttpResponse<String> send(Call call) throws Refused {
     return sender.send(proxy, call);
+  }
+
+  public <T> T get(String target, Class<T> answer) throws Refused {
+    return read(json(ask("GET", target, "")), answer);
+  }
+
+  /// @param answer a record; or [JsonNode] for `--json`, which also prints a newer proxy's fields
+  public <T> T ask(String method, String target, Record message, Class<T> answer) throws Refused {
+    return read(json(ask(method, target, Json.text(message))), answer);
   }
 
   public String ask(String method, String target, String body) throws Refused {
@@ -359,7 +377,15 @@ public final class UserApi implements AutoCloseable {
 
   public JsonNode json(String body) {
     try {
-      return JsonMapper.shared().readTree(body);
+      return Json.MAPPER.readTree(body);
+    } catch (JacksonException e) {
+      throw new UserMistake(strange(), e);
+    }
+  }
+
+  public <T> T read(JsonNode answer, Class<T> type) {
+    try {
+      return Json.read(Json.bytes(answer), type);
     } catch (JacksonException e) {
       throw new UserMistake(strange(), e);
     }

@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet users create`.
 @Command(
@@ -71,25 +72,19 @@ final class UsersCreateCommand extends LoginCommand {
     if (operator) {
       all.add(".reseller_admin");
     }
-    ObjectNode wanted = UserApi.withGroups(all, keepAccessKeys).put("user", user);
-    if (disabled) {
-      wanted.put("disabled", true);
-    }
-    key.addTo(wanted);
-    if (!s3Key) {
-      key.print(
-          api.createUser(wanted.toString()),
-          disabled ? "is created, and disabled" : "is created",
-          out);
-      return;
-    }
-    if (api.hasUser(user)) {
+    NewUser wanted = new NewUser(user, all, key.read(), disabled, keepAccessKeys);
+    if (s3Key && api.hasUser(user)) {
       throw new UserApi.Refused(
           409,
           "There is a user %s already. For another S3 key: martlet keys create %s"
               .formatted(user, user));
     }
-    printWithS3Key(api, user, api.createUser(wanted.toString()), out);
+    JsonNode created = api.ask("POST", UserRequests.PATH, wanted, JsonNode.class);
+    if (s3Key) {
+      printWithS3Key(api, user, created, out);
+    } else {
+      key.print(api, created, disabled ? "is created, and disabled" : "is created", out);
+    }
   }
 
   /// The log-in key goes to standard error, where it is seen although a shell evaluates the rest.
@@ -97,7 +92,7 @@ final class UsersCreateCommand extends LoginCommand {
       throws UserApi.Refused {
     if (!key.isJson()) {
       String state = disabled ? "disabled" : "logs in to the console and Swift's API";
-      key.print(created, "is created, and " + state, err());
+      key.print(api, created, "is created, and " + state, err());
     }
     KeyPair pair = api.createKey(user, "");
     ProxyAddress proxy = api.proxy().address();

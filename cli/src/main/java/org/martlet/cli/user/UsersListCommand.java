@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,11 +32,13 @@ final class UsersListCommand extends LoginCommand {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("user", "groups", "created", "key since", "can log in"));
     for (JsonNode user :
-        whose == null ? api.users(null) : new DefaultAccount(api).list(whose, api::users)) {
+        whose == null
+            ? api.usersAsSent(null)
+            : new DefaultAccount(api).list(whose, api::usersAsSent)) {
       if (json) {
         out.println(user);
       } else {
-        rows.add(row(user));
+        rows.add(row(api.read(user, User.class)));
       }
     }
     if (!json) {
@@ -43,25 +46,19 @@ final class UsersListCommand extends LoginCommand {
     }
   }
 
-  private static List<String> row(JsonNode user) {
+  private static List<String> row(User user) {
     return List.of(
-        user.path("user").asString(""),
-        groups(user),
-        user.path("created").asString(""),
-        user.path("key_created").asString(""),
+        user.user(),
+        String.join(" ", user.groups()),
+        user.created().toString(),
+        user.keyCreated().toString(),
         canLogIn(user));
   }
 
-  private static String canLogIn(JsonNode user) {
-    if (!user.path("valid").asBoolean(false)) {
+  private static String canLogIn(User user) {
+    if (!user.valid().orElse(false)) {
       return "no";
     }
-    return user.path("disabled").asBoolean(false) ? "no, disabled" : "yes";
-  }
-
-  static String groups(JsonNode user) {
-    List<String> names = new ArrayList<>();
-    user.path("groups").forEach(name -> names.add(name.asString("")));
-    return String.join(" ", names);
+    return user.disabled() ? "no, disabled" : "yes";
   }
 }

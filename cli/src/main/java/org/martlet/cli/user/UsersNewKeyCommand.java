@@ -1,11 +1,12 @@
 package org.martlet.cli.user;
 
 import java.io.PrintWriter;
+import java.util.Optional;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet users new-key`.
 @Command(
@@ -24,11 +25,10 @@ final class UsersNewKeyCommand extends LoginCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
-    ObjectNode wanted = UserApi.object();
-    key.addTo(wanted);
+    Optional<String> wanted = key.read();
     String login = new DefaultAccount(api).login(user);
-    JsonNode changed = api.changeKey(login, wanted.toString());
-    warn(login, PolicyApi.texts(changed, "warnings"));
-    key.print(changed, "has a new key", out);
+    JsonNode changed = api.changeKey(login, wanted);
+    warn(login, api.read(changed, User.class).warnings());
+    key.print(api, changed, "has a new key", out);
   }
 }

@@ -3,6 +3,7 @@ package org.martlet.cli.user;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.users.PasswordRequests;
 import picocli.CommandLine.Command;
@@ -40,10 +41,8 @@ final class UsersPasswordCommand extends ApiCommand {
     String old = Login.key();
     try (UserApi api = login.logIn(name, old)) {
       String next = file == null ? typed() : GivenFile.line("--key-file", file);
-      api.ask(
-          "POST",
-          PasswordRequests.PATH,
-          UserApi.object().put("old", old).put("new", next).toString());
+      var change = new PasswordRequests.Change(Optional.of(old), Optional.of(next));
+      api.ask("POST", PasswordRequests.PATH, Json.text(change));
     }
     out.println("Your password is changed.");
   }

@@ -7,7 +7,6 @@ import org.martlet.control.operator.Sheet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet users set-groups`.
 @Command(
@@ -34,8 +33,7 @@ final class UsersSetGroupsCommand extends LoginCommand {
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     String user = new DefaultAccount(api).login(name);
     warnOf(groups);
-    JsonNode changed = api.changeGroups(user, groups, keepAccessKeys);
-    String now = UsersListCommand.groups(changed);
+    String now = String.join(" ", api.changeGroups(user, groups, keepAccessKeys).groups());
     out.println(
         Sheet.shown(user) + (now.isEmpty() ? " is in no group" : " is in " + Sheet.shown(now)));
   }

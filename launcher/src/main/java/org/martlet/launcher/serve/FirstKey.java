@@ -13,9 +13,10 @@ import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /// Gives the first user its access key, and ends the keys of earlier starts, whoever their user
 /// was. It takes no limit from a key, enables nothing, and adds no user who exists to a group.
@@ -100,10 +101,10 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
   /// @param password empty for one that nobody knows
   /// @return false if the user exists
   private boolean addUser(Optional<String> password) throws Refused {
-    Optional<JsonNode> user = api.users(login).stream().findFirst();
+    Optional<User> user = api.users(login).stream().findFirst();
     if (user.isEmpty()) {
       api.createUser(login, OPERATOR, password);
-    } else if (user.get().path("disabled").asBoolean(false)) {
+    } else if (user.get().disabled()) {
       LOG.warn("{} stays disabled, and so does its key: martlet users enable {}", login, login);
     } else if (!api.groupsOf(login).orElse(OPERATOR).containsAll(OPERATOR)) {
       LOG.warn("{} keeps its groups, and so is not both an operator and an owner", login);
@@ -112,20 +113,19 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
   }
 
   /// Earlier releases have left keys there.
-  private List<JsonNode> keysOfUsualUsers() throws Refused {
-    List<JsonNode> keys = new ArrayList<>(api.keys(login));
+  private List<KeyInfo> keysOfUsualUsers() throws Refused {
+    List<KeyInfo> keys = new ArrayList<>(api.keys(login));
     if (!login.equals(FirstUser.USUAL_LOGIN)) {
       keys.addAll(api.keys(FirstUser.USUAL_LOGIN));
     }
     return keys;
   }
 
-  private void endOthers(List<JsonNode> keys, String kept) throws Refused {
-    for (JsonNode key : keys) {
-      String id = key.path("access_key_id").asString("");
-      String user = key.path("user").asString("");
-      if (isOfAStart(key.path("description").asString(""))
-          && !(id.equals(kept) && user.equals(login))) {
+  private void endOthers(List<KeyInfo> keys, String kept) throws Refused {
+    for (KeyInfo key : keys) {
+      String id = key.accessKeyId();
+      String user = key.user();
+      if (isOfAStart(key.description()) && !(id.equals(kept) && user.equals(login))) {
         Optional<Signing> found = stored.apply(id);
         if (found.isPresent()) {
           endPassword(found.get());

@@ -17,6 +17,7 @@ import org.martlet.cli.declare.Setting;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.http.Headers;
+import org.martlet.common.json.Json;
 
 /// Each test has an account of its own.
 @Tag("operations")
@@ -80,7 +81,7 @@ class ApplyFileIT {
     assertThat(machine.apply(0, rotated))
         .contains("add expires = 2999-01-31T00:00:00Z")
         .endsWith("~ key app: secret\n1 change made.\n");
-    assertThat(machine.api.keys("keys:ann").toString())
+    assertThat(Json.text(machine.api.keys("keys:ann")))
         .contains("\"read_only\":true", "2999-01-31T00:00:00Z", "s3:DeleteObject", ":\"a\"");
 
     assertThat(machine.apply(1, rotated + "expires = 2001-01-01")).contains("has passed");
@@ -108,7 +109,7 @@ class ApplyFileIT {
             "+ user later:ann (disabled)", "(of later:ann, disabled)", "no stored user is in it");
     assertThat(machine.apply(0, file)).endsWith("Nothing to change.\n");
     assertThat(List.of(machine.api.users("later"), machine.api.keys("later")))
-        .allSatisfy(list -> assertThat(list.toString()).contains("\"disabled\":true"));
+        .allSatisfy(list -> assertThat(Json.text(list)).contains("\"disabled\":true"));
   }
 
   @Test

@@ -138,7 +138,7 @@ class ApplyPropertyIT {
         isStaff && !stated.contains(Switch.NO_LISTING));
     expect(machine.anonymous("/files/open"), isPublic);
     expect(machine.anonymous("/files/private"), false);
-    assertThat(machine.api.keys("firm:ann").getFirst().path("expires").isString())
+    assertThat(machine.api.keys("firm:ann").getFirst().expires().isPresent())
         .as("the expiry after %s", files)
         .isEqualTo(stated.contains(Switch.EXPIRES));
   }

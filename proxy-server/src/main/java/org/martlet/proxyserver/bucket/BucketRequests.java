@@ -2,7 +2,6 @@ package org.martlet.proxyserver.bucket;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.QueryString;
@@ -35,6 +34,9 @@ public final class BucketRequests implements Filter.Next {
   private final Uploads uploads;
   private final List<String> receivers;
 
+  /// @param receivers their ARNs
+  public record Receivers(List<String> receivers) {}
+
   /// @param receivers the names of the event receivers
   public BucketRequests(
       Containers containers, ObjectTags tags, Uploads uploads, Set<String> receivers) {
@@ -64,7 +66,7 @@ public final class BucketRequests implements Filter.Next {
 
   private Response receivers(RequestContext request) {
     bucket(request, "GET", Action.GET_BUCKET_NOTIFICATION);
-    return JsonApi.answer(200, Map.of("receivers", receivers));
+    return JsonApi.answer(200, new Receivers(receivers));
   }
 
   private Response preview(RequestContext request) throws IOException, InterruptedException {

@@ -53,7 +53,15 @@ final class LifecyclePreview {
     this.removals = new Removals(rules, Days.of(caller.at()));
   }
 
-  Map<String, Object> run() throws InterruptedException {
+  record Answer(
+      int examined,
+      boolean complete,
+      List<Removals.Total> due,
+      List<Removals.Total> later,
+      List<Removals.Example> first,
+      List<PlannedMoves.Total> transitions) {}
+
+  Answer run() throws InterruptedException {
     boolean isComplete = true;
     for (String prefix : prefixes()) {
       isComplete = isComplete && readVersions(prefix);
@@ -61,18 +69,12 @@ final class LifecyclePreview {
     if (enabled.stream().anyMatch(rule -> rule.uploads().isPresent())) {
       isComplete &= readUploads();
     }
-    return Map.of(
-        "examined",
+    return new Answer(
         rows,
-        "complete",
         isComplete,
-        "due",
         removals.due(),
-        "later",
         removals.later(),
-        "first",
         removals.first(),
-        "transitions",
         removals.transitions());
   }
 

@@ -2,19 +2,20 @@ package org.martlet.proxyserver.front;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.Shape;
 import org.martlet.common.runtime.JsonFaults;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What the requests below `/api/v1` have in common: JSON in, JSON out, lists in pages.
 public final class JsonApi {
@@ -22,9 +23,38 @@ public final class JsonApi {
 
   private static final int MAX_BODY = 64 << 10;
   private static final int MAX_PAGE = 1000;
-  private static final JsonMapper JSON = new JsonMapper();
 
   private JsonApi() {}
+
+  /// Reads the request's message; an empty body means an empty object.
+  ///
+  /// @param allowed tells the client the names of its fields
+  /// @throws ApiException for anything else
+  public static <T extends Record> T body(RequestContext request, Class<T> type, String allowed)
+      throws IOException {
+    return read(body(request, Shape.names(type), allowed), type, JsonApi::notTexts);
+  }
+
+  /// The second step of reading a message, for callers that also ask which fields are there.
+  ///
+  /// @param notList the refusal of a list or a map, by its name
+  public static <T extends Record> T read(
+      JsonNode fields, Class<T> type, Function<String, ApiException> notList) {
+    Shape.Misfit wrong = Shape.misfit(fields, type).orElse(null);
+    if (wrong == null) {
+      return Json.MAPPER.treeToValue(fields, type);
+    }
+    if (wrong.expected() == Boolean.class) {
+      throw ApiException.badRequest(wrong.field() + " must be true or false.");
+    }
+    throw wrong.expected() == String.class
+        ? ApiException.badRequest(wrong.field() + " must be a text.")
+        : notList.apply(wrong.field());
+  }
+
+  public static ApiException notTexts(String field) {
+    return ApiException.badRequest(field + " must be a list of texts.");
+  }
 
   /// Reads the request's JSON object; an empty body means an empty object.
   ///
@@ -35,11 +65,11 @@ public final class JsonApi {
       throws IOException {
     byte[] body = bytes(request);
     if (body.length == 0) {
-      return JSON.createObjectNode();
+      return Json.MAPPER.createObjectNode();
     }
     JsonNode given;
     try {
-      given = JSON.readTree(body);
+      given = Json.MAPPER.readTree(body);
     } catch (JacksonException e) {
       throw ApiException.badRequest("The body is no JSON: " + JsonFaults.inWords(e));
     }
@@ -75,15 +105,6 @@ public final class JsonApi {
     return Optional.of(value.stringValue());
   }
 
-  /// A truth value among the fields; false if it is missing.
-  public static boolean isTrue(JsonNode fields, String name) {
-    JsonNode value = fields.path(name);
-    if (!value.isMissingNode() && !value.isBoolean()) {
-      throw ApiException.badRequest(name + " must be true or false.");
-    }
-    return value.asBoolean(false);
-  }
-
   /// How many entries the client wants in a page.
   public static int limit(QueryString query) {
     try {
@@ -97,10 +118,10 @@ public final class JsonApi {
     throw ApiException.badRequest("limit must be a number from 1 to " + MAX_PAGE + ".");
   }
 
-  public static Response answer(int status, Map<String, ?> answer) {
+  public static Response answer(int status, Object answer) {
     Headers headers =
         Headers.of("Content-Type", "application/json; charset=utf-8", "Cache-Control", "no-store");
-    byte[] body = (JSON.writeValueAsString(answer) + "\n").getBytes(StandardCharsets.UTF_8);
+    byte[] body = (Json.text(answer) + "\n").getBytes(StandardCharsets.UTF_8);
     return new Response(status, headers, Body.of(body));
   }
 

@@ -38,7 +38,7 @@ public record KeyDocument(ScopeKeyId id, Scope scope, Instant created, Optional<
             : Optional.of(Wrapped.of(fields)));
   }
 
-  public ObjectNode json() {
+  public JsonNode json() {
     ObjectNode fields =
         Documents.begin()
             .put("id", id.text())

@@ -35,10 +35,15 @@ public record IdentityCheck(
     List<? extends Provider> others,
     Function<Principal, Attached> policies,
     Executor threads) {
+  static final String REFUSED = "refused";
+
+  /// Of a provider.
+  public record State(String name, boolean works, String detail) {}
+
   /// All at once, so that slow providers do not add up.
-  List<Map<String, Object>> providers() {
+  List<State> providers() {
     Providers now = federation.providers();
-    List<CompletableFuture<Map<String, Object>>> states =
+    List<CompletableFuture<State>> states =
         Streams.<Provider>concat(
                 now.issuers().stream(), now.directories().stream(), others.stream())
             .map(provider -> CompletableFuture.supplyAsync(() -> state(provider), threads))
@@ -46,11 +51,11 @@ public record IdentityCheck(
     return states.stream().map(CompletableFuture::join).toList();
   }
 
-  private static Map<String, Object> state(Provider provider) {
+  private static State state(Provider provider) {
     try {
-      return ImmutableMap.of("name", provider.name(), "works", true, "detail", provider.check());
+      return new State(provider.name(), true, provider.check());
     } catch (ProviderUnavailable e) {
-      return ImmutableMap.of("name", provider.name(), "works", false, "detail", e.problem());
+      return new State(provider.name(), false, e.problem());
     }
   }
 
@@ -140,6 +145,6 @@ public record IdentityCheck(
   }
 
   static Map<String, Object> refused(String reason) {
-    return new LinkedHashMap<>(Map.of("refused", reason));
+    return new LinkedHashMap<>(Map.of(REFUSED, reason));
   }
 }

@@ -1,66 +1,90 @@
 package org.martlet.proxyserver.auth.federation;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.identity.MappingRule;
+import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.storageservice.policy.Principal;
 
-/// Who the sender is, and the providers with those rules that the sender may see, as fields of
-/// JSON. No provider is asked.
-record IdentityOverview(IdentityCheck check, Principal by) {
-  Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("user", by.id());
-    fields.put("account", by.tenant());
-    fields.put("role", role());
-    fields.put("owner", check.users().owns(by, by.tenant()));
-    fields.put("account_prefix", check.users().storageAccount(""));
-    fields.put("account_prefixes", check.users().accountPrefixes());
-    fields.put("providers", providers());
-    return fields;
+/// Who the sender is, and the providers with those rules that the sender may see. No provider is
+/// asked.
+///
+/// @param accountPrefixes earlier releases tell none
+public record IdentityOverview(
+    String user,
+    String account,
+    String role,
+    boolean owner,
+    String accountPrefix,
+    @OrEmpty List<String> accountPrefixes,
+    List<Provider> providers) {
+  public record Provider(String name, String kind, List<Rule> rules) {}
+
+  /// Only operators see claims and role.
+  @JsonInclude(Include.NON_ABSENT)
+  public record Rule(
+      String account,
+      List<String> groups,
+      List<String> policies,
+      Optional<Map<String, String>> claims,
+      Optional<String> role) {}
+
+  static IdentityOverview of(IdentityCheck check, Principal by) {
+    ReloadableAuth users = check.users();
+    boolean isOwner = users.owns(by, by.tenant());
+    return new IdentityOverview(
+        by.id(),
+        by.tenant(),
+        role(by, isOwner),
+        isOwner,
+        users.storageAccount(""),
+        users.accountPrefixes(),
+        providers(check, by));
   }
 
-  private String role() {
+  private static String role(Principal by, boolean isOwner) {
     if (by.readsAllAccounts()) {
       return by.isResellerAdmin() ? "operator" : "reader";
     }
-    return check.users().owns(by, by.tenant()) ? "owner" : "user";
+    return isOwner ? "owner" : "user";
   }
 
-  private record Shown(String name, String kind, List<Map<String, Object>> rules) {}
-
-  private List<Shown> providers() {
+  private static List<Provider> providers(IdentityCheck check, Principal by) {
     IdentityConfig config = check.federation().providers().config();
-    List<Shown> all = new ArrayList<>();
-    config.oidc().forEach(one -> all.add(shown(one.name(), "oidc", one.rules().rules())));
-    config.ldap().forEach(one -> all.add(shown(one.name(), "ldap", one.rules().rules())));
-    check.others().forEach(one -> all.add(shown(one.name(), "keystone", List.of())));
+    Function<List<MappingRule>, List<Rule>> shown =
+        rules ->
+            rules.stream()
+                .filter(rule -> by.readsAllAccounts() || check.users().owns(by, rule.account()))
+                .map(rule -> shown(rule, by))
+                .toList();
+    List<Provider> all = new ArrayList<>();
+    config
+        .oidc()
+        .forEach(
+            one -> all.add(new Provider(one.name(), "oidc", shown.apply(one.rules().rules()))));
+    config
+        .ldap()
+        .forEach(
+            one -> all.add(new Provider(one.name(), "ldap", shown.apply(one.rules().rules()))));
+    check.others().forEach(one -> all.add(new Provider(one.name(), "keystone", List.of())));
     all.removeIf(one -> one.rules.isEmpty() && !by.readsAllAccounts());
     return all;
   }
 
-  private Shown shown(String name, String kind, List<MappingRule> rules) {
-    return new Shown(
-        name,
-        kind,
-        rules.stream()
-            .filter(rule -> by.readsAllAccounts() || check.users().owns(by, rule.account()))
-            .map(this::shown)
-            .toList());
-  }
-
-  private Map<String, Object> shown(MappingRule rule) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("account", rule.account());
-    fields.put("groups", rule.groups());
-    fields.put("policies", rule.policies());
-    if (by.readsAllAccounts()) {
-      fields.put("claims", new TreeMap<>(rule.claims()));
-      fields.put("role", rule.role());
-    }
-    return fields;
+  private static Rule shown(MappingRule rule, Principal by) {
+    Optional<MappingRule> whole = Optional.of(rule).filter(any -> by.readsAllAccounts());
+    return new Rule(
+        rule.account(),
+        rule.groups(),
+        rule.policies(),
+        whole.map(one -> new TreeMap<>(one.claims())),
+        whole.map(MappingRule::role));
   }
 }

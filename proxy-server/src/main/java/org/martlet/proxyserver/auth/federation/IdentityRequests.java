@@ -1,12 +1,14 @@
 package org.martlet.proxyserver.auth.federation;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.oidc.OidcConfig;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
@@ -18,7 +20,6 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
-import tools.jackson.databind.JsonNode;
 
 /// The HTTP API at `/api/v1/identity`, with `check` and `revoke`. The sender is known.
 public final class IdentityRequests implements Filter.Next {
@@ -26,6 +27,30 @@ public final class IdentityRequests implements Filter.Next {
 
   private final IdentityCheck check;
   private final Revocations revocations;
+
+  /// Names a user, perhaps with a password, or a token, or neither.
+  @JsonInclude(Include.NON_ABSENT)
+  public record Question(
+      Optional<String> user,
+      Optional<String> role,
+      Optional<String> password,
+      Optional<String> token) {}
+
+  /// @param identity what the user or the token would become, as names and values for people
+  @JsonInclude(Include.NON_ABSENT)
+  public record Checked(
+      List<IdentityCheck.State> providers,
+      List<String> warnings,
+      Optional<Map<String, Object>> identity) {
+    public boolean refuses() {
+      return identity.filter(fields -> fields.containsKey(IdentityCheck.REFUSED)).isPresent();
+    }
+  }
+
+  public record Revoke(@OrEmpty String subject) {}
+
+  @JsonInclude(Include.NON_ABSENT)
+  public record Revoked(String subject, Optional<String> warning) {}
 
   public IdentityRequests(IdentityCheck check, Revocations revocations) {
     this.check = check;
@@ -36,7 +61,7 @@ public final class IdentityRequests implements Filter.Next {
   public Response handle(RequestContext request) throws IOException, InterruptedException {
     Principal by = request.manager("identity");
     if (request.rawPath().equals(PATH) && request.method().equals("GET")) {
-      return JsonApi.answer(200, new IdentityOverview(check, by).fields());
+      return JsonApi.answer(200, IdentityOverview.of(check, by));
     }
     if (!request.method().equals("POST")) {
       throw JsonApi.notAllowed("POST");
@@ -59,13 +84,11 @@ public final class IdentityRequests implements Filter.Next {
       throw new ApiException(
           403, "Only operators, members of .reseller_admin, may check identity providers.");
     }
-    JsonNode fields =
-        JsonApi.body(
-            request, Set.of("user", "password", "token", "role"), "user, password, token and role");
-    Optional<String> user = JsonApi.text(fields, "user");
-    Optional<String> password = JsonApi.text(fields, "password");
-    Optional<String> token = JsonApi.text(fields, "token").map(String::strip);
-    String role = JsonApi.text(fields, "role").orElse("");
+    Question asked = JsonApi.body(request, Question.class, "user, password, token and role");
+    Optional<String> user = asked.user;
+    Optional<String> password = asked.password;
+    Optional<String> token = asked.token.map(String::strip);
+    String role = asked.role.orElse("");
     if (user.isPresent()
         ? token.isPresent()
         : (password.isPresent() || (token.isEmpty() && !role.isEmpty()))) {
@@ -75,22 +98,22 @@ public final class IdentityRequests implements Filter.Next {
       throw new ApiException(403, "Read-only operators may not try users or tokens.");
     }
     request.audit().changesNothing();
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("providers", check.providers());
-    answer.put("warnings", check.warnings());
+    List<IdentityCheck.State> providers = check.providers();
+    Optional<Map<String, Object>> identity;
     try {
-      user.ifPresent(name -> answer.put("identity", check.user(name, password, role)));
-      token.ifPresent(text -> answer.put("identity", check.token(text, role)));
+      identity =
+          user.map(name -> check.user(name, password, role))
+              .or(() -> token.map(text -> check.token(text, role)));
     } catch (ProviderUnavailable e) {
-      answer.put("identity", IdentityCheck.refused(e.problem()));
+      identity = Optional.of(IdentityCheck.refused(e.problem()));
     }
-    return JsonApi.answer(200, answer);
+    return JsonApi.answer(200, new Checked(providers, check.warnings(), identity));
   }
 
   private Response revoke(RequestContext request, Principal by)
       throws IOException, InterruptedException {
     String login =
-        JsonApi.text(JsonApi.body(request, Set.of("subject"), "subject"), "subject")
+        Optional.of(JsonApi.body(request, Revoke.class, "subject").subject)
             .filter(text -> text.indexOf(':') > 0)
             .map(check.federation()::spelling)
             .orElseThrow(
@@ -113,12 +136,13 @@ public final class IdentityRequests implements Filter.Next {
             ? login
             : external(providers, login);
     revocations.revoke(subject);
-    Map<String, String> answer = new LinkedHashMap<>(Map.of("subject", subject));
-    providers.config().oidc().stream()
-        .filter(issuer -> subject.matches(".+@.+@" + issuer.name()))
-        .filter(issuer -> issuer.claims().subject().matches("sub|oid"))
-        .forEach(issuer -> answer.put("warning", namedById(issuer)));
-    return JsonApi.answer(200, answer);
+    Optional<String> warning =
+        providers.config().oidc().stream()
+            .filter(issuer -> subject.matches(".+@.+@" + issuer.name()))
+            .filter(issuer -> issuer.claims().subject().matches("sub|oid"))
+            .map(IdentityRequests::namedById)
+            .findFirst();
+    return JsonApi.answer(200, new Revoked(subject, warning));
   }
 
   private static String namedById(OidcConfig issuer) {

@@ -1,19 +1,24 @@
 package org.martlet.proxyserver.auth.keys;
 
-import com.google.common.collect.Sets;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.common.json.Shape;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
@@ -27,16 +32,81 @@ import tools.jackson.databind.JsonNode;
 /// The HTTP API of access keys, below `/api/v1/keys`: JSON, for every user with a token.
 public final class KeyRequests implements Filter.Next {
   public static final String PATH = "/api/v1/keys";
-  private static final String ID = "access_key_id";
-  private static final String SECRET = "secret_access_key";
-  private static final Set<String> OF_IMPORT = Set.of(ID, SECRET, "replace", "dry_run");
-  private static final Set<String> FIELDS =
-      Sets.union(
-          Set.of("user", "description", "expires", "read_only", "policy", "disabled"), OF_IMPORT);
+  /// A request with any of these is an import, even if it is null or false.
+  private static final Set<String> OF_IMPORT =
+      Set.of("access_key_id", "secret_access_key", "replace", "dry_run");
 
   private final AccessKeys keys;
   private final KeyGuard guard;
   private final Filter authentication;
+
+  /// An access key without its secret.
+  ///
+  /// @param expires empty for never
+  /// @param disabled earlier releases do not tell, and have no such keys
+  /// @param policy empty if none limits the key
+  public record KeyInfo(
+      String accessKeyId,
+      String user,
+      String description,
+      Instant created,
+      Optional<Instant> expires,
+      boolean readOnly,
+      @OrEmpty boolean disabled,
+      @JsonInclude(Include.NON_ABSENT) Optional<String> policy,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings) {}
+
+  @JsonPropertyOrder("key")
+  public record Made(@JsonUnwrapped KeyInfo key, String secretAccessKey) {}
+
+  /// @param change an [AccessKeys.Change] in lower case
+  @JsonPropertyOrder("key")
+  public record Imported(@JsonUnwrapped KeyInfo key, String change) {}
+
+  /// @param ended whether the session of its external user has
+  @JsonPropertyOrder("key")
+  public record Listed(
+      @JsonUnwrapped KeyInfo key,
+      Optional<Instant> lastUsed,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean ended,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean userDisabled) {}
+
+  /// @param maxPerUser earlier releases do not tell
+  /// @param next empty on the last page
+  @JsonInclude(Include.NON_ABSENT)
+  public record Page(
+      List<Listed> keys,
+      Optional<Integer> maxPerUser,
+      Optional<Long> maxLifeSeconds,
+      Optional<String> next) {}
+
+  /// Asks for a key. What is false or empty is left out, since a proxy refuses fields that it does
+  /// not know.
+  ///
+  /// @param user empty for the sender
+  @JsonInclude(Include.NON_DEFAULT)
+  public record NewKey(
+      Optional<String> user,
+      @OrEmpty String description,
+      Optional<String> expires,
+      @OrEmpty boolean readOnly,
+      Optional<String> policy,
+      @OrEmpty boolean disabled,
+      @OrEmpty String accessKeyId,
+      @OrEmpty String secretAccessKey,
+      @OrEmpty boolean replace,
+      @OrEmpty boolean dryRun) {
+    /// For a key that the proxy makes.
+    public NewKey(
+        Optional<String> user,
+        String description,
+        Optional<String> expires,
+        boolean readOnly,
+        Optional<String> policy,
+        boolean disabled) {
+      this(user, description, expires, readOnly, policy, disabled, "", "", false, false);
+    }
+  }
 
   /// @param authentication finds the sender of a request
   public KeyRequests(AccessKeys keys, KeyGuard guard, Filter authentication) {
@@ -117,12 +187,13 @@ public final class KeyRequests implements Filter.Next {
     QueryString query = QueryString.parse(request.received().rawQuery());
     AccessKeys.Page page =
         keys.list(by, query.getOr("of", by.id()), query.getOr("after", ""), JsonApi.limit(query));
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("keys", keys.states(page).stream().map(KeyRequests::listed).toList());
-    answer.put("max_per_user", keys.maxPerUser());
-    keys.maxLife(by).ifPresent(life -> answer.put("max_life_seconds", life.toSeconds()));
-    page.next().ifPresent(after -> answer.put("next", after));
-    return JsonApi.answer(200, answer);
+    return JsonApi.answer(
+        200,
+        new Page(
+            keys.states(page).stream().map(KeyRequests::listed).toList(),
+            Optional.of(keys.maxPerUser()),
+            keys.maxLife(by).map(Duration::toSeconds),
+            page.next()));
   }
 
   private Response create(RequestContext request, Principal by)
@@ -130,48 +201,45 @@ public final class KeyRequests implements Filter.Next {
     JsonNode fields =
         JsonApi.body(
             request,
-            FIELDS,
+            Shape.names(NewKey.class),
             "user, description, expires, read_only, policy and disabled; for an import also"
                 + " access_key_id, secret_access_key, replace and dry_run");
+    NewKey asked = JsonApi.read(fields, NewKey.class, JsonApi::notTexts);
     if (OF_IMPORT.stream().anyMatch(fields::has)) {
-      return importKey(fields, by, request.audit());
+      return importKey(asked, by, request.audit());
     }
     Headers headers = request.headers();
     AccessKeys.Made made =
         keys.create(
             by,
-            audited(wanted(fields, by), request.audit().changes("key:Create", "")),
+            audited(wanted(asked, by), request.audit().changes("key:Create", "")),
             headers.getOr("X-Auth-Token", headers.getOr("X-Storage-Token", "")));
     request.audit().changes("key:Create", made.key().id());
     made.key().expires().ifPresent(expires -> request.audit().detail("expires", expires));
-    Map<String, @Nullable Object> answer = shown(made.key());
-    answer.put(SECRET, made.secret());
-    return JsonApi.answer(201, answer);
+    return JsonApi.answer(201, new Made(shown(made.key()), made.secret()));
   }
 
-  private Response importKey(JsonNode fields, Principal by, RequestAudit audit)
+  private Response importKey(NewKey asked, Principal by, RequestAudit audit)
       throws InterruptedException {
     KeyPair pair;
     try {
-      pair =
-          new KeyPair(JsonApi.text(fields, ID).orElse(""), JsonApi.text(fields, SECRET).orElse(""));
+      pair = new KeyPair(asked.accessKeyId, asked.secretAccessKey);
     } catch (IllegalArgumentException e) {
       throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
-    boolean dryRun = JsonApi.isTrue(fields, "dry_run");
-    AccessKeys.Wanted wanted = audited(wanted(fields, by), audit.changes("key:Import", pair.id()));
-    if (dryRun) {
+
+    AccessKeys.Wanted wanted = audited(wanted(asked, by), audit.changes("key:Import", pair.id()));
+    if (asked.dryRun) {
       audit.changesNothing();
     }
     AccessKeys.Imported done =
-        keys.importKey(
-            by, new AccessKeys.Import(pair, wanted, JsonApi.isTrue(fields, "replace"), dryRun));
-    Map<String, @Nullable Object> answer = shown(done.key());
+        keys.importKey(by, new AccessKeys.Import(pair, wanted, asked.replace, asked.dryRun));
+
     String change = done.change().name().toLowerCase(Locale.ROOT);
-    answer.put("change", change);
+
     audit.detail("change", change);
-    boolean isNew = done.change() == AccessKeys.Change.CREATED && !dryRun;
-    return JsonApi.answer(isNew ? 201 : 200, answer);
+    boolean isNew = done.change() == AccessKeys.Change.CREATED && !asked.dryRun;
+    return JsonApi.answer(isNew ? 201 : 200, new Imported(shown(done.key()), change));
   }
 
   private static AccessKeys.Wanted audited(AccessKeys.Wanted wanted, RequestAudit audit) {
@@ -185,14 +253,14 @@ public final class KeyRequests implements Filter.Next {
   }
 
   /// Reads the properties of a new key. All are optional, and so is the body.
-  private static AccessKeys.Wanted wanted(JsonNode fields, Principal by) {
+  private static AccessKeys.Wanted wanted(NewKey asked, Principal by) {
     return new AccessKeys.Wanted(
-        JsonApi.text(fields, "user").orElse(by.id()),
-        JsonApi.text(fields, "description").orElse(""),
-        JsonApi.text(fields, "expires").map(KeyRequests::moment),
-        JsonApi.isTrue(fields, "read_only"),
-        JsonApi.text(fields, "policy").map(KeyRequests::policy),
-        JsonApi.isTrue(fields, "disabled"));
+        asked.user.orElse(by.id()),
+        asked.description,
+        asked.expires.map(KeyRequests::moment),
+        asked.readOnly,
+        asked.policy.map(KeyRequests::policy),
+        asked.disabled);
   }
 
   /// Reads a policy that a client has sent.
@@ -212,32 +280,21 @@ public final class KeyRequests implements Filter.Next {
     }
   }
 
-  private static Map<String, @Nullable Object> listed(AccessKeys.State state) {
-    Map<String, @Nullable Object> fields = shown(state.key());
-    fields.put("last_used", state.lastUse().map(Instant::toString).orElse(null));
-    if (state.hasEnded()) {
-      fields.put("ended", true);
-    }
-    if (state.isUserDisabled()) {
-      fields.put("user_disabled", true);
-    }
-    return fields;
+  private static Listed listed(AccessKeys.State state) {
+    return new Listed(
+        shown(state.key()), state.lastUse(), state.hasEnded(), state.isUserDisabled());
   }
 
-  private static Map<String, @Nullable Object> shown(AccessKey key) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put(ID, key.id());
-    fields.put("user", key.user());
-    fields.put("description", key.description());
-    fields.put("created", key.created().toString());
-    fields.put("expires", key.expires().map(Instant::toString).orElse(null));
-    fields.put("read_only", key.readOnly());
-    fields.put("disabled", key.disabled());
-    key.policy().ifPresent(policy -> fields.put("policy", policy.text()));
-    key.policy()
-        .map(IdentityPolicy::warnings)
-        .filter(all -> !all.isEmpty())
-        .ifPresent(all -> fields.put("warnings", all));
-    return fields;
+  private static KeyInfo shown(AccessKey key) {
+    return new KeyInfo(
+        key.id(),
+        key.user(),
+        key.description(),
+        key.created(),
+        key.expires(),
+        key.readOnly(),
+        key.disabled(),
+        key.policy().map(IdentityPolicy::text),
+        key.policy().map(IdentityPolicy::warnings).orElse(List.of()));
   }
 }

@@ -8,13 +8,11 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.KnownUser;
@@ -61,6 +59,12 @@ public final class AccountKeys implements Authenticator {
     this.clock = clock;
   }
 
+  public record Borrow(@OrEmpty String account) {}
+
+  /// @param storageAccount as in Swift's URLs
+  public record Lent(
+      String accessKeyId, String secretAccessKey, Instant expires, String storageAccount) {}
+
   /// Answers a request whose sender is known.
   public Response lend(RequestContext request) throws IOException, InterruptedException {
     Principal by = request.manager("accounts");
@@ -70,8 +74,7 @@ public final class AccountKeys implements Authenticator {
     if (!request.method().equals("POST")) {
       throw JsonApi.notAllowed("POST");
     }
-    String account =
-        JsonApi.text(JsonApi.body(request, Set.of("account"), "account"), "account").orElse("");
+    String account = JsonApi.body(request, Borrow.class, "account").account;
     Instant latest = clock.instant().plus(LIFE).truncatedTo(ChronoUnit.SECONDS);
     if (!ID.matcher(id(".", latest, account)).matches()
         || !TempAuthUser.isAccount(account)
@@ -94,12 +97,7 @@ public final class AccountKeys implements Authenticator {
     Instant expires = Instant.ofEpochSecond(Long.parseLong(id.substring(1, id.lastIndexOf('.'))));
     request.audit().changes("key:Borrow", id).detail("account", account).detail("expires", expires);
 
-    Map<String, String> answer = new LinkedHashMap<>();
-    answer.put("access_key_id", id);
-    answer.put("secret_access_key", secretOf(id));
-    answer.put("expires", expires.toString());
-    answer.put("storage_account", users.storageAccount(account));
-    return JsonApi.answer(201, answer);
+    return JsonApi.answer(201, new Lent(id, secretOf(id), expires, users.storageAccount(account)));
   }
 
   private static String id(String beginning, Instant expires, String account) {

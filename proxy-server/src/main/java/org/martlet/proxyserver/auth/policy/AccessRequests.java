@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -123,7 +122,7 @@ public final class AccessRequests implements Filter.Next {
     try {
       Explanation explanation =
           explainer.explain(new Asking(request), subject, Effect.of(action, path), facts, draft);
-      return json(disabled(by, who).orElse(explanation));
+      return JsonApi.answer(200, disabled(by, who).orElse(explanation));
     } catch (Failure failure) {
       throw refusal(failure, path);
     }
@@ -146,13 +145,14 @@ public final class AccessRequests implements Filter.Next {
         : new ApiException(503, "The bucket cannot be looked up now: try again.");
   }
 
+  record Draft(Optional<String> policy) {}
+
   private static UnaryOperator<ContainerInfo> draft(RequestContext request, ObjectPath path)
       throws IOException {
     if (request.method().equals("GET")) {
       return UnaryOperator.identity();
     }
-    Optional<String> text =
-        JsonApi.text(JsonApi.body(request, Set.of("policy"), "policy"), "policy");
+    Optional<String> text = JsonApi.body(request, Draft.class, "policy").policy;
     if (text.isEmpty() || path.container() == null) {
       throw ApiException.badRequest(
           "A POST needs a bucket in path, and its policy as a text; an empty one means no policy.");
@@ -329,13 +329,6 @@ public final class AccessRequests implements Filter.Next {
   private static ApiException unknown(String who) {
     return ApiException.badRequest(
         "There is no user or access key \"" + who + "\"; use \"*\" for requests without a key.");
-  }
-
-  private static Response json(Explanation explanation) {
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("allowed", explanation.isAllowed());
-    answer.put("rule", explanation.rule());
-    return JsonApi.answer(200, answer);
   }
 
   /// An owner who reads an object's ACL, whatever the policy says.

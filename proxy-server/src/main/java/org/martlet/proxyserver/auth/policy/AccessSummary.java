@@ -89,8 +89,15 @@ final class AccessSummary {
     }
   }
 
-  Map<String, Object> json() {
-    List<Map<String, Object>> grantees = new ArrayList<>();
+  record Answer(List<Grantee> grantees, int omitted, boolean publicPolicy) {}
+
+  /// @param rights by action
+  record Grantee(String kind, String name, Map<String, Right> rights) {}
+
+  record Right(String allowed, List<String> rules) {}
+
+  Answer json() {
+    List<Grantee> grantees = new ArrayList<>();
     grantees.add(grantee("anonymous", "", Optional.empty()));
     grantees.add(grantee("authenticated", "", Optional.of(standIn(ANY))));
     grantees.add(grantee("account", tenant, Optional.of(standIn(tenant))));
@@ -100,10 +107,10 @@ final class AccessSummary {
     names.stream()
         .limit(MAX_NAMES)
         .forEach(name -> grantees.add(grantee("named", name, Optional.of(standIn(name)))));
-    return Map.of(
-        "grantees", grantees,
-        "omitted", Math.max(0, names.size() - MAX_NAMES),
-        "public_policy", bucket.rules().policy().filter(BucketPolicy::isPublic).isPresent());
+    return new Answer(
+        grantees,
+        Math.max(0, names.size() - MAX_NAMES),
+        bucket.rules().policy().filter(BucketPolicy::isPublic).isPresent());
   }
 
   private Set<String> names() {
@@ -126,8 +133,8 @@ final class AccessSummary {
             .orElseGet(() -> new Identity(login, groups)));
   }
 
-  private Map<String, Object> grantee(String kind, String name, Optional<Principal> who) {
-    Map<String, Object> rights = new LinkedHashMap<>();
+  private Grantee grantee(String kind, String name, Optional<Principal> who) {
+    Map<String, Right> rights = new LinkedHashMap<>();
     for (Action action : ACTIONS) {
       Verdict least = decide(who, action, PolicyBound.LEAST);
       Verdict most = decide(who, action, PolicyBound.MOST);
@@ -139,16 +146,16 @@ final class AccessSummary {
             most.isAllowed() ? right("sometimes", most, least) : right("never", most));
       }
     }
-    return Map.of("kind", kind, "name", name, "rights", rights);
+    return new Grantee(kind, name, rights);
   }
 
-  private static Map<String, Object> right(String allowed, Verdict... reasons) {
+  private static Right right(String allowed, Verdict... reasons) {
     List<String> rules =
         Stream.of(reasons)
             .filter(verdict -> verdict.rule() != Verdict.Rule.NOTHING)
             .map(Verdict::text)
             .toList();
-    return Map.of("allowed", allowed, "rules", rules);
+    return new Right(allowed, rules);
   }
 
   private Verdict decide(Optional<Principal> who, Action action, PolicyBound bound) {

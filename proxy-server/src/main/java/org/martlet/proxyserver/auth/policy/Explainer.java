@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.common.http.Headers;
@@ -36,7 +37,7 @@ public final class Explainer {
   }
 
   /// Whether the access is allowed, and which rule decides.
-  public record Explanation(boolean isAllowed, String rule) {}
+  public record Explanation(@JsonProperty("allowed") boolean isAllowed, String rule) {}
 
   /// @param caller reads the object, whatever the policy says
   /// @param subject whose access is explained; empty for somebody without a key

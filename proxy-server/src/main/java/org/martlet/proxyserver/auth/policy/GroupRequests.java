@@ -1,7 +1,7 @@
 package org.martlet.proxyserver.auth.policy;
 
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
@@ -22,6 +22,10 @@ public final class GroupRequests implements Filter.Next {
 
   private final DisabledGroups groups;
   private final ReloadableAuth users;
+
+  public record Disabled(String account, List<String> disabled) {}
+
+  record Switched(String account, String group, boolean disabled) {}
 
   /// Requests come with their sender known.
   public GroupRequests(DisabledGroups groups, ReloadableAuth users) {
@@ -58,7 +62,7 @@ public final class GroupRequests implements Filter.Next {
       throw new ApiException(
           403, "Only operators, and owners of " + account + ", may list its disabled groups.");
     }
-    return JsonApi.answer(200, Map.of("account", account, "disabled", groups.read(account)));
+    return JsonApi.answer(200, new Disabled(account, List.copyOf(groups.read(account))));
   }
 
   /// @param path the group, percent-encoded, and what to do
@@ -87,7 +91,7 @@ public final class GroupRequests implements Filter.Next {
       mustBeOrdinary(group, account);
     }
     groups.set(account, group, disabled);
-    return JsonApi.answer(200, Map.of("account", account, "group", group, "disabled", disabled));
+    return JsonApi.answer(200, new Switched(account, group, disabled));
   }
 
   private void mustBeOrdinary(String group, String account) {

@@ -1,10 +1,10 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.google.common.base.Splitter;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -13,6 +13,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.common.json.Shape;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.auth.federation.Federation;
@@ -49,6 +51,21 @@ public final class PolicyRequests implements Filter.Next {
     this.users = users;
     this.federation = federation;
   }
+
+  /// @param policy the document; empty in lists
+  public record Policy(
+      String account,
+      String name,
+      boolean builtIn,
+      List<String> users,
+      List<String> groups,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) String policy,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings) {}
+
+  public record Listing(List<Policy> policies) {}
+
+  /// Those to whom a policy is to be attached, or from whom it is to be detached.
+  public record Holders(@OrEmpty List<String> users, @OrEmpty List<String> groups) {}
 
   /// A request by somebody who may manage the policies of this account.
   private record Call(RequestContext request, Principal by, String account) {
@@ -123,10 +140,9 @@ public final class PolicyRequests implements Filter.Next {
       case "GET" ->
           JsonApi.answer(
               200,
-              Map.of(
-                  "policies",
+              new Listing(
                   policies.read(call.account).all().entrySet().stream()
-                      .map(one -> shown(call, one.getKey(), one.getValue()))
+                      .map(one -> shown(call, one.getKey(), one.getValue(), "", List.of()))
                       .toList()));
       case "DELETE" -> {
         if (!call.by.isResellerAdmin()) {
@@ -171,13 +187,14 @@ public final class PolicyRequests implements Filter.Next {
     if (!call.request.method().equals("POST")) {
       throw JsonApi.notAllowed("POST");
     }
-    JsonNode fields = JsonApi.body(call.request, Set.of("users", "groups"), "users and groups");
-    Set<String> given = names(fields, "users");
-    Set<String> groups = names(fields, "groups");
+    JsonNode fields = JsonApi.body(call.request, Shape.names(Holders.class), "users and groups");
+    Holders asked = JsonApi.read(fields, Holders.class, PolicyRequests::notNames);
+    Set<String> given = names("users", asked.users);
+    Set<String> groups = names("groups", asked.groups);
     if (given.isEmpty() && groups.isEmpty()) {
       throw ApiException.badRequest("Name at least one user or group.");
     }
-    Set<String> logins = logins(fields, call.account, federation);
+    Set<String> logins = logins(given, call.account, federation);
     call.changes(attaches ? "policy:Attach" : "policy:Detach", name)
         .detail("users", given)
         .detail("groups", groups);
@@ -190,9 +207,8 @@ public final class PolicyRequests implements Filter.Next {
     return answer(call, name, change(call, all -> all.attach(name, logins, groups)), doubts);
   }
 
-  /// The field `users`, as principals spell them.
-  static Set<String> logins(JsonNode fields, String account, Federation federation) {
-    Set<String> given = names(fields, "users");
+  /// The users as principals spell them.
+  static Set<String> logins(Set<String> given, String account, Federation federation) {
     for (String login : given) {
       if (!login.startsWith(account + ":") || login.endsWith(":")) {
         throw ApiException.badRequest(
@@ -203,19 +219,16 @@ public final class PolicyRequests implements Filter.Next {
     return given.stream().map(federation::spelling).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  static Set<String> names(JsonNode fields, String field) {
-    JsonNode list = fields.path(field);
-    if (!(list.isMissingNode() || list.isArray())
-        || !list.valueStream().allMatch(name -> name.isString() && isName(name.stringValue()))) {
-      throw ApiException.badRequest(
-          field
-              + " must be a list of names, each of 1 to "
-              + MAX_NAME
-              + " characters in one line.");
+  static Set<String> names(String field, List<String> given) {
+    if (!given.stream().allMatch(PolicyRequests::isName)) {
+      throw notNames(field);
     }
-    return list.valueStream()
-        .map(JsonNode::stringValue)
-        .collect(Collectors.toCollection(TreeSet::new));
+    return new TreeSet<>(given);
+  }
+
+  static ApiException notNames(String field) {
+    return ApiException.badRequest(
+        field + " must be a list of names, each of 1 to " + MAX_NAME + " characters in one line.");
   }
 
   private AccountPolicies change(Call call, UnaryOperator<AccountPolicies> change)
@@ -236,21 +249,19 @@ public final class PolicyRequests implements Filter.Next {
 
   private static Response answer(
       Call call, String name, AccountPolicies all, List<String> warnings) {
-    Map<String, Object> answer = shown(call, name, all.get(name));
-    answer.put("policy", all.get(name).document().text());
-    if (!warnings.isEmpty()) {
-      answer.put("warnings", warnings);
-    }
-    return JsonApi.answer(200, answer);
+    NamedPolicy policy = all.get(name);
+    return JsonApi.answer(200, shown(call, name, policy, policy.document().text(), warnings));
   }
 
-  private static Map<String, Object> shown(Call call, String name, NamedPolicy policy) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("account", call.account);
-    fields.put("name", name);
-    fields.put("built_in", NamedPolicy.BUILT_IN.containsKey(name));
-    fields.put("users", policy.users());
-    fields.put("groups", policy.groups());
-    return fields;
+  private static Policy shown(
+      Call call, String name, NamedPolicy policy, String text, List<String> warnings) {
+    return new Policy(
+        call.account,
+        name,
+        NamedPolicy.BUILT_IN.containsKey(name),
+        List.copyOf(policy.users()),
+        List.copyOf(policy.groups()),
+        text,
+        warnings);
   }
 }

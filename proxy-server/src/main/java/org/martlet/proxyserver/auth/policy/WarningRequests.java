@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.common.json.Shape;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
@@ -28,12 +32,23 @@ import tools.jackson.databind.JsonNode;
 /// for a bucket policy. It stores nothing.
 public final class WarningRequests implements Filter.Next {
   public static final String PATH = "/api/v1/policy-warnings";
-  private static final Set<String> FIELDS =
-      Set.of("policy", "users", "groups", "bucket", "planned_users", "planned_buckets");
 
   private final PolicyWarnings warnings;
   private final ReloadableAuth users;
   private final Federation federation;
+
+  /// @param bucket empty for an identity policy
+  /// @param plannedUsers their groups by their logins
+  @JsonInclude(Include.NON_ABSENT)
+  public record Question(
+      @OrEmpty List<String> users,
+      @OrEmpty List<String> groups,
+      Optional<String> bucket,
+      Optional<String> policy,
+      @OrEmpty Map<String, List<String>> plannedUsers,
+      @OrEmpty List<String> plannedBuckets) {}
+
+  public record Warnings(List<String> warnings) {}
 
   /// Requests come with their sender known.
   public WarningRequests(PolicyWarnings warnings, ReloadableAuth users, Federation federation) {
@@ -58,28 +73,31 @@ public final class WarningRequests implements Filter.Next {
     }
     JsonNode fields =
         JsonApi.body(
-            request, FIELDS, "policy, users, groups, bucket, planned_users and planned_buckets");
+            request,
+            Shape.names(Question.class),
+            "policy, users, groups, bucket, planned_users and planned_buckets");
+    Question asked = JsonApi.read(fields, Question.class, WarningRequests::notList);
     try {
-      return JsonApi.answer(200, Map.of("warnings", found(by, account, fields)));
+      return JsonApi.answer(200, new Warnings(found(by, account, asked)));
     } catch (Failure failure) {
       throw new ApiException(503, "Users and buckets cannot be looked up now: try again.");
     }
   }
 
-  private List<String> found(Principal by, String account, JsonNode fields)
+  private List<String> found(Principal by, String account, Question asked)
       throws InterruptedException {
     String text =
-        JsonApi.text(fields, "policy")
-            .orElseThrow(() -> ApiException.badRequest("policy must be the document as a text."));
-    Set<String> logins = PolicyRequests.logins(fields, account, federation);
-    Set<String> groups = PolicyRequests.names(fields, "groups");
-    Planned planned = planned(fields);
-    Optional<String> bucket = JsonApi.text(fields, "bucket");
-    if (bucket.isPresent()) {
+        asked.policy.orElseThrow(
+            () -> ApiException.badRequest("policy must be the document as a text."));
+    Set<String> logins =
+        PolicyRequests.logins(PolicyRequests.names("users", asked.users), account, federation);
+    Set<String> groups = PolicyRequests.names("groups", asked.groups);
+    Planned planned = planned(asked);
+    if (asked.bucket.isPresent()) {
       if (!logins.isEmpty() || !groups.isEmpty()) {
         throw ApiException.badRequest("A bucket policy is not attached to users or groups.");
       }
-      return warnings.ofBucketPolicy(by, bucketPolicy(text, account, bucket.get()), planned);
+      return warnings.ofBucketPolicy(by, bucketPolicy(text, account, asked.bucket.get()), planned);
     }
     IdentityPolicy document = KeyRequests.policy(text);
     List<String> all = new ArrayList<>(warnings.ofDocument(account, document, planned));
@@ -95,15 +113,16 @@ public final class WarningRequests implements Filter.Next {
     }
   }
 
-  private static Planned planned(JsonNode fields) {
-    JsonNode given = fields.path("planned_users");
-    if (!given.isMissingNode() && !given.isObject()) {
-      throw ApiException.badRequest("planned_users must be an object: the groups by the users.");
-    }
+  private static ApiException notList(String field) {
+    return field.equals("planned_users")
+        ? ApiException.badRequest("planned_users must be an object: the groups by the users.")
+        : PolicyRequests.notNames(field);
+  }
+
+  private static Planned planned(Question asked) {
     Map<String, List<String>> groups = new HashMap<>();
-    given
-        .propertyNames()
-        .forEach(login -> groups.put(login, List.copyOf(PolicyRequests.names(given, login))));
-    return new Planned(groups, PolicyRequests.names(fields, "planned_buckets"));
+    asked.plannedUsers.forEach(
+        (login, given) -> groups.put(login, List.copyOf(PolicyRequests.names(login, given))));
+    return new Planned(groups, PolicyRequests.names("planned_buckets", asked.plannedBuckets));
   }
 }

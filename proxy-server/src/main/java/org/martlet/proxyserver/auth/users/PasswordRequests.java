@@ -1,8 +1,8 @@
 package org.martlet.proxyserver.auth.users;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.PasswordGuesses;
@@ -15,7 +15,6 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
-import tools.jackson.databind.JsonNode;
 
 /// Lets stored users change their own password, the key with which they log in: `POST
 /// /api/v1/password` with the `old` and the `new` one. Requests come with their sender known.
@@ -23,6 +22,8 @@ public record PasswordRequests(
     StoredUsers users, ReloadableAuth auth, KeyGuard guard, PasswordGuesses guesses)
     implements Filter.Next {
   public static final String PATH = "/api/v1/password";
+
+  public record Change(Optional<String> old, @JsonProperty("new") Optional<String> next) {}
 
   @Override
   public Response handle(RequestContext request) throws IOException, InterruptedException {
@@ -34,7 +35,7 @@ public record PasswordRequests(
       throw JsonApi.notAllowed("POST");
     }
     request.audit().changes("user:ChangePassword", by.id());
-    JsonNode fields = JsonApi.body(request, Set.of("old", "new"), "old and new");
+    Change asked = JsonApi.body(request, Change.class, "old and new");
     if (!OwnUsers.isOwn(by)) {
       throw new ApiException(
           403, "The cluster stores no password for you: change it at your identity provider.");
@@ -44,7 +45,9 @@ public record PasswordRequests(
           409, by.id() + " is a user of proxy-server.toml: an operator must change that file.");
     }
     try {
-      change(request, by.id(), text(fields, "old"), StoredUsers.checkedKey(text(fields, "new")));
+      String old = asked.old.orElseThrow(() -> missing("old"));
+      String next = asked.next.orElseThrow(() -> missing("new"));
+      change(request, by.id(), old, StoredUsers.checkedKey(next));
       return Response.empty(204);
     } catch (Failure failure) {
       throw UserRequests.refusal(failure);
@@ -71,10 +74,7 @@ public record PasswordRequests(
     return new ApiException(403, "The old password is wrong.");
   }
 
-  private static String text(JsonNode fields, String name) {
-    return JsonApi.text(fields, name)
-        .orElseThrow(
-            () ->
-                ApiException.badRequest(name + " is missing: give the old and the new password."));
+  private static ApiException missing(String name) {
+    return ApiException.badRequest(name + " is missing: give the old and the new password.");
   }
 }

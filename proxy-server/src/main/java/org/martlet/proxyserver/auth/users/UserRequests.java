@@ -1,15 +1,16 @@
 package org.martlet.proxyserver.auth.users;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.proxyserver.auth.GroupNames;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
@@ -21,13 +22,11 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
-import tools.jackson.databind.JsonNode;
 
 /// The HTTP API for the users that the cluster stores, below `/api/v1/users`: JSON, for operators.
 /// Read-only operators may list all users, and owners those of their account.
 public final class UserRequests implements Filter.Next {
   public static final String PATH = "/api/v1/users";
-  private static final String KEEP = "keep_access_keys";
 
   private final StoredUsers users;
   private final AccessKeys keys;
@@ -36,6 +35,56 @@ public final class UserRequests implements Filter.Next {
   private final Filter authentication;
 
   private final Attachments attachments;
+
+  /// A stored user.
+  ///
+  /// @param disabled earlier releases do not tell, and have no such users
+  /// @param valid only in lists: whether the proxy can open the user's key
+  /// @param key only if the proxy has just made it
+  @JsonInclude(Include.NON_ABSENT)
+  public record User(
+      String user,
+      List<String> groups,
+      Instant created,
+      Instant keyCreated,
+      @OrEmpty boolean disabled,
+      Optional<Boolean> valid,
+      Optional<String> key,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings) {}
+
+  /// @param next empty on the last page
+  /// @param configured only on the first page
+  @JsonInclude(Include.NON_ABSENT)
+  public record Page(
+      List<User> users,
+      Optional<String> next,
+      Optional<List<Configured>> configured,
+      Optional<String> onlyAccount) {}
+
+  /// A user of the proxy's own file.
+  public record Configured(String user, List<String> groups) {}
+
+  /// @param key empty to have one made
+  /// @param disabled earlier releases refuse a request that has it
+  @JsonInclude(Include.NON_ABSENT)
+  public record NewUser(
+      @OrEmpty boolean keepAccessKeys,
+      @OrEmpty List<String> groups,
+      Optional<String> user,
+      Optional<Boolean> disabled,
+      Optional<String> key) {
+    public NewUser(
+        String user, List<String> groups, Optional<String> key, boolean disabled, boolean keep) {
+      this(keep, groups, Optional.of(user), disabled ? Optional.of(true) : Optional.empty(), key);
+    }
+  }
+
+  public record NewGroups(@OrEmpty boolean keepAccessKeys, List<String> groups) {}
+
+  @JsonInclude(Include.NON_ABSENT)
+  public record LogInKey(Optional<String> key) {}
+
+  public record KeyCheck(boolean matches) {}
 
   /// The policies that are attached to users.
   @FunctionalInterface
@@ -155,9 +204,9 @@ public final class UserRequests implements Filter.Next {
 
   private Response changeKey(String login, Optional<String> key) throws InterruptedException {
     Optional<String> doubt = guard.resetsPassword(login);
-    Map<String, Object> answer = shown(users.changeKey(login, key));
-    doubt.ifPresent(text -> answer.put("warnings", List.of(text)));
-    return JsonApi.answer(200, answer);
+    StoredUsers.Made made = users.changeKey(login, key);
+    return JsonApi.answer(
+        200, shown(made.user(), Optional.empty(), made.key(), doubt.stream().toList()));
   }
 
   private Response setDisabled(RequestContext request, String login, boolean disabled)
@@ -167,12 +216,13 @@ public final class UserRequests implements Filter.Next {
       throw new ApiException(
           409, "You would lock yourself out: another operator must disable " + login + ".");
     }
-    return JsonApi.answer(200, shown(users.setDisabled(login, disabled)));
+    StoredUser user = users.setDisabled(login, disabled);
+    return JsonApi.answer(200, shown(user, Optional.empty(), Optional.empty(), List.of()));
   }
 
   /// Tells whether a user has this key, so that a repeated declaration ends no session.
   private Response checkKey(String login, String key) {
-    return JsonApi.answer(200, Map.of("matches", users.hasKey(login, key)));
+    return JsonApi.answer(200, new KeyCheck(users.hasKey(login, key)));
   }
 
   private void mustNotBeConfigured(String login) {
@@ -184,21 +234,17 @@ public final class UserRequests implements Filter.Next {
 
   private Response list(RequestContext request) throws InterruptedException {
     QueryString query = QueryString.parse(request.received().rawQuery());
-    StoredUsers.Page page =
-        users.list(query.getOr("of", ""), query.getOr("after", ""), JsonApi.limit(query));
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("users", page.users().stream().map(UserRequests::shown).toList());
-    page.next().ifPresent(after -> answer.put("next", after));
-    if (query.getOr("after", "").isEmpty()) {
-      answer.put("configured", configured(query.getOr("of", "")));
-      if (query.getOr("of", "").isEmpty()) {
-        auth.onlyAccount().ifPresent(account -> answer.put("only_account", account));
-      }
-    }
-    return JsonApi.answer(200, answer);
+    String whose = query.getOr("of", "");
+    String after = query.getOr("after", "");
+    StoredUsers.Page page = users.list(whose, after, JsonApi.limit(query));
+    return JsonApi.answer(
+        200,
+        new Page(
+            page.users().stream().map(UserRequests::listed).toList(),
+            page.next(),
+            after.isEmpty() ? Optional.of(configured(whose)) : Optional.empty(),
+            after.isEmpty() && whose.isEmpty() ? auth.onlyAccount() : Optional.empty()));
   }
-
-  private record Configured(String user, List<String> groups) {}
 
   private List<Configured> configured(String whose) {
     return auth.configuredGroups().entrySet().stream()
@@ -208,17 +254,13 @@ public final class UserRequests implements Filter.Next {
   }
 
   private Response add(RequestContext request) throws IOException, InterruptedException {
-    JsonNode fields =
-        JsonApi.body(
-            request,
-            Set.of("user", "groups", "key", "disabled", KEEP),
-            "user, groups, key, disabled and keep_access_keys");
+    NewUser asked =
+        JsonApi.body(request, NewUser.class, "user, groups, key, disabled and keep_access_keys");
     String login =
-        JsonApi.text(fields, "user")
-            .orElseThrow(() -> ApiException.badRequest("user is missing: ACCOUNT:USER."));
-    List<String> groups = fields.has("groups") ? groups(fields) : List.of();
+        asked.user.orElseThrow(() -> ApiException.badRequest("user is missing: ACCOUNT:USER."));
+    List<String> groups = asked.groups;
     request.audit().changes("user:Create", login).detail("groups", groups);
-    boolean disabled = JsonApi.isTrue(fields, "disabled");
+    boolean disabled = asked.disabled.orElse(false);
     if (disabled) {
       request.audit().detail("disabled", true);
     }
@@ -230,57 +272,37 @@ public final class UserRequests implements Filter.Next {
     }
     mustNotBeConfigured(login);
     users.mustBeNew(login, groups);
-    if (!JsonApi.isTrue(fields, KEEP) && keys.hasAny(login)) {
+    if (!asked.keepAccessKeys && keys.hasAny(login)) {
       throw new ApiException(
           409,
           "There are access keys of an earlier user "
               + login
               + ": revoke them, or say that they are to work again (keep_access_keys).");
     }
-    StoredUsers.Made made = users.add(login, groups, JsonApi.text(fields, "key"), disabled);
-    return JsonApi.answer(201, warned(shown(made), groups));
+    StoredUsers.Made made = users.add(login, groups, asked.key, disabled);
+    return JsonApi.answer(
+        201, shown(made.user(), Optional.empty(), made.key(), GroupNames.doubts(groups)));
   }
 
   private Response changeGroups(String login, RequestContext request)
       throws IOException, InterruptedException {
-    JsonNode fields = JsonApi.body(request, Set.of("groups", KEEP), "groups and keep_access_keys");
-    List<String> groups = groups(fields);
+    NewGroups asked = JsonApi.body(request, NewGroups.class, "groups and keep_access_keys");
+    List<String> groups = asked.groups;
     request.audit().detail("groups", groups);
-    if (!JsonApi.isTrue(fields, KEEP) && users.gains(login, groups) && keys.hasAny(login)) {
+    if (!asked.keepAccessKeys && users.gains(login, groups) && keys.hasAny(login)) {
       throw new ApiException(
           409,
           login
               + " has access keys, which would get the rights of the new groups, whoever holds them:"
               + " revoke them, or say that they are to work on (keep_access_keys).");
     }
-    return JsonApi.answer(200, warned(shown(users.changeGroups(login, groups)), groups));
-  }
-
-  private static Map<String, Object> warned(Map<String, Object> answer, List<String> groups) {
-    List<String> doubts = GroupNames.doubts(groups);
-    if (!doubts.isEmpty()) {
-      answer.put("warnings", doubts);
-    }
-    return answer;
-  }
-
-  private static List<String> groups(JsonNode fields) {
-    JsonNode given = fields.path("groups");
-    List<String> groups = new ArrayList<>();
-    if (!given.isArray()) {
-      throw ApiException.badRequest("groups must be a list of texts.");
-    }
-    for (JsonNode group : given) {
-      if (!group.isString()) {
-        throw ApiException.badRequest("groups must be a list of texts.");
-      }
-      groups.add(group.stringValue());
-    }
-    return groups;
+    StoredUser user = users.changeGroups(login, groups);
+    return JsonApi.answer(
+        200, shown(user, Optional.empty(), Optional.empty(), GroupNames.doubts(groups)));
   }
 
   private static Optional<String> key(RequestContext request) throws IOException {
-    return JsonApi.text(JsonApi.body(request, Set.of("key"), "key"), "key");
+    return JsonApi.body(request, LogInKey.class, "key").key;
   }
 
   /// Removes a user with all access keys and attachments, or what an earlier attempt has left.
@@ -294,25 +316,20 @@ public final class UserRequests implements Filter.Next {
     return Response.empty(204);
   }
 
-  private static Map<String, Object> shown(StoredUser user) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("user", user.login());
-    fields.put("groups", user.groups());
-    fields.put("created", user.created().toString());
-    fields.put("key_created", user.keyCreated().toString());
-    fields.put("disabled", user.disabled());
-    return fields;
+  private static User shown(
+      StoredUser user, Optional<Boolean> valid, Optional<String> key, List<String> warnings) {
+    return new User(
+        user.login(),
+        user.groups(),
+        user.created(),
+        user.keyCreated(),
+        user.disabled(),
+        valid,
+        key,
+        warnings);
   }
 
-  private static Map<String, Object> shown(StoredUsers.Listed listed) {
-    Map<String, Object> fields = shown(listed.user());
-    fields.put("valid", listed.isValid());
-    return fields;
-  }
-
-  private static Map<String, Object> shown(StoredUsers.Made made) {
-    Map<String, Object> fields = shown(made.user());
-    made.key().ifPresent(key -> fields.put("key", key));
-    return fields;
+  private static User listed(StoredUsers.Listed one) {
+    return shown(one.user(), Optional.of(one.isValid()), Optional.empty(), List.of());
   }
 }

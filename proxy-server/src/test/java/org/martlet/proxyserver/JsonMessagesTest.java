@@ -1,0 +1,157 @@
+package org.martlet.proxyserver;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.common.http.Body;
+import org.martlet.common.json.Golden;
+import org.martlet.common.json.Json;
+import org.martlet.proxyserver.auth.federation.IdentityOverview;
+import org.martlet.proxyserver.auth.federation.IdentityRequests;
+import org.martlet.proxyserver.auth.keys.KeyRequests;
+import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
+import org.martlet.proxyserver.auth.operator.AccountKeys;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
+import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
+import org.martlet.proxyserver.auth.policy.GroupRequests;
+import org.martlet.proxyserver.auth.policy.PolicyRequests;
+import org.martlet.proxyserver.auth.policy.WarningRequests;
+import org.martlet.proxyserver.auth.users.PasswordRequests;
+import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
+import org.martlet.proxyserver.bucket.BucketRequests;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.front.JsonApi;
+import org.martlet.proxyserver.front.Requests;
+import tools.jackson.core.JacksonException;
+
+/// The messages below `/api/v1`.
+class JsonMessagesTest {
+  private static final Map<String, Class<? extends Record>> TYPES =
+      Map.ofEntries(
+          Map.entry("made-user", UserRequests.User.class),
+          Map.entry("user-page", UserRequests.Page.class),
+          Map.entry("key-check", UserRequests.KeyCheck.class),
+          Map.entry("made-key", KeyRequests.Made.class),
+          Map.entry("imported-key", KeyRequests.Imported.class),
+          Map.entry("key-page", KeyRequests.Page.class),
+          Map.entry("key-page-used", KeyRequests.Page.class),
+          Map.entry("lent-key", AccountKeys.Lent.class),
+          Map.entry("policy", PolicyRequests.Policy.class),
+          Map.entry("policies", PolicyRequests.Listing.class),
+          Map.entry("warnings", WarningRequests.Warnings.class),
+          Map.entry("disabled-groups", GroupRequests.Disabled.class),
+          Map.entry("explanation", Explanation.class),
+          Map.entry("receivers", BucketRequests.Receivers.class),
+          Map.entry("identity-of-owner", IdentityOverview.class),
+          Map.entry("identity-of-reader", IdentityOverview.class),
+          Map.entry("identity-check", IdentityRequests.Checked.class),
+          Map.entry("erased-keys", EncryptionRequests.Changed.class),
+          Map.entry("scope-key-page", EncryptionRequests.Page.class),
+          Map.entry("scope-key-backup", EncryptionRequests.Page.class));
+
+  private static <T> T without(String name, String field, Class<T> type) {
+    String text = Golden.text(name).replace('"' + field + "\":", "\"of_a_later_release\":");
+    assertThat(text).isNotEqualTo(Golden.text(name));
+    return Json.read(text.getBytes(UTF_8), type);
+  }
+
+  private static <T extends Record> T asked(String json, Class<T> type) throws IOException {
+    Body body = Body.of(json.replace('\'', '"').getBytes(UTF_8));
+    return JsonApi.body(Requests.of("POST", JsonApi.ROOT, body), type, "these");
+  }
+
+  @Test
+  void answersKeepTheirBytes() {
+    TYPES.forEach(Golden::roundTrip);
+  }
+
+  @Test
+  void whatAnEarlierProxyDoesNotTellIsNotThere() {
+    assertThat(without("made-user", "disabled", UserRequests.User.class).disabled()).isFalse();
+    assertThat(without("made-key", "disabled", KeyRequests.Made.class).key().disabled()).isFalse();
+    assertThat(without("key-page", "max_per_user", KeyRequests.Page.class).maxPerUser()).isEmpty();
+    assertThat(
+            without("identity-of-owner", "account_prefixes", IdentityOverview.class)
+                .accountPrefixes())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "explanation, allowed",
+    "key-check, matches",
+    "key-page, keys",
+    "key-page, read_only",
+    "user-page, groups",
+    "policies, users",
+    "disabled-groups, disabled",
+    "identity-check, works",
+    "scope-key-page, next"
+  })
+  void aMissingFieldAllowsNothingAndEndsNoList(String name, String field) {
+    assertThatThrownBy(() -> without(name, field, TYPES.get(name)))
+        .isInstanceOf(JacksonException.class);
+  }
+
+  @Test
+  void requestsLeaveOutWhatAnEarlierProxyWouldRefuse() {
+    assertThat(Json.text(new NewUser("a:b", List.of(), Optional.empty(), false, false)))
+        .isEqualTo("{\"keep_access_keys\":false,\"groups\":[],\"user\":\"a:b\"}");
+    assertThat(
+            Json.text(
+                new NewKey(Optional.empty(), "", Optional.empty(), true, Optional.empty(), false)))
+        .isEqualTo("{\"read_only\":true}");
+  }
+
+  @Test
+  void anEmptyPolicyIsSentSoThatTheProxyRefusesIt() {
+    assertThat(
+            Json.text(
+                new NewKey(Optional.of(""), "", Optional.empty(), false, Optional.of(""), false)))
+        .isEqualTo("{\"user\":\"\",\"policy\":\"\"}");
+  }
+
+  @Test
+  void aNullTextCountsAsMissing() throws IOException {
+    assertThat(asked("{'description': null, 'policy': null}", NewKey.class))
+        .isEqualTo(
+            new NewKey(Optional.empty(), "", Optional.empty(), false, Optional.empty(), false))
+        .isEqualTo(asked("", NewKey.class));
+    assertThat(asked("{'old': null, 'new': 'x'}", PasswordRequests.Change.class))
+        .isEqualTo(new PasswordRequests.Change(Optional.empty(), Optional.of("x")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'user': 5} | user must be a text.",
+        "{'disabled': 'true'} | disabled must be true or false.",
+        "{'disabled': null} | disabled must be true or false.",
+        "{'keep_access_keys': 1} | keep_access_keys must be true or false.",
+        "{'groups': null} | groups must be a list of texts.",
+        "{'groups': [1]} | groups must be a list of texts.",
+        "{'keepAccessKeys': true} | The body must be a JSON object; it may have these.",
+        "[] | The body must be a JSON object; it may have these."
+      })
+  void requestsAreNotGuessedAt(String json, String refusal) {
+    assertThatThrownBy(() -> asked(json, NewUser.class))
+        .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.text()).isEqualTo(refusal));
+  }
+
+  @Test
+  void missingGroupsTakeNobodyOutOfAGroup() {
+    assertThatThrownBy(() -> asked("{}", UserRequests.NewGroups.class))
+        .isInstanceOf(ApiException.class);
+  }
+}
