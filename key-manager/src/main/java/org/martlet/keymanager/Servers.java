@@ -8,7 +8,7 @@ import java.util.Collection;
 import org.martlet.identity.ProviderHttp;
 import org.martlet.identity.ProviderLink;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /// What the clients of several servers have in common.
 final class Servers {
@@ -33,7 +33,7 @@ final class Servers {
     try {
       return ProviderHttp.json(response, response.statusCode());
     } catch (IOException notJson) {
-      return JsonMapper.shared().missingNode();
+      return MissingNode.getInstance();
     }
   }
 

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.martlet.common.config.Secret;
+import org.martlet.common.json.Json;
 import org.martlet.identity.ProviderHttp;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The requests that Martlet sends to Keystone. An empty result means that Keystone says no.
 final class KeystoneApi {
@@ -94,7 +94,7 @@ final class KeystoneApi {
     String blob =
         ProviderHttp.json(response, 200).at("/credential/blob").stringValueOpt().orElse("");
     try {
-      return KeystoneToken.optionalText(JsonMapper.shared().readTree(blob), "secret");
+      return KeystoneToken.optionalText(Json.MAPPER.readTree(blob), "secret");
     } catch (JacksonException writtenByTheUser) {
       return Optional.empty();
     }

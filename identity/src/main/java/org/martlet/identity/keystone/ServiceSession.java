@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.Secret;
+import org.martlet.common.json.Json;
 import org.martlet.identity.ProviderHttp;
 import org.martlet.identity.RefusedCredential;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Sends requests to OpenStack's services with Martlet's own token, and logs in when that is due.
 ///
@@ -96,7 +96,7 @@ public final class ServiceSession {
   HttpRequest.Builder post(String path, Map<String, ?> json) {
     return get(path)
         .header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(json)));
+        .POST(BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(json)));
   }
 
   private synchronized void forget(LogIn refused) {

@@ -9,12 +9,12 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.json.Json;
 import org.martlet.identity.ProviderCalls;
 import org.martlet.identity.ProviderHttp;
 import org.martlet.identity.ProviderUnavailable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Asks the UserInfo endpoint, where some providers tell what their ID tokens lack.
 ///
@@ -83,6 +83,6 @@ record UserInfo(Jwts jwts, ProviderHttp http, ProviderCalls calls) {
     if (!json.isObject()) {
       throw new IOException("its response is no JSON object");
     }
-    return JsonMapper.shared().convertValue(json, new TypeReference<Map<String, Object>>() {});
+    return Json.MAPPER.convertValue(json, new TypeReference<Map<String, Object>>() {});
   }
 }
