@@ -1,19 +1,18 @@
 package org.martlet.proxyserver.auth.keys;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Access keys as they are stored.
 ///
@@ -35,28 +34,40 @@ final class KeyDocument {
   /// Stands before the user of a disabled key. No account has a slash in its name.
   private static final String DISABLED = "disabled/";
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   private final SealingKeys keys;
 
   KeyDocument(SealingKeys keys) {
     this.keys = keys;
   }
 
+  /// What is missing is empty: the seal opens only if it was so.
+  @JsonInclude(Include.NON_ABSENT)
+  record Stored(
+      @OrEmpty int version,
+      @OrEmpty String id,
+      @OrEmpty String user,
+      @OrEmpty String description,
+      @OrEmpty long created,
+      Optional<Long> expires,
+      @OrEmpty boolean readOnly,
+      Optional<String> policy,
+      Optional<String> session,
+      @OrEmpty String secret) {}
+
   byte[] write(AccessKey key, String secret, RandomGenerator random) {
     byte[] sealed = keys.seal(secret.getBytes(StandardCharsets.UTF_8), context(key), random);
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("version", version(key.policy().isPresent(), key.session().isPresent()));
-    fields.put("id", key.id());
-    fields.put("user", storedUser(key));
-    fields.put("description", key.description());
-    fields.put("created", key.created().getEpochSecond());
-    key.expires().ifPresent(end -> fields.put("expires", end.getEpochSecond()));
-    fields.put("read_only", key.readOnly());
-    key.policy().ifPresent(policy -> fields.put("policy", policy.text()));
-    key.session().ifPresent(session -> fields.put("session", session));
-    fields.put("secret", Base64.getEncoder().encodeToString(sealed));
-    return JSON.writeValueAsBytes(fields);
+    return Json.bytes(
+        new Stored(
+            version(key.policy().isPresent(), key.session().isPresent()),
+            key.id(),
+            storedUser(key),
+            key.description(),
+            key.created().getEpochSecond(),
+            key.expires().map(Instant::getEpochSecond),
+            key.readOnly(),
+            key.policy().map(IdentityPolicy::text),
+            key.session(),
+            Base64.getEncoder().encodeToString(sealed)));
   }
 
   private static String storedUser(AccessKey key) {
@@ -86,26 +97,23 @@ final class KeyDocument {
 
   Opened read(byte[] document) {
     try {
-      JsonNode fields = JSON.readTree(document);
-      if (fields.path("version").asInt(0) != version(fields.has("policy"), fields.has("session"))) {
+      Stored stored = Json.read(document, Stored.class);
+      if (stored.version != version(stored.policy.isPresent(), stored.session.isPresent())) {
         throw new IllegalArgumentException("it is of another version");
       }
-      String user = fields.path("user").asString("");
-      boolean disabled = user.startsWith(DISABLED);
+      boolean disabled = stored.user.startsWith(DISABLED);
       AccessKey key =
           new AccessKey(
-              fields.path("id").asString(""),
-              disabled ? user.substring(DISABLED.length()) : user,
-              fields.path("description").asString(""),
-              Instant.ofEpochSecond(fields.path("created").asLong(0)),
-              fields.has("expires")
-                  ? Optional.of(Instant.ofEpochSecond(fields.path("expires").asLong(0)))
-                  : Optional.empty(),
-              fields.path("read_only").asBoolean(true),
-              fields.optional("policy").map(text -> IdentityPolicy.stored(text.asString(""))),
-              fields.optional("session").map(text -> text.asString("")),
+              stored.id,
+              disabled ? stored.user.substring(DISABLED.length()) : stored.user,
+              stored.description,
+              Instant.ofEpochSecond(stored.created),
+              stored.expires.map(Instant::ofEpochSecond),
+              stored.readOnly,
+              stored.policy.map(IdentityPolicy::stored),
+              stored.session,
               disabled);
-      byte[] sealed = Base64.getDecoder().decode(fields.path("secret").asString(""));
+      byte[] sealed = Base64.getDecoder().decode(stored.secret);
       return new Opened(
           key,
           keys.open(sealed, context(key)).map(bytes -> new String(bytes, StandardCharsets.UTF_8)));

@@ -9,14 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import org.martlet.common.json.Json;
 import org.martlet.identity.ExternalUser;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Sessions as bytes: a JSON object, deflated, since tokens travel in headers and cookies. It reads
 /// only what a seal has proved to be its own.
 final class SessionCodec {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private SessionCodec() {}
 
@@ -45,7 +44,7 @@ final class SessionCodec {
 
   private static byte[] packed(Map<String, ?> fields) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    JSON.writeValue(new DeflaterOutputStream(packed), fields);
+    Json.MAPPER.writeValue(new DeflaterOutputStream(packed), fields);
     return packed.toByteArray();
   }
 
@@ -78,7 +77,7 @@ final class SessionCodec {
   }
 
   private static JsonNode unpacked(byte[] packed) {
-    return JSON.readTree(new InflaterInputStream(new ByteArrayInputStream(packed)));
+    return Json.MAPPER.readTree(new InflaterInputStream(new ByteArrayInputStream(packed)));
   }
 
   private static Map<String, List<String>> facts(JsonNode fields) {

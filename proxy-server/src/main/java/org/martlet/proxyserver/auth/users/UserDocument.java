@@ -1,19 +1,19 @@
 package org.martlet.proxyserver.auth.users;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Users as they are stored.
 ///
@@ -25,7 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// - Errors: [IllegalArgumentException] for an invalid document, or one of a later version.
 final class UserDocument {
   private static final int VERSION = 1;
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final SealingKeys keys;
 
@@ -33,19 +32,27 @@ final class UserDocument {
     this.keys = keys;
   }
 
+  /// What is missing is empty, so that the seal does not open.
+  record Stored(
+      @OrEmpty int version,
+      @OrEmpty String user,
+      @OrEmpty List<String> groups,
+      @OrEmpty long created,
+      @OrEmpty long keyCreated,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean disabled,
+      @OrEmpty String key) {}
+
   byte[] write(StoredUser user, KeyHash key, RandomGenerator random) {
     byte[] sealed = keys.seal(key.text().getBytes(StandardCharsets.UTF_8), context(user), random);
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("version", VERSION);
-    fields.put("user", user.login());
-    fields.put("groups", user.groups());
-    fields.put("created", user.created().getEpochSecond());
-    fields.put("key_created", user.keyCreated().getEpochSecond());
-    if (user.disabled()) {
-      fields.put("disabled", true);
-    }
-    fields.put("key", Base64.getEncoder().encodeToString(sealed));
-    return JSON.writeValueAsBytes(fields);
+    return Json.bytes(
+        new Stored(
+            VERSION,
+            user.login(),
+            user.groups(),
+            user.created().getEpochSecond(),
+            user.keyCreated().getEpochSecond(),
+            user.disabled(),
+            Base64.getEncoder().encodeToString(sealed)));
   }
 
   /// @param key empty if no sealing key opens it
@@ -53,20 +60,18 @@ final class UserDocument {
 
   Opened read(byte[] document) {
     try {
-      JsonNode fields = JSON.readTree(document);
-      if (fields.path("version").asInt(0) != VERSION) {
+      Stored stored = Json.read(document, Stored.class);
+      if (stored.version != VERSION) {
         throw new IllegalArgumentException("it is of another version");
       }
-      List<String> groups = new ArrayList<>();
-      fields.path("groups").forEach(group -> groups.add(group.asString("")));
       StoredUser user =
           new StoredUser(
-              fields.path("user").asString(""),
-              groups,
-              Instant.ofEpochSecond(fields.path("created").asLong(0)),
-              Instant.ofEpochSecond(fields.path("key_created").asLong(0)),
-              fields.has("disabled"));
-      byte[] sealed = Base64.getDecoder().decode(fields.path("key").asString(""));
+              stored.user,
+              stored.groups,
+              Instant.ofEpochSecond(stored.created),
+              Instant.ofEpochSecond(stored.keyCreated),
+              stored.disabled);
+      byte[] sealed = Base64.getDecoder().decode(stored.key);
       return new Opened(
           user,
           keys.open(sealed, context(user))

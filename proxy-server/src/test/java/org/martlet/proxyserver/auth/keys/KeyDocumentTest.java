@@ -15,6 +15,7 @@ import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.common.json.Golden;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.seal.SealingKeysTest;
@@ -129,5 +130,17 @@ class KeyDocumentTest {
       assertThat(format.read(in.readAllBytes()))
           .isEqualTo(new KeyDocument.Opened(key, Optional.of("secret")));
     }
+  }
+
+  @Test
+  void theBytesStay() {
+    Golden.roundTrip("stored-key", KeyDocument.Stored.class);
+    Golden.roundTrip("stored-limited-key", KeyDocument.Stored.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"read_only", "expires"})
+  void aMissingLimitOpensNoSeal(String field) {
+    assertThat(read(written(KEY).replace(field, "other")).secret()).isEmpty();
   }
 }

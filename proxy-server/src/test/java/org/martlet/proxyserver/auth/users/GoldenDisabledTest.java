@@ -7,6 +7,7 @@ import com.google.common.io.Resources;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.json.Golden;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 
@@ -42,5 +43,11 @@ class GoldenDisabledTest {
 
     cluster.keys.all.put("id/golden", stored.replace("disabled/", "").getBytes(UTF_8));
     assertThat(cluster.new Proxy(1).accessKeys.find("golden")).isEmpty();
+  }
+
+  @Test
+  void theBytesOfUsersStay() {
+    Golden.roundTrip("stored-user", UserDocument.Stored.class);
+    Golden.roundTrip("stored-disabled-user", UserDocument.Stored.class);
   }
 }
