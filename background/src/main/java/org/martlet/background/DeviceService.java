@@ -58,6 +58,11 @@ public abstract class DeviceService<S> implements Service {
   }
 
   @Override
+  public final Gate gate() {
+    return progress.gate();
+  }
+
+  @Override
   public final void pass() {
     progress.begun(clock.instant());
     List<LocalDevice<S>> now = ImmutableList.copyOf(devices);

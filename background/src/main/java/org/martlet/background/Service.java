@@ -1,6 +1,7 @@
 package org.martlet.background;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// Background work that is done in passes.
 public interface Service {
@@ -18,6 +19,14 @@ public interface Service {
   /// - Threads: that of [#pass].
   default Duration untilNext() {
     return interval();
+  }
+
+  /// No pass begins while it is closed, and a long one waits at it between two pieces of work.
+  Gate gate();
+
+  /// Empty if operators may pause it.
+  default Optional<String> whyNoPause() {
+    return Optional.empty();
   }
 
   /// The work so far; any thread.

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.martlet.common.job.ListedJob;
 import org.martlet.common.runtime.FatalErrors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,13 @@ public final class ServiceLoops implements AutoCloseable {
   /// The work of each service, in the given order.
   public List<ServiceStatus> status() {
     return services.stream().map(Service::status).toList();
+  }
+
+  /// The services for the operators' list.
+  ///
+  /// @param isHeld whether the budget of their requests is paused
+  public List<ListedJob> listed(BooleanSupplier isHeld) {
+    return services.stream().<ListedJob>map(one -> new ListedService(one, isHeld)).toList();
   }
 
   /// The service of a kind, if it runs here.
@@ -79,6 +88,7 @@ public final class ServiceLoops implements AutoCloseable {
           if (latch().await(left, TimeUnit.NANOSECONDS)) {
             renew();
           }
+          service.gate().pass();
           begun = System.nanoTime();
           if (!stopped) {
             service.pass();
@@ -108,6 +118,7 @@ public final class ServiceLoops implements AutoCloseable {
     void stop() {
       stopped = true;
       wake();
+      service.gate().open();
       thread.interrupt();
     }
 

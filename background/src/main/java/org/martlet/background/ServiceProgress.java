@@ -15,6 +15,7 @@ public final class ServiceProgress {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceProgress.class);
 
   private final String name;
+  private final Gate gate = new Gate();
   private long done;
   private long left;
   private long errors;
@@ -50,8 +51,16 @@ public final class ServiceProgress {
     done(1);
   }
 
-  public synchronized void done(long count) {
-    done += count;
+  /// Waits while the service is paused.
+  public void done(long count) {
+    synchronized (this) {
+      done += count;
+    }
+    gate.pass();
+  }
+
+  Gate gate() {
+    return gate;
   }
 
   public void left() {

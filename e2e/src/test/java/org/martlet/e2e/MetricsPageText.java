@@ -38,6 +38,7 @@ final class MetricsPageText {
           Map.entry("martlet_listing_", "Devices with listings"),
           Map.entry("martlet_replication_", "Replication"),
           Map.entry("martlet_service_", "Background services"),
+          Map.entry("martlet_jobs", "The list of jobs and services"),
           Map.entry("martlet_ring_", "Rings"),
           Map.entry("", "Processes"));
 

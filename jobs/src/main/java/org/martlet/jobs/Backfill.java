@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.common.job.ListedJob;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.storageservice.Archive;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -14,8 +16,8 @@ import org.martlet.storageservice.object.Encrypter;
 /// The cluster's one job that encrypts stored objects.
 ///
 /// - Threads: any; calls block.
-public final class Backfill implements AutoCloseable {
-  private static final String NAME = "encrypt";
+public final class Backfill implements StoredJobs, AutoCloseable {
+  static final String NAME = "encrypt";
 
   private final JobStore store;
   private final Worker worker;
@@ -75,6 +77,20 @@ public final class Backfill implements AutoCloseable {
 
   public Optional<Job> stop() throws InterruptedException {
     return store.stop();
+  }
+
+  @Override
+  public List<ListedJob> list() throws InterruptedException {
+    return find(NAME).stream().toList();
+  }
+
+  /// The name may lack the scope.
+  @Override
+  public Optional<ListedJob> find(String name) throws InterruptedException {
+    return store
+        .read()
+        .<ListedJob>map(job -> new ListedRecord(NAME, job, store, worker::wake))
+        .filter(job -> name.equals(NAME) || name.equals(job.status().name()));
   }
 
   boolean isIdle() {

@@ -13,6 +13,8 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.common.job.ListedJob;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.StoragePolicies;
@@ -20,6 +22,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.object.Mover;
 
@@ -27,12 +30,13 @@ import org.martlet.storageservice.object.Mover;
 /// Any process can ask for them; only proxies [#resume] to do the work.
 ///
 /// - Threads: any; calls block.
-public final class BucketMoves implements PolicyChanges, AutoCloseable {
+public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseable {
   public static final String ACCOUNT = ".moves";
+  static final String NAME = "move";
 
   private static final long BYTES_PER_SECOND = 32 << 20;
   private static final long OBJECTS_PER_SECOND = 200;
-  private static final int PAGE = 100;
+  private static final int READ_AT_ONCE = 8;
 
   /// How long the record of a complete job stays.
   private static final Duration KEPT = Duration.ofMinutes(10);
@@ -79,7 +83,26 @@ public final class BucketMoves implements PolicyChanges, AutoCloseable {
   public List<JobStore> after(String name) throws InterruptedException {
     return hasOnePlace()
         ? List.of()
-        : records.get().list("", name, PAGE).stream().map(this::named).toList();
+        : records.get().list("", name, MAX_LISTED).stream().map(this::named).toList();
+  }
+
+  @Override
+  public List<ListedJob> list() throws InterruptedException {
+    return FewAtOnce.found(after(""), READ_AT_ONCE, this::listed);
+  }
+
+  @Override
+  public Optional<ListedJob> find(String name) throws InterruptedException {
+    String[] parts = name.split("/", -1);
+    return parts.length == 3 && parts[0].equals(NAME) && !parts[1].isEmpty() && !parts[2].isEmpty()
+        ? listed(of(ObjectPath.container(parts[1], parts[2])))
+        : Optional.empty();
+  }
+
+  private Optional<ListedJob> listed(JobStore store) throws InterruptedException {
+    return store
+        .read()
+        .map(job -> new ListedRecord(NAME, job, store, () -> worker.ifPresent(Worker::wake)));
   }
 
   /// Whether all bodies of the cluster stay with their records.

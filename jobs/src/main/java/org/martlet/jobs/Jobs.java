@@ -1,5 +1,7 @@
 package org.martlet.jobs;
 
+import java.util.Map;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -29,6 +31,11 @@ public record Jobs(StorageService service, Backfill backfill, BucketMoves moves)
   public void resume() {
     service.encryption().ifPresent(any -> backfill.resume());
     moves.resume(service.storage(), service.layers().mover());
+  }
+
+  /// For the operators' list, by their kind.
+  public Map<String, StoredJobs> listed() {
+    return Map.of(Backfill.NAME, backfill, BucketMoves.NAME, moves);
   }
 
   @Override

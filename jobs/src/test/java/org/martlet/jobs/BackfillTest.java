@@ -14,6 +14,9 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.job.JobStatus;
+import org.martlet.common.job.ListedJob;
+import org.martlet.common.job.Rate;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.Waiting;
@@ -189,6 +192,52 @@ class BackfillTest {
     Waiting.await("the worker's end", worker::isIdle);
     assertThat(job().state()).isEqualTo(Job.State.STOPPED);
     assertThat(worker.start(ALL).orElseThrow().progress().tally().seen().objects()).isEqualTo(6);
+  }
+
+  private static ListedJob listed(Backfill proxy) throws InterruptedException {
+    return proxy.find("encrypt").orElseThrow();
+  }
+
+  @Test
+  void theListOfAnotherProxyPausesItLimitsItAndResumesIt() throws Exception {
+    Backfill worker = waitingAt("a/c/1");
+    Backfill other = proxy();
+    assertThat(listed(other).status().state()).isEqualTo(JobStatus.State.WAITING);
+    assertThat(other.find("encrypt/y")).isEmpty();
+
+    listed(other).pause();
+    Waiting.await("the worker's end", () -> worker.isIdle() && other.isIdle());
+    listed(other).limit(new Rate(2L << 20, 50_000L, null));
+
+    JobStatus paused = listed(worker).status();
+    assertThat(paused.state()).isEqualTo(JobStatus.State.PAUSED);
+    assertThat(paused.rate()).isEqualTo(new Rate(2L << 20, 50_000L, null));
+    assertThat(paused.progress().done()).isEqualTo(6);
+    assertThat(paused.progress().left()).isEqualTo(4);
+
+    cluster.faults.clear();
+    listed(other).resume();
+    done();
+    assertThat(job().order().bytesPerSecond()).isEqualTo(2 << 20);
+    assertThat(listed(other).status().state()).isEqualTo(JobStatus.State.DONE);
+    assertThat(listed(other).status().controls().pause().possible()).isFalse();
+  }
+
+  @Test
+  void aFailedJobIsListedWithItsReasonAndResumingStartsItAgain() throws Exception {
+    cluster.faults.put("a/b/1", new Failure(Failure.Kind.RIVAL, "It changes."));
+    Backfill proxy = proxy();
+    proxy.start(order("a", "b"));
+    done();
+
+    JobStatus failed = proxy.list().getFirst().status();
+    assertThat(failed.name()).isEqualTo("encrypt/a/b");
+    assertThat(failed.state()).isEqualTo(JobStatus.State.FAILED);
+    assertThat(failed.note()).isEqualTo("/a/b/1: It changes.");
+
+    cluster.faults.clear();
+    proxy.find(failed.name()).orElseThrow().resume();
+    Waiting.await("the job's end", () -> job().isComplete());
   }
 
   @Test

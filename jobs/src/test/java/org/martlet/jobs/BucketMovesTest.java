@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Headers;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.Budget;
@@ -169,6 +170,21 @@ class BucketMovesTest {
 
     await(BUCKET, Job::isComplete);
     assertThat(cluster.places).containsKey("a/b/big2");
+  }
+
+  @Test
+  void theListIsBoundedButEveryJobIsFoundByItsName() throws Exception {
+    for (int i = 0; i < StoredJobs.MAX_LISTED + 5; i++) {
+      node.begin(ObjectPath.container("a", "b" + i));
+    }
+    assertThat(node.list()).hasSize(StoredJobs.MAX_LISTED);
+    for (int i = 0; i < StoredJobs.MAX_LISTED + 5; i++) {
+      String name = "move/a/b" + i;
+      assertThat(node.find(name).orElseThrow().status().name()).isEqualTo(name);
+    }
+    for (String other : List.of("move", "move/a", "move//b1", "move/a/", "move/a/b1/x", "x/a/b1")) {
+      assertThat(node.find(other)).as(other).isEmpty();
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.martlet.cli.ring.SecretCommand;
 import org.martlet.cli.segments.SegmentsCommand;
 import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.FinalizeCommand;
+import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.LogLevelCommand;
 import org.martlet.cli.status.ReplicationCommand;
@@ -161,6 +162,7 @@ public final class Martlet implements Runnable {
             new HelpCommand()),
         CommandGroup.of(
             "Maintain",
+            new JobsCommand(),
             new ReplicationCommand(),
             new SegmentsCommand(),
             new RejoinDeviceCommand(),

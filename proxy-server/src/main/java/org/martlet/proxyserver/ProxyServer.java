@@ -26,6 +26,7 @@ import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.Jobs;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -64,6 +65,7 @@ public final class ProxyServer implements AutoCloseable {
   private final ExecutorService requests;
   private final List<Runnable> stops;
   private final StorageService services;
+  private final Jobs jobs;
   private final HttpHandler api;
   private final AccessControl access;
   private final Consumer<ProxyServerConfig> changes;
@@ -72,14 +74,15 @@ public final class ProxyServer implements AutoCloseable {
       List<HttpServer> ports,
       ExecutorService requests,
       List<Runnable> stops,
-      StorageService services,
+      Jobs jobs,
       HttpHandler api,
       AccessControl access,
       Consumer<ProxyServerConfig> changes) {
     this.ports = List.copyOf(ports);
     this.requests = requests;
     this.stops = stops;
-    this.services = services;
+    this.services = jobs.service();
+    this.jobs = jobs;
     this.api = api;
     this.access = access;
     this.changes = changes;
@@ -147,7 +150,7 @@ public final class ProxyServer implements AutoCloseable {
               InventoryReports.publishCoverage(services),
               services::close,
               previousRings::close),
-          services,
+          jobs,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,
           changed -> {
@@ -287,6 +290,11 @@ public final class ProxyServer implements AutoCloseable {
   /// The external users.
   public Federation federation() {
     return access.sessions().federation();
+  }
+
+  /// The cluster's jobs, by their kind.
+  public Map<String, StoredJobs> jobs() {
+    return jobs.listed();
   }
 
   /// How this proxy's keys are; does not block.

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,6 +68,11 @@ public final class EventSender extends DeviceService<EventSource> {
     private boolean full;
     private volatile int waiting;
     private volatile Instant oldest = Instant.MAX;
+  }
+
+  @Override
+  public Optional<String> whyNoPause() {
+    return Optional.of("events that wait too long are dropped");
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Erasure;
+import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.MachineRow;
 import org.martlet.control.status.Rates;
 import org.martlet.control.status.UsedSpace;
@@ -22,6 +23,8 @@ import org.martlet.control.status.UsedSpace;
 record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
   /// Of a larger cluster, the machines with a problem come first.
   private static final int MACHINES = 8;
+
+  private static final int JOBS = 5;
 
   /// About 20 lines for a healthy cluster of any size.
   String text() {
@@ -48,6 +51,7 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
     Sheet sheet = new Sheet();
     sheet.section("Capacity").rows(capacity());
     coded().forEach(policy -> new ErasureSheet(policy).addTo(sheet));
+    jobs(sheet);
     List<MachineRow> machines = MachineRow.of(status);
     Stream<MachineRow> shown =
         machines.size() <= MACHINES
@@ -60,6 +64,17 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
     return machines.size() <= MACHINES
         ? sheet
         : sheet.line("and " + (machines.size() - MACHINES) + " more");
+  }
+
+  private void jobs(Sheet sheet) {
+    List<JobSurvey.Line> jobs =
+        status.jobs().stream().filter(one -> one.servers().isEmpty()).toList();
+    if (!jobs.isEmpty()) {
+      JobSheet.addTo(sheet.section("Jobs"), jobs.stream().limit(JOBS).toList());
+    }
+    if (jobs.size() > JOBS) {
+      sheet.line("and more: martlet jobs");
+    }
   }
 
   private Stream<Erasure> coded() {

@@ -154,6 +154,7 @@ class OneCauseTest {
                 List.of(),
                 null,
                 List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))),
+            List.of(),
             List.of());
     Clues clues =
         new Clues(

@@ -327,6 +327,7 @@ final class WarningsTest {
             before.copies(),
             before.remaining(),
             before.consistency(),
+            List.of(),
             List.of());
     Rates rates = Rates.between(before, after);
     assertThat(rates).isEqualTo(new Rates(2, 10, 4096, 0, 2));

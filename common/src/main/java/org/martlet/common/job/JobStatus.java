@@ -2,14 +2,22 @@ package org.martlet.common.job;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One line of the list of jobs and services.
+///
+/// - Shape: as JSON, `docs/run/jobs.md`.
 ///
 /// @param name a word, or `KIND/ACCOUNT/...` for a job of a tenant, with the account as stored
 /// @param note what it does or waits for, or its last error; may be empty
 public record JobStatus(
     String name, State state, Figures progress, String note, Rate rate, Controls controls) {
+  /// The name of the service that every release can pause.
+  public static final String REPLICATION = "replication";
+
   /// In the order of the attention that they need.
   public enum State {
     PAUSED,
@@ -33,13 +41,32 @@ public record JobStatus(
   /// @param errors in the present or the last pass
   /// @param secondsLeft of the present pass; null without a basis for an estimate
   public record Figures(
-      String unit, long done, @Nullable Long left, long errors, @Nullable Long secondsLeft) {}
+      String unit, long done, @Nullable Long left, long errors, @Nullable Long secondsLeft) {
+    public static final String BYTES = "bytes";
+
+    /// These and the figures of the same service on another server.
+    public Figures beside(Figures other) {
+      return new Figures(
+          unit,
+          done + other.done,
+          either(left, other.left, Long::sum),
+          errors + other.errors,
+          either(secondsLeft, other.secondsLeft, Math::max));
+    }
+
+    private static @Nullable Long either(
+        @Nullable Long one, @Nullable Long other, BinaryOperator<Long> both) {
+      return Stream.of(one, other).filter(Objects::nonNull).reduce(both).orElse(null);
+    }
+  }
 
   /// What operators can do.
   public record Controls(Control pause, Control rate) {}
 
   /// @param text if it is possible, how long it lasts; otherwise why not
   public record Control(boolean possible, String text) {
+    public static final Control UNTIL_RESTART = lasts("until you resume it or the server restarts");
+
     public static Control lasts(String howLong) {
       return new Control(true, howLong);
     }

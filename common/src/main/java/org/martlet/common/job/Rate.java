@@ -18,9 +18,6 @@ public record Rate(
   ///
   /// @throws IllegalArgumentException with a text for the operator
   public Rate with(Rate given) {
-    if (given.equals(NONE)) {
-      throw new IllegalArgumentException("give a rate");
-    }
     return new Rate(
         changed(bytesPerSecond, given.bytesPerSecond, LEAST_BYTES, "bytes"),
         changed(objectsPerSecond, given.objectsPerSecond, 1, "objects"),

@@ -97,6 +97,14 @@ public final class Budget {
     requests.set(requestsPerSecond);
   }
 
+  public long bytesPerSecond() {
+    return bytes.rate();
+  }
+
+  public long requestsPerSecond() {
+    return requests.rate();
+  }
+
   public void pause() {
     paused = true;
   }
@@ -192,6 +200,10 @@ public final class Budget {
         throw new IllegalArgumentException("a rate is negative: " + perSecond);
       }
       return perSecond;
+    }
+
+    synchronized long rate() {
+      return (long) perSecond;
     }
 
     /// Debts remain.

@@ -1,6 +1,7 @@
 package org.martlet.control.cluster;
 
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// An account has two names: people know `main`, and Swift's URLs and the devices have `AUTH_main`.
@@ -10,6 +11,8 @@ import java.util.regex.Pattern;
 public record AccountNames(List<String> prefixes) {
   /// The cluster's own accounts, and the usual form of a prefix: another proxy may have this one.
   private static final Pattern STORED = Pattern.compile("\\.|[A-Z0-9]+_");
+
+  private static final Pattern LEADING = Pattern.compile("^(account |bucket |/)([^/]+)");
 
   /// With the default prefix if none is known, for those who check their guess.
   public AccountNames orUsual() {
@@ -40,6 +43,13 @@ public record AccountNames(List<String> prefixes) {
         ? ". Without proxy-server.toml beside the cluster's file, write the account with its prefix: AUTH_"
             + name
         : "";
+  }
+
+  /// A job's scope, or a path and its failure, with the account as [#shown] has it.
+  public String shownIn(String report) {
+    return LEADING
+        .matcher(report)
+        .replaceFirst(found -> Matcher.quoteReplacement(found.group(1) + shown(found.group(2))));
   }
 
   /// The name for people, unless that would be taken for another account.

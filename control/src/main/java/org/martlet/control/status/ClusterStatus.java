@@ -21,6 +21,7 @@ import org.martlet.control.recon.ClientFigures;
 /// @param devices of the object and fragment rings
 /// @param listingDevices of the container and account rings
 /// @param replication one for each device and ring
+/// @param jobs those that are not complete, and paused services
 public record ClusterStatus(
     int format,
     String time,
@@ -39,7 +40,8 @@ public record ClusterStatus(
     Copies copies,
     Remaining remaining,
     Reads consistency,
-    List<Erasure> erasure) {
+    List<Erasure> erasure,
+    List<JobSurvey.Line> jobs) {
   static final int FORMAT = 1;
 
   /// All processes: nodes, then proxies.

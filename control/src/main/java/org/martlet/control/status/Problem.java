@@ -63,6 +63,8 @@ public enum Problem {
   PASS_OVERDUE,
   RECORDS_HELD,
   SERVICE_ERRORS,
+  JOB_PAUSED,
+  JOB_FAILED,
   NO_MAJORITY,
 
   // Erasure coding

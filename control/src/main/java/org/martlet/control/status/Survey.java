@@ -107,7 +107,8 @@ public final class Survey {
             copies,
             Remaining.of(passes),
             consistency(proxies).status(copies, passes, outbox),
-            erasure);
+            erasure,
+            JobSurvey.notable(nodes, firsts(), proxies));
     return new Warnings(
             status, new ClueReading(this, cluster).clues(devices), cluster.health(), asked)
         .added();

@@ -28,6 +28,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     FormatWarnings.find(clues, !status.erasure().isEmpty(), found);
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
+    JobWarnings.find(status.jobs(), found);
     lostObjects(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
@@ -55,7 +56,8 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
         status.copies(),
         status.remaining(),
         status.consistency(),
-        status.erasure());
+        status.erasure(),
+        status.jobs());
   }
 
   private void lostObjects(Findings found) {

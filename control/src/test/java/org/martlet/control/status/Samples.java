@@ -90,7 +90,8 @@ public final class Samples {
         new ClusterStatus.Copies("Every object has three replicas online.", "", true, List.of()),
         Remaining.of(passes),
         new ClusterStatus.Reads(true, List.of(), null, List.of()),
-        List.of(erasure));
+        List.of(erasure),
+        List.of());
   }
 
   public static ClusterStatus well() {

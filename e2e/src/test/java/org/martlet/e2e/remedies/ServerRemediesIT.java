@@ -1,6 +1,8 @@
 package org.martlet.e2e.remedies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.control.status.Problem.JOB_FAILED;
+import static org.martlet.control.status.Problem.JOB_PAUSED;
 import static org.martlet.control.status.Problem.KEY_UNAVAILABLE;
 import static org.martlet.control.status.Problem.LISTINGS_IMPAIRED;
 import static org.martlet.control.status.Problem.NOT_READY;
@@ -20,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.status.JobsCommand;
 import org.martlet.e2e.MartletProcess;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -106,6 +109,32 @@ class ServerRemediesIT extends RemedyCase {
     Warning warning = site.await(KEY_UNAVAILABLE).says("bring the key manager or the key back");
     Files.move(copy, keys);
     warning.runCommand();
+  }
+
+  @Test
+  @Cures(JOB_PAUSED)
+  void aPausedServiceIsResumed() {
+    machine.must(new JobsCommand(), "pause", "unclaimed events");
+
+    site.await(JOB_PAUSED).says("unclaimed events is paused").runCommand();
+  }
+
+  @Test
+  @Cures(JOB_FAILED)
+  void aFailedJobIsStartedAgain() throws IOException {
+    site.client().createContainer("plain");
+    assertThat(site.client().put("/plain/o", new byte[1]).statusCode()).isEqualTo(201);
+    Path keys = machine.home().resolve("keys/master-keys");
+    Path copy = Files.move(keys, machine.root().resolve("master-keys"));
+    Warning lost = site.await(KEY_UNAVAILABLE);
+    machine.paste("martlet encryption encrypt --account main --bucket plain");
+
+    Warning failed = site.await(JOB_FAILED).says("/main/plain", "Remove the cause");
+    Files.move(copy, keys);
+    lost.runCommand();
+    failed.runCommand();
+
+    machine.paste("martlet encryption encrypt --wait");
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.RingPage;
+import org.martlet.control.jobs.JobsPage;
 
 /// The state and the control of a process's background work, in front of its services:
 /// `GET /recon/martlet/replication`, unsigned, and `POST /replication/{pause,resume,pass}`, signed.
@@ -25,19 +26,22 @@ final class BackgroundPage {
   private final BackendSignature signature;
   private final RingPage rings;
   private final LayoutPage layout;
+  private final JobsPage jobs;
   private final ClientRequests clients = new ClientRequests();
   private volatile @Nullable BackgroundService service;
 
   /// @param rings answers first
-  BackgroundPage(BackendSignature signature, RingPage rings, LayoutPage layout) {
+  BackgroundPage(BackendSignature signature, RingPage rings, LayoutPage layout, JobsPage jobs) {
     this.signature = signature;
     this.rings = rings;
     this.layout = layout;
+    this.jobs = jobs;
   }
 
   /// Background work starts after the services that it uses.
   void began(BackgroundService background) {
     service = background;
+    background.listed().forEach(jobs.list()::add);
   }
 
   /// Counts the requests of clients to the services behind this page.
@@ -47,7 +51,8 @@ final class BackgroundPage {
 
   /// Returns a handler that answers requests for this page, and passes on all others.
   HttpHandler before(HttpHandler handler) {
-    HttpHandler behind = layout.beforeService(clients.counted(rings.beforeService(handler)));
+    HttpHandler behind =
+        jobs.beforeService(layout.beforeService(clients.counted(rings.beforeService(handler))));
     return server -> {
       Request request = server.request();
       String path = request.rawPath();

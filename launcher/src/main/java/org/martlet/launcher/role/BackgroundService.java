@@ -47,6 +47,7 @@ import org.martlet.clusterclient.fragment.Delays;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.job.ListedJob;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
@@ -420,6 +421,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
 
   void resume() {
     replicator.resume();
+  }
+
+  /// All of it, for the operators' list.
+  List<ListedJob> listed() {
+    ReplicationJob replication = new ReplicationJob(replicator, budget);
+    List<ListedJob> all = new ArrayList<>(services.listed(budget::isPaused));
+    all.add(replication);
+    all.add(replication::reconstruction);
+    return all;
   }
 
   /// The state of all services except replication.

@@ -122,6 +122,7 @@ final class ObjectService implements AutoCloseable {
       runtime.readiness().add(() -> whyNotReady(server));
       LocalServer local = LocalServer.of(config.http(), http.port(), watch, here);
       runtime.reach(local.endpoint(), http, addressee);
+      runtime.jobs().list().add(server.scrubbing());
       return new ObjectService(http, server, local);
     } catch (IOException | RuntimeException e) {
       if (http != null) {

@@ -12,12 +12,15 @@ import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.control.audit.OperatorName;
+import org.martlet.control.jobs.JobsPage;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.launcher.device.DevicePage;
 
@@ -47,7 +50,10 @@ final class OperatorAudit {
           new Route("PUT", "/rings/", "ring:Push"),
           new Route("PUT", "/cluster.layout", "cluster:Change"),
           COPY,
-          new Route("POST", LogPage.PATH, "log:SetLevel"));
+          new Route("POST", LogPage.PATH, "log:SetLevel"),
+          new Route("POST", Steering.Act.PAUSE.path(), "job:Pause"),
+          new Route("POST", Steering.Act.RESUME.path(), "job:Resume"),
+          new Route("POST", Steering.Act.RATE.path(), "job:SetRate"));
 
   private static final List<Route> OF_STORAGE =
       Stream.concat(
@@ -122,6 +128,9 @@ final class OperatorAudit {
   private static AuditEntry entry(Route route, ServerRequest server) {
     Request request = server.request();
     String name = request.rawPath().substring(route.path.length()).replace(".ring.gz", "");
+    if (route.path.startsWith(JobsPage.PATH)) {
+      name = QueryString.parse(request.rawQuery()).getOr("name", "");
+    }
     AuditEntry entry =
         AuditEntry.change(route.action, name)
             .request(AuditEntry.Api.CLUSTER, request, server.remoteAddress().getAddress())

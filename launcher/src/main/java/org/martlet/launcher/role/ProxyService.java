@@ -3,6 +3,8 @@ package org.martlet.launcher.role;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -18,10 +20,13 @@ import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.job.StoredJobs;
 import org.martlet.common.runtime.Version;
 import org.martlet.control.audit.ProcessAudit;
 import org.martlet.control.audit.search.ClusterSearch;
+import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.jobs.ApplyJob;
 import org.martlet.control.recon.ProxyPage;
 import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.ListenConfig;
@@ -93,6 +98,9 @@ public final class ProxyService {
                     () -> Optional.ofNullable(started.get()).map(ProxyServer::keyReport))));
     started.set(proxy);
     runtime.layout().storedIn(proxy::ownObjects);
+    Map<String, StoredJobs> jobs = new HashMap<>(proxy.jobs());
+    jobs.put(ApplyJob.NAME, new ApplyJob(cluster.progress(), runtime.clock()));
+    runtime.jobs().list().add(jobs, new AccountNames(config.tempAuth().accountPrefixes()));
     listenAtKeptPort(config.listen(), proxy.http(), runtime);
     return proxy;
   }
@@ -179,6 +187,11 @@ public final class ProxyService {
             .operators()
             .beforeProxy(
                 runtime.front(
-                    runtime.rings().beforeProxy(runtime.layout().beforeProxy(page.before(api)))));
+                    runtime
+                        .rings()
+                        .beforeProxy(
+                            runtime
+                                .layout()
+                                .beforeProxy(page.before(runtime.jobs().beforeProxy(api))))));
   }
 }

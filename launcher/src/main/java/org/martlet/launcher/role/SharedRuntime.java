@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -47,6 +48,8 @@ import org.martlet.control.cluster.RingMeters;
 import org.martlet.control.cluster.RingPage;
 import org.martlet.control.health.PeersPage;
 import org.martlet.control.health.Reach;
+import org.martlet.control.jobs.JobList;
+import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.control.log.StorageAccessLog;
@@ -71,6 +74,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final ExecutorService files = makeFiles();
   private final RingPage rings;
   private final LayoutPage layout;
+  private final JobsPage jobs;
   private final LayoutFollowing following;
   private final ReconContext.Instance instance;
   private final Readiness readiness = new Readiness();
@@ -134,6 +138,13 @@ public final class SharedRuntime implements AutoCloseable {
         new RingPage(
             cluster.inbox(), cluster.ringSeal(), cluster.signature(clock), instance.id(), files);
     this.layout = new LayoutPage(cluster, cluster.signature(clock));
+    Executor waiting = Thread.ofVirtual().name("jobs")::start;
+    this.jobs =
+        new JobsPage(
+            new JobList(metrics.registry(), clock, waiting),
+            instance.id(),
+            cluster.signature(clock),
+            waiting);
     this.following = LayoutFollowing.start(cluster, client);
     this.health =
         new HealthPage(
@@ -259,6 +270,11 @@ public final class SharedRuntime implements AutoCloseable {
   /// The cluster's record, in front of all its services.
   LayoutPage layout() {
     return layout;
+  }
+
+  /// The process's part of the list of jobs and services.
+  JobsPage jobs() {
+    return jobs;
   }
 
   /// What this process tells about its log.

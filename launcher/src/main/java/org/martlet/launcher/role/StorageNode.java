@@ -44,7 +44,8 @@ public final class StorageNode {
     this.runtime = runtime;
     this.running = running;
     this.page =
-        new BackgroundPage(cluster.signature(runtime.clock()), runtime.rings(), runtime.layout());
+        new BackgroundPage(
+            cluster.signature(runtime.clock()), runtime.rings(), runtime.layout(), runtime.jobs());
     this.recon =
         new ReconContext(
             runtime.instance(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import org.martlet.background.Gate;
 import org.martlet.background.Service;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.fragment.BodyCheck;
@@ -37,6 +38,7 @@ final class SweepService implements Service {
   private final StoragePolicies policies;
   private final InstantSource clock;
   private final Sweeper sweeper;
+  private final Gate gate = new Gate();
   private Duration untilNext = Duration.ZERO;
   private volatile ServiceStatus status =
       new ServiceStatus(
@@ -147,6 +149,11 @@ final class SweepService implements Service {
   @Override
   public Duration untilNext() {
     return untilNext;
+  }
+
+  @Override
+  public Gate gate() {
+    return gate;
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.job.ListedJob;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
@@ -136,6 +137,10 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   /// The devices that it serves.
   public DeviceTable devices() {
     return devices;
+  }
+
+  public ListedJob scrubbing() {
+    return new ScrubbingJob(devices.opened());
   }
 
   private ReplicationHandler replication(

@@ -249,6 +249,8 @@ public interface DeviceStore extends AutoCloseable {
   /// The findings of the audit; never blocks.
   AuditReport auditReport();
 
+  Scrubber scrubber();
+
   /// The content of the volumes; never blocks.
   VolumesReport volumes();
 

@@ -23,6 +23,7 @@ import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.AuditNote;
 import org.martlet.objectserver.store.AuditReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.Scrubber;
 import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BlockChecksums;
 import org.martlet.objectserver.volume.BodyLocation;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /// Damaged objects go to quarantine, as when a client reads them. Data that cannot be read (EIO) is
 /// counted and left alone. After a restart, a pass continues behind the last volume or blob that it
 /// finished.
-final class Auditor {
+final class Auditor implements Scrubber {
   private static final Logger LOG = LoggerFactory.getLogger(Auditor.class);
   private static final int BUFFER_BYTES = 4 * BlockChecksums.BLOCK_BYTES;
   private static final int BLOBS_PER_LOOK = 64;
@@ -59,6 +60,8 @@ final class Auditor {
   private final BackgroundLoop loop;
   private AuditNote note;
   private volatile AuditReport report;
+  private volatile boolean isPaused;
+  private volatile boolean isRunning;
 
   /// Decides about blob files that no object refers to.
   interface Orphans {
@@ -95,7 +98,7 @@ final class Auditor {
     this.report = new AuditReport(note, 0, 0, 0, List.of());
   }
 
-  /// The device is being closed.
+  /// The device is being closed, or an operator wants a pause.
   private static final class Stopped extends IOException {
     Stopped() {
       super("the audit was stopped");
@@ -103,7 +106,7 @@ final class Auditor {
   }
 
   private void passIfDue() {
-    if (isDue()) {
+    if (!isPaused && isDue()) {
       pass();
     }
   }
@@ -117,6 +120,7 @@ final class Auditor {
 
   /// Finishes the current pass, or makes a whole new one.
   synchronized void pass() {
+    isRunning = true;
     try {
       auditVolumes();
       auditBlobs();
@@ -129,6 +133,8 @@ final class Auditor {
       report = report.withAlarms(alarms);
     } catch (Stopped e) {
       LOG.debug("{}", e.getMessage());
+      // What is read again must not count twice.
+      note = report.progress();
     } catch (KeyValueFault e) {
       parts.health().offline("auditing the index failed", e);
     } catch (RuntimeException | Error e) {
@@ -136,6 +142,8 @@ final class Auditor {
       throw e;
     } catch (IOException e) {
       LOG.error("the audit stopped and will be tried again later", e);
+    } finally {
+      isRunning = false;
     }
   }
 
@@ -187,7 +195,7 @@ final class Auditor {
   }
 
   private void checkStopped() throws Stopped {
-    if (loop.isStopped() || parts.health().isOver()) {
+    if (isPaused || loop.isStopped() || parts.health().isOver()) {
       throw new Stopped();
     }
   }
@@ -312,6 +320,32 @@ final class Auditor {
       reader.readBlocks((int) (offset / BlockChecksums.BLOCK_BYTES), buffer.clear());
       note = note.verified(length);
     }
+  }
+
+  @Override
+  public void setPaused(boolean paused) {
+    isPaused = paused;
+    loop.wake();
+  }
+
+  @Override
+  public boolean isPaused() {
+    return isPaused;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  @Override
+  public void limit(long bytesPerSecond) {
+    limiter.setRate((double) bytesPerSecond);
+  }
+
+  @Override
+  public long bytesPerSecond() {
+    return Math.round(limiter.getRate());
   }
 
   AuditReport report() {

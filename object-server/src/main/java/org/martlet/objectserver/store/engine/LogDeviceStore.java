@@ -63,6 +63,7 @@ import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.PolicyStatistics;
 import org.martlet.objectserver.store.QuarantineReport;
 import org.martlet.objectserver.store.RecoveryReport;
+import org.martlet.objectserver.store.Scrubber;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
@@ -610,6 +611,11 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public AuditReport auditReport() {
     return auditor.report();
+  }
+
+  @Override
+  public Scrubber scrubber() {
+    return auditor;
   }
 
   @Override

@@ -69,6 +69,24 @@ class AuditTest {
   }
 
   @Test
+  void aPausedPassFindsNothingAndTheResumedOneEverything() throws IOException {
+    try (LogDeviceStore store = filled()) {
+      machine.flip(first(BLOB), 290_000);
+      store.scrubber().setPaused(true);
+      store.audit();
+      assertThat(store.auditReport().progress().passes()).isZero();
+      assertThat(store.auditReport().damagedSinceOpen()).isZero();
+      assertThat(store.status()).isInstanceOf(DeviceStatus.Online.class);
+
+      store.scrubber().limit(64 << 20);
+      store.scrubber().setPaused(false);
+      store.audit();
+      assertThat(store.scrubber().bytesPerSecond()).isEqualTo(64 << 20);
+      assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void anyFlippedBitOfARecordInUseIsFound() throws IOException {
     try (LogDeviceStore store = filled()) {
       machine.flip(first(VOLUME), 1024 + 700);

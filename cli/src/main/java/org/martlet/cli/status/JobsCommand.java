@@ -1,0 +1,90 @@
+package org.martlet.cli.status;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.job.Rate;
+import org.martlet.common.json.Json;
+import org.martlet.common.model.ByteSize;
+import org.martlet.control.jobs.Steering;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.status.JobSurvey;
+import org.martlet.control.status.StorageNodes;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet jobs`.
+@Command(
+    name = "jobs",
+    mixinStandardHelpOptions = true,
+    description = {
+      "List all jobs and services with their progress; pause or resume one, or set its rate.",
+      "A job keeps its pause and rate across restarts. A service keeps them until its server restarts."
+    },
+    footer = {
+      "",
+      "Exit code: 0 done; 1 refused, or the list or the change lacks a server; 2 the command line is"
+          + " wrong, or no server answers."
+    })
+public final class JobsCommand extends ClusterCommand {
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "pause|resume|rate",
+      description = "resume also starts a failed job again.")
+  private Steering.@Nullable Act act;
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "As in the list.")
+  private String name = "";
+
+  @Option(names = "--bytes-per-second", paramLabel = "SIZE", description = "Such as 64MiB.")
+  private @Nullable String bytes;
+
+  @Option(names = "--objects-per-second", paramLabel = "N", description = "For a job.")
+  private @Nullable Long objects;
+
+  @Option(names = "--requests-per-second", paramLabel = "N", description = "For replication.")
+  private @Nullable Long requests;
+
+  @Option(names = "--json", description = "Print the list as JSON (docs/run/jobs.md).")
+  private boolean json;
+
+  @Override
+  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    Optional<Steering> steering = steering();
+    JobSurvey survey = JobSurvey.take(nodes);
+    if (steering.isEmpty()) {
+      JobSurvey.Listing listing = survey.list();
+      out.print(json ? Json.indented(listing) + "\n" : JobSheet.of(listing.jobs()));
+      out.flush();
+      listing.missing().forEach(what -> err.println("martlet: missing: " + Sheet.shown(what)));
+      return listing.missing().isEmpty() ? WELL : UNWELL;
+    }
+    try {
+      out.println(Sheet.shown(survey.steer(steering.get())));
+      return WELL;
+    } catch (IllegalArgumentException | IOException e) {
+      err.println("martlet: " + Sheet.shown(String.valueOf(e.getMessage())));
+      return UNWELL;
+    }
+  }
+
+  private Optional<Steering> steering() {
+    try {
+      Long size = bytes == null ? null : Long.valueOf(ByteSize.parse(bytes).bytes());
+      Rate rate = new Rate(size, objects, requests);
+      if (act == null && !rate.equals(Rate.NONE)) {
+        throw new UserMistake("a rate needs 'martlet jobs rate NAME'");
+      }
+      if (act != null && json) {
+        throw new UserMistake("--json is for the list");
+      }
+      return Optional.ofNullable(act).map(given -> new Steering(given, name, rate));
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

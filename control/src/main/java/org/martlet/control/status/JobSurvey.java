@@ -1,0 +1,284 @@
+package org.martlet.control.status;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.job.JobStatus;
+import org.martlet.common.job.JobStatus.Control;
+import org.martlet.common.job.JobStatus.Figures;
+import org.martlet.common.job.JobStatus.State;
+import org.martlet.common.job.Rate;
+import org.martlet.common.job.StoredJobs;
+import org.martlet.common.json.Json;
+import org.martlet.common.recon.ReplicationReport;
+import org.martlet.control.jobs.JobsPage;
+import org.martlet.control.jobs.Steering;
+import org.martlet.control.operator.UserMistake;
+import tools.jackson.core.JacksonException;
+
+/// One look at the jobs and services of a cluster, which can then be steered. Every process tells
+/// its services, and one with a proxy tells the jobs.
+///
+/// - Threads: one.
+public final class JobSurvey {
+  private static final Control OLDER = Control.impossible("the server runs an older release");
+
+  /// - Shape: as JSON, `docs/run/jobs.md`.
+  ///
+  /// @param missing what the list lacks, and why
+  public record Listing(List<Line> jobs, List<String> missing) {}
+
+  /// @param servers that run this service alike; none for a job of the cluster
+  public record Line(@JsonUnwrapped JobStatus job, List<String> servers) {}
+
+  private record Local(Endpoint server, JobStatus service, boolean isOlder) {}
+
+  private final StorageNodes nodes;
+  private final List<Local> services = new ArrayList<>();
+  private final List<String> missing = new ArrayList<>();
+  private Optional<Endpoint> teller = Optional.empty();
+  private boolean isAnswered;
+
+  private JobSurvey(
+      StorageNodes nodes, Collection<Endpoint> storage, Collection<Endpoint> proxies) {
+    this.nodes = nodes;
+    Set<String> instances = new HashSet<>();
+    List<Endpoint> older = new ArrayList<>();
+    nodes
+        .ask(Stream.concat(storage.stream(), proxies.stream()).toList(), "GET", JobsPage.PATH)
+        .forEach(
+            (server, reply) -> {
+              Optional<JobsPage.Report> report = read(reply, JobsPage.Report.class);
+              isAnswered |= reply.status() != 0;
+              if (report.isPresent()) {
+                report.filter(one -> instances.add(one.instance())).ifPresent(r -> add(server, r));
+              } else if (storage.contains(server) && isUnknownRequest(reply)) {
+                older.add(server);
+              } else if (storage.contains(server)) {
+                missing.add("the services of " + server + ": " + fault(reply));
+              }
+            });
+    addOlder(older);
+  }
+
+  /// Asks all servers.
+  ///
+  /// @throws UserMistake if none answers
+  public static JobSurvey take(StorageNodes nodes) {
+    JobSurvey survey = new JobSurvey(nodes, nodes.services().keySet(), nodes.cluster().proxies());
+    if (!survey.isAnswered) {
+      throw new UserMistake("no server answers; 'martlet status' says why");
+    }
+    return survey;
+  }
+
+  /// The jobs that are not complete, and paused services, from servers that have just answered.
+  static List<Line> notable(
+      StorageNodes nodes, Collection<Endpoint> storage, List<ProxyReading> proxies) {
+    List<Endpoint> answering =
+        proxies.stream()
+            .filter(one -> one.status().node().reachable())
+            .map(ProxyReading::proxy)
+            .toList();
+    return new JobSurvey(nodes, storage, answering)
+        .list().jobs().stream()
+            .filter(
+                line ->
+                    line.servers().isEmpty()
+                        ? line.job().state() != State.DONE
+                        : line.job().state() == State.PAUSED)
+            .toList();
+  }
+
+  private static boolean isUnknownRequest(StorageNodes.Reply reply) {
+    return reply.status() == 400 || reply.status() == 404;
+  }
+
+  private static String fault(StorageNodes.Reply reply) {
+    return Objects.requireNonNullElse(reply.fault(), "its answer could not be read");
+  }
+
+  private static <T> Optional<T> read(StorageNodes.@Nullable Reply reply, Class<T> type) {
+    try {
+      return Optional.ofNullable(reply)
+          .map(StorageNodes.Reply::json)
+          .map(json -> Json.MAPPER.treeToValue(json, type));
+    } catch (JacksonException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void add(Endpoint server, JobsPage.Report report) {
+    report.jobs().forEach(service -> services.add(new Local(server, service, false)));
+    if (report.hasStored() && teller.isEmpty()) {
+      teller = Optional.of(server);
+    }
+  }
+
+  private record OlderNode(String instance) {}
+
+  /// Servers without the page tell their services, and whether replication is paused.
+  private void addOlder(List<Endpoint> servers) {
+    Map<String, Endpoint> processes = new LinkedHashMap<>();
+    nodes
+        .ask(servers, "GET", Survey.NODE)
+        .forEach(
+            (server, reply) ->
+                processes.putIfAbsent(
+                    read(reply, OlderNode.class).map(OlderNode::instance).orElse(server.toString()),
+                    server));
+    nodes
+        .ask(processes.values(), "GET", ReplicationReport.PATH)
+        .forEach(
+            (server, reply) ->
+                read(reply, ReplicationReport.class)
+                    .ifPresentOrElse(
+                        work ->
+                            older(work).forEach(one -> services.add(new Local(server, one, true))),
+                        () -> missing.add("the services of " + server + ": " + fault(reply))));
+  }
+
+  private static Stream<JobStatus> older(ReplicationReport work) {
+    boolean isIdle = work.holdings().stream().allMatch(one -> one.pass().phase().equals("idle"));
+    State state = isIdle ? State.IDLE : State.RUNNING;
+    JobStatus replication =
+        new JobStatus(
+            JobStatus.REPLICATION,
+            work.paused() ? State.PAUSED : state,
+            new Figures("partitions", 0, null, 0, null),
+            "older release",
+            Rate.NONE,
+            new JobStatus.Controls(Control.UNTIL_RESTART, OLDER));
+    return Stream.concat(
+        Stream.of(replication),
+        work.services().stream()
+            .map(
+                one ->
+                    new JobStatus(
+                        one.service(),
+                        one.running() ? State.RUNNING : State.IDLE,
+                        new Figures("items", one.done(), one.left(), one.errors(), null),
+                        "older release",
+                        Rate.NONE,
+                        new JobStatus.Controls(OLDER, OLDER))));
+  }
+
+  /// The jobs, then the services.
+  public Listing list() {
+    List<String> lacking = new ArrayList<>(missing);
+    List<Line> lines = new ArrayList<>();
+    try {
+      List<JobStatus> jobs = askTeller("GET", JobsPage.STORED);
+      jobs.stream()
+          .sorted(Comparator.comparing(JobStatus::state).thenComparing(JobStatus::name))
+          .forEach(job -> lines.add(new Line(job, List.of())));
+      Findings.grouped(jobs.stream(), JobStatus::kind)
+          .forEach(
+              (kind, some) -> {
+                if (some.size() >= StoredJobs.MAX_LISTED) {
+                  lacking.add("jobs of the kind " + kind + " beyond the first " + some.size());
+                }
+              });
+    } catch (IOException e) {
+      lacking.add("the cluster's jobs: " + e.getMessage());
+    }
+    Findings.grouped(services.stream(), local -> Likeness.of(local.service())).values().stream()
+        .map(JobSurvey::merged)
+        .sorted(Comparator.comparing(line -> line.job().name()))
+        .forEach(lines::add);
+    return new Listing(lines, lacking);
+  }
+
+  /// What servers on one line have in common.
+  private record Likeness(String name, boolean isPaused, Rate rate, JobStatus.Controls controls) {
+    static Likeness of(JobStatus one) {
+      return new Likeness(one.name(), one.state() == State.PAUSED, one.rate(), one.controls());
+    }
+  }
+
+  private static Line merged(List<Local> alike) {
+    List<JobStatus> all =
+        alike.stream().map(Local::service).sorted(Comparator.comparing(JobStatus::state)).toList();
+    JobStatus first = all.getFirst();
+    return new Line(
+        new JobStatus(
+            first.name(),
+            first.state(),
+            all.stream().map(JobStatus::progress).reduce(Figures::beside).orElseThrow(),
+            all.stream()
+                .map(JobStatus::note)
+                .filter(note -> !note.isEmpty())
+                .findFirst()
+                .orElse(""),
+            first.rate(),
+            first.controls()),
+        alike.stream().map(local -> local.server().toString()).toList());
+  }
+
+  private List<JobStatus> askTeller(String method, String target) throws IOException {
+    Endpoint server =
+        teller.orElseThrow(
+            () ->
+                new IOException(
+                    "no proxy of this release answers. One that runs by itself must be named in 'proxies' of cluster.toml"));
+    StorageNodes.Reply reply =
+        Objects.requireNonNull(nodes.ask(List.of(server), method, target).get(server));
+    if (reply.status() == JobsPage.NO_SUCH_NAME || reply.status() == 400) {
+      throw new IllegalArgumentException(fault(reply).replaceFirst("^it answers [0-9]+: ", ""));
+    }
+    return read(reply, JobsPage.Report.class)
+        .orElseThrow(() -> new IOException(server + ": " + fault(reply)))
+        .jobs();
+  }
+
+  /// Steers a job, or a service on all its servers.
+  ///
+  /// @return what has been done, and how long it lasts
+  /// @throws IllegalArgumentException if there is no such job, or it does not offer that; nothing
+  ///     has changed
+  /// @throws IOException if it may not have reached all servers
+  public String steer(Steering steering) throws IOException {
+    List<Local> named =
+        services.stream().filter(local -> local.service().name().equals(steering.name())).toList();
+    if (named.isEmpty()) {
+      return steering.told(askTeller("POST", steering.target()).getFirst());
+    }
+    List<Local> able =
+        named.stream().filter(local -> steering.control(local.service()).possible()).toList();
+    JobStatus sample = (able.isEmpty() ? named : able).getFirst().service();
+    steering.check(sample);
+    List<String> lacking = new ArrayList<>(missing);
+    named.stream()
+        .filter(local -> !able.contains(local) && steering.act() != Steering.Act.RESUME)
+        .forEach(local -> lacking.add(local.server() + ": " + OLDER.text()));
+    nodes
+        .ask("POST", able.stream().map(local -> question(local, steering)))
+        .forEach(
+            (asked, reply) ->
+                Optional.ofNullable(reply.fault())
+                    .ifPresent(fault -> lacking.add(asked.server() + ": " + fault)));
+    if (!lacking.isEmpty()) {
+      throw new IOException(
+          "it holds for the other servers, but not for " + String.join("; ", lacking));
+    }
+    return steering.told(sample);
+  }
+
+  private static StorageNodes.Question question(Local local, Steering steering) {
+    return new StorageNodes.Question(
+        local.server(),
+        local.isOlder() ? "/replication/" + steering.act().word() : steering.target());
+  }
+}

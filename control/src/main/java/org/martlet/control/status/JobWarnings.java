@@ -1,0 +1,52 @@
+package org.martlet.control.status;
+
+import java.util.List;
+import org.martlet.common.job.JobStatus;
+import org.martlet.control.operator.Words;
+import org.martlet.control.status.ClusterStatus.Level;
+import org.martlet.control.status.JobSurvey.Line;
+
+/// Paused and failed jobs. They are notes, since an operator may leave one for good, and a tenant
+/// can make one fail. A paused service is a warning; replication has its own.
+final class JobWarnings {
+  /// The jobs beyond these are only in the list.
+  private static final int NAMED = 10;
+
+  private JobWarnings() {}
+
+  static void find(List<Line> lines, Findings found) {
+    lines.stream()
+        .filter(line -> !line.servers().isEmpty())
+        .filter(line -> !line.job().name().equals(JobStatus.REPLICATION))
+        .forEach(line -> add(line.job(), Level.WARNING, Findings.some(line.servers()), found));
+    lines.stream()
+        .filter(line -> line.servers().isEmpty())
+        .limit(NAMED)
+        .forEach(line -> add(line.job(), Level.NOTE, "jobs", found));
+  }
+
+  private static void add(JobStatus job, Level level, String about, Findings found) {
+    String resume = "martlet jobs resume " + quoted(job.name());
+    if (job.state() == JobStatus.State.PAUSED) {
+      found.add(
+          Problem.JOB_PAUSED,
+          level,
+          about,
+          job.name() + " is paused",
+          Remedy.anywhere("unless the pause is still wanted, end it", resume));
+    } else if (job.state() == JobStatus.State.FAILED) {
+      found.add(
+          Problem.JOB_FAILED,
+          level,
+          about,
+          "%s has ended, and %s objects have failed; the first: %s"
+              .formatted(job.name(), Words.count(job.progress().errors()), job.note()),
+          Remedy.anywhere("the proxies' logs name all. Remove the cause, and try again", resume));
+    }
+  }
+
+  /// For a shell: tenants choose the names of buckets.
+  private static String quoted(String name) {
+    return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
+  }
+}
