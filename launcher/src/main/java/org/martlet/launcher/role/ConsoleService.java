@@ -55,14 +55,14 @@ public final class ConsoleService {
   /// @param tls the certificate for browsers, if the console uses TLS
   /// @param samples users whose keys everybody knows; only `martlet up` has some
   public ConsoleService(
-      ProxyServerConfig file,
-      ProxyServer proxy,
+      ProxyService.Started started,
       Optional<ServerTls> tls,
       Cluster cluster,
       SharedRuntime runtime,
       Running running,
       List<ConsoleSettings.Sample> samples) {
-    this.file = file;
+    ProxyServer proxy = started.proxy();
+    this.file = started.config();
     this.tls = tls;
     this.runtime = runtime;
     this.running = running;
@@ -127,7 +127,8 @@ public final class ConsoleService {
     return users.userKey(sample.user()).filter(user -> user.key().equals(sample.key())).isPresent();
   }
 
-  /// Serves it on a port of the configured address.
+  /// Serves it on a port of the configured address. It keeps a history of the cluster from now on,
+  /// not only from when somebody first looks.
   ///
   /// @param port 0 lets the system choose
   /// @return the port that is bound
@@ -143,12 +144,9 @@ public final class ConsoleService {
             ServerMeters.unseen(),
             RequestLog.NONE,
             runtime.clock());
-    return running.addPublic("console", server, List.of(server)).port();
-  }
-
-  /// Keeps a history of the cluster from now on, not only from when somebody first looks.
-  public void watch() {
+    running.addPublic("console", server, List.of(server));
     surveys.watch();
+    return server.port();
   }
 
   /// The state of the cluster, for the console.

@@ -40,14 +40,21 @@ public final class FileCheck {
   private final SampleSecrets samples = new SampleSecrets();
   private final PortUses ports = new PortUses();
   private final List<String> others = new ArrayList<>();
+  private Optional<String> strayVariables = Optional.empty();
   private boolean neverSamples;
   private boolean acceptsSamples;
   private SharedKeys shared = SharedKeys.NONE;
 
   /// Checks for variables that fit no file.
   void environment(Map<String, String> environment) {
-    ConfigFiles.strayVariables(environment).ifPresent(problems::add);
+    strayVariables = ConfigFiles.strayVariables(environment);
     acceptsSamples = "true".equals(environment.get("MARTLET_ACCEPT_SAMPLE_SECRETS"));
+  }
+
+  /// Only warns of such variables: for a command that has always started with them.
+  public void acceptStrayVariables() {
+    strayVariables.ifPresent(others::add);
+    strayVariables = Optional.empty();
   }
 
   /// The files of a storage node.
@@ -199,6 +206,7 @@ public final class FileCheck {
 
   /// @throws UserMistake with every problem, if there are any
   void finish() {
+    strayVariables.ifPresent(problems::addFirst);
     exposure().filter(text -> neverSamples || isRefusedAsNew()).ifPresent(problems::add);
     problems.addAll(ports.clashes(false));
     if (!problems.isEmpty()) {

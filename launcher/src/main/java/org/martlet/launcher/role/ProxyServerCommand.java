@@ -37,17 +37,8 @@ public final class ProxyServerCommand extends ServerCommand {
     ProxyService.Started started = ProxyService.start(config, cluster, runtime, running);
     int console = started.config().console().port();
     if (console != 0) {
-      ConsoleService service =
-          new ConsoleService(
-              started.config(),
-              started.proxy(),
-              started.tls(),
-              cluster,
-              runtime,
-              running,
-              List.of());
-      service.listen(console);
-      service.watch();
+      new ConsoleService(started, started.tls(), cluster, runtime, running, List.of())
+          .listen(console);
     }
   }
 }

@@ -56,12 +56,19 @@ public final class ProxyService {
       throws IOException {
     LiveFiles.LiveFile<ProxyServerConfig> file =
         runtime.configuration().read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read);
-    Optional<ServerTls> tls = runtime.certificates().open(file.config().tls().server());
-    startMetrics(file.config(), tls, runtime, running);
-    ProxyServer proxy = start(file.config(), tls, cluster, runtime, Version.text());
-    file.onChange(ReloadedKeys.PROXY, proxy::change);
-    running.addPublic("proxy-server", proxy, proxy.ports());
-    return new Started(file.config(), proxy, tls);
+    Started started = start(file.config(), cluster, runtime, running);
+    file.onChange(ReloadedKeys.PROXY, started.proxy()::change);
+    return started;
+  }
+
+  /// The same from settings that do not change.
+  public static Started start(
+      ProxyServerConfig config, Cluster cluster, SharedRuntime runtime, Running running)
+      throws IOException {
+    Optional<ServerTls> tls = runtime.certificates().open(config.tls().server());
+    startMetrics(config, tls, runtime, running);
+    ProxyServer proxy = start(config, tls, cluster, runtime, Version.text());
+    return new Started(config, running.addPublic("proxy-server", proxy, proxy.ports()), tls);
   }
 
   /// Starts to serve clients.
@@ -144,7 +151,7 @@ public final class ProxyService {
   /// proxy if the clients' port is shared.
   ///
   /// @param tls as above
-  public static void startMetrics(
+  private static void startMetrics(
       ProxyServerConfig config, Optional<ServerTls> tls, SharedRuntime runtime, Running running)
       throws IOException {
     MetricsConfig metrics = config.metrics();

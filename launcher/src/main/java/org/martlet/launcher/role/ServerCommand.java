@@ -48,7 +48,11 @@ abstract class ServerCommand implements Callable<Integer> {
       process.checkOnly(spec.commandLine());
     } else {
       Logging.toStandardOutput();
-      process.serve(this::start, () -> {});
+      process.serve(
+          (cluster, runtime, running) -> {
+            start(cluster, runtime, running);
+            return () -> {};
+          });
     }
     return 0;
   }

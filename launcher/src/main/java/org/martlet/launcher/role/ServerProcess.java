@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /// A process of servers in the foreground: it checks their files, starts them, and reads the files
-/// again at SIGHUP.
+/// again at SIGHUP. Every command that serves starts here: `serve`, `up` and the single roles.
 public final class ServerProcess {
   /// Scripts wait for the line `ServerCommand ready`.
   private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
@@ -34,6 +34,10 @@ public final class ServerProcess {
   private boolean brief;
   private Optional<Class<?>> quietBut = Optional.empty();
   private UnaryOperator<AuditConfig> auditing = UnaryOperator.identity();
+  private KeyValueConfig memory = KeyValueConfig.DEFAULT;
+  private Optional<Terminal> terminal = Optional.empty();
+
+  private record Terminal(Path logFile, Runnable whenStopping) {}
 
   /// @param files checks the servers' own files
   public ServerProcess(Path clusterFile, Consumer<FileCheck> files) {
@@ -59,10 +63,27 @@ public final class ServerProcess {
     return this;
   }
 
+  /// Gives the databases other than the usual memory.
+  public ServerProcess withMemory(KeyValueConfig other) {
+    memory = other;
+    return this;
+  }
+
+  /// The process belongs to the user's terminal: the log goes to a file by default, and SIGHUP
+  /// stops it.
+  ///
+  /// @param whenStopping tells the user
+  public ServerProcess inTerminal(Path logFile, Runnable whenStopping) {
+    terminal = Optional.of(new Terminal(logFile, whenStopping));
+    return this;
+  }
+
   /// The servers of a process.
   public interface Servers {
     /// Starts them, and adds everything that it opens to `running`.
-    void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException;
+    ///
+    /// @return runs once they are ready, or have had their time for that
+    Runnable start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException;
   }
 
   /// Only checks the files, and prints the result.
@@ -70,7 +91,7 @@ public final class ServerProcess {
   /// @throws UserMistake if any file is wrong
   public void checkOnly(CommandLine command) {
     FileCheck check = new FileCheck();
-    run(check);
+    load(check);
     List<String> warnings =
         Stream.concat(check.warningsOfFiles().stream(), check.warnings().stream()).toList();
     warnings.forEach(warning -> command.getErr().println("warning: " + warning));
@@ -80,7 +101,7 @@ public final class ServerProcess {
             "all files are good" + (warnings.isEmpty() ? "" : " enough to start, with warnings"));
   }
 
-  private Cluster run(FileCheck check) {
+  private Cluster load(FileCheck check) {
     check.environment(System.getenv());
     Optional<Cluster> cluster = check.cluster(clusterFile);
     files.accept(check);
@@ -90,23 +111,34 @@ public final class ServerProcess {
 
   /// Starts the servers, and serves until the process is told to stop. Never returns.
   ///
-  /// @param whenServing runs once they are ready, or have had their time for that
   /// @throws UserMistake if they cannot start because of a problem that the user can fix
-  public void serve(Servers servers, Runnable whenServing) {
+  public void serve(Servers servers) {
+    run(servers, true);
+  }
+
+  /// Starts the servers, runs what they return at once, and stops them.
+  public void startAndStop(Servers servers) {
+    run(servers, false);
+  }
+
+  private void run(Servers servers, boolean stays) {
     FileCheck check = new FileCheck();
-    Cluster cluster = run(check);
+    Cluster cluster = load(check);
     check.warnings().forEach(warning -> LOG.warn("{}", warning));
     // If a reload is requested while the process starts, it waits for the end of the start.
     CompletableFuture<Runnable> reload = new CompletableFuture<>();
-    Signals.on("HUP", () -> reload.join().run());
+    if (terminal.isEmpty()) {
+      Signals.on("HUP", () -> reload.join().run());
+    }
     try (Running running = new Running()) {
-      ProcessLog log = running.add("log", ProcessLog.start(cluster.log(), Optional.empty()));
+      ProcessLog log =
+          running.add("log", ProcessLog.start(cluster.log(), terminal.map(Terminal::logFile)));
       Optional<Runnable> endOfQuiet =
           quietBut.map(
               heard -> log.quietStart(cluster.log(), Set.of(heard.getName()), UserRequests.PATH));
       AuditConfig audit = auditing.apply(cluster.config().audit());
       SharedRuntime runtime =
-          running.add("runtime", new SharedRuntime(KeyValueConfig.DEFAULT, cluster, log, audit));
+          running.add("runtime", new SharedRuntime(memory, cluster, log, audit));
       if (brief) {
         runtime.configuration().leaveOutDefaults();
       }
@@ -120,7 +152,11 @@ public final class ServerProcess {
           });
       cluster.watch(runtime.timer());
       running.add("ring fetching", RingFetching.start(cluster, runtime.audit()));
-      servers.start(cluster, runtime, running);
+      Runnable whenServing = servers.start(cluster, runtime, running);
+      if (!stays) {
+        whenServing.run();
+        return;
+      }
       reload.complete(() -> reload(cluster, runtime, () -> log.apply(file.config().log())));
       running.serve(
           runtime.readiness(),
@@ -129,7 +165,7 @@ public final class ServerProcess {
             sayWhetherReady(runtime.readiness().whyNot());
             whenServing.run();
           },
-          () -> LOG.info("stopping"));
+          terminal.map(Terminal::whenStopping).orElse(() -> LOG.info("stopping")));
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }

@@ -8,7 +8,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
@@ -56,14 +55,12 @@ public final class MachineServer {
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
-    CompletableFuture<Runnable> welcome = new CompletableFuture<>();
     ServerProcess process = process(home).brief();
     (verbose.isOn() ? process : process.quietBut(FirstUserWork.class))
         .auditedIn(home.audit())
         .serve(
             (cluster, runtime, running) ->
-                welcome.complete(start(new Context(home, cluster, runtime, running), user, out)),
-            () -> welcome.join().run());
+                start(new Context(home, cluster, runtime, running), user, out));
   }
 
   /// Finds mistakes in the variables; call it before anything is written.
@@ -218,15 +215,8 @@ public final class MachineServer {
     }
     ConsoleService console =
         new ConsoleService(
-            proxy.config(),
-            proxy.proxy(),
-            tls,
-            context.cluster(),
-            context.runtime(),
-            context.running(),
-            List.of());
+            proxy, tls, context.cluster(), context.runtime(), context.running(), List.of());
     int port = console.listen(config.port() == 0 ? network.ports().console() : config.port());
-    console.watch();
     return network.url(tls.isPresent() && config.trustedProxies().isEmpty(), config.host(), port);
   }
 }

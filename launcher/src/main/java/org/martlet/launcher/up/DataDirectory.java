@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
@@ -182,6 +183,10 @@ final class DataDirectory implements AutoCloseable {
 
   Path etc() {
     return root.resolve("etc");
+  }
+
+  Path file(ConfigRole role) {
+    return etc().resolve(role.fileName());
   }
 
   Path rings() {

@@ -10,37 +10,34 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.runtime.Failures;
-import org.martlet.common.runtime.Version;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.console.ConsoleSettings;
-import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
-import org.martlet.control.cluster.RingFetching;
-import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
-import org.martlet.control.log.ProcessLog;
 import org.martlet.control.machine.KeyFileAdvice;
+import org.martlet.control.machine.Network;
 import org.martlet.control.machine.OwnCertificate;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.role.ConsoleService;
+import org.martlet.launcher.role.FileCheck;
 import org.martlet.launcher.role.ProxyService;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.role.SampleSecrets;
+import org.martlet.launcher.role.ServerProcess;
 import org.martlet.launcher.role.SharedRuntime;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.proxyserver.ConsoleConfig;
 import org.martlet.proxyserver.ListenTlsConfig;
-import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A proxy and a storage node in this process, with one data directory.
+/// What is particular to `up`: its directory, sample users, ports and banner. As for `serve`, a
+/// [ServerProcess] starts the servers.
 final class EmbeddedCluster {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
 
@@ -70,71 +67,88 @@ final class EmbeddedCluster {
   ///
   /// @throws UserMistake if it cannot start because of a problem that the user can fix
   void run() {
-    try (Running running = new Running()) {
-      DataDirectory directory = running.add("data directory", DataDirectory.open(options));
+    try (DataDirectory directory = DataDirectory.open(options);
+        PortClaims ports = new PortClaims()) {
       checkSpace(directory.root());
       Logging.toFile(directory.logFile());
-      prepare(directory, running.add("ports", new PortClaims()));
-      Cluster cluster = ServerFiles.cluster(new EmbeddedFiles(directory).clusterFile());
-      List<String> missing = new EmbeddedDevices(directory, cluster.id()).initialise();
-      ProcessLog log =
-          running.add("log", ProcessLog.start(cluster.log(), Optional.of(directory.logFile())));
-      SharedRuntime runtime =
-          running.add(
-              "runtime", new SharedRuntime(MEMORY, cluster, log, audit(cluster, directory)));
-      ProxyServerConfig file =
-          runtime
-              .configuration()
-              .read(
-                  ConfigRole.PROXY_SERVER,
-                  new EmbeddedFiles(directory).proxyFile(),
-                  ProxyServerConfig::read)
-              .config();
-      ListenTlsConfig tls = tls(file, directory);
-      ProxyServerConfig config =
-          file.with(
-              file.listen().withHost(options.address()).withPort(options.port()),
-              tls,
-              file.console().withBuilders(directory.rings()));
-      checkConsole(config, new EmbeddedFiles(directory).proxyFile());
-      checkSamples(config, directory);
-      Optional<ServerTls> shown = runtime.certificates().open(tls.server());
-      ProxyServer proxy = start(config, shown, directory, cluster, runtime, running);
-      int console =
-          console(
-              config, new ConsoleService(config, proxy, shown, cluster, runtime, running, SAMPLES));
-      if (directory.created()) {
-        directory.seal();
+      EmbeddedRings rings = new EmbeddedRings(directory, ports, options.port() != 0);
+      rings.prepare(InstantSource.system());
+      new EmbeddedFiles(directory).write(rings);
+      // The proxy's file is checked later, when the options are in it.
+      ServerProcess process =
+          new ServerProcess(directory.file(ConfigRole.CLUSTER), FileCheck::acceptStrayVariables)
+              .inTerminal(directory.logFile(), () -> print("Stopping.\n"))
+              .auditedIn(directory.logs().resolve("audit"))
+              .withMemory(MEMORY);
+      ServerProcess.Servers servers =
+          (cluster, runtime, running) -> start(directory, cluster, runtime, running);
+      if (options.stopWhenReady() || options.train()) {
+        process.startAndStop(servers);
+      } else {
+        process.serve(servers);
       }
-      if (!directory.created()) {
-        out.print(options.ignoredBy(directory.identity()));
-      }
-      missing.forEach(
-          device -> out.println("Device " + device + " was missing and starts empty.\n"));
-      String banner =
-          Banner.of(
-              (isSecure(tls) ? "https://" : "http://") + clientHost() + ":" + proxy.port(),
-              (shown.isPresent() ? "https://" : "http://") + "127.0.0.1:" + console,
-              isSecure(tls)
-                  ? tls.server().files().map(TlsFiles::certificate).map(EmbeddedCluster::shown)
-                  : Optional.empty(),
-              config.tempAuth().users(),
-              directory.identity(),
-              shown(directory.root()),
-              shown(cluster.log().file().orElse(directory.logFile())),
-              config.encryption().flatMap(KeyFileAdvice::fileOf).map(EmbeddedCluster::shown));
-      if (options.stopWhenReady()) {
-        print(banner);
-        return;
-      }
-      if (options.train()) {
-        train(runtime, proxy.port());
-        return;
-      }
-      running.serve(runtime.readiness(), () -> print(banner), () -> print("Stopping.\n"));
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
+  }
+
+  /// @return what to do when the servers are ready
+  private Runnable start(
+      DataDirectory directory, Cluster cluster, SharedRuntime runtime, Running running)
+      throws IOException {
+    List<String> missing = new EmbeddedDevices(directory, cluster.id()).initialise();
+    ProxyServerConfig config = proxyConfig(directory, runtime);
+    StorageNode.startBesideProxy(directory.etc(), cluster, runtime, running);
+    ProxyService.Started proxy = ProxyService.start(config, cluster, runtime, running);
+    int console =
+        listen(config, new ConsoleService(proxy, proxy.tls(), cluster, runtime, running, SAMPLES));
+    if (directory.created()) {
+      directory.seal();
+    } else {
+      out.print(options.ignoredBy(directory.identity()));
+    }
+    missing.forEach(device -> out.println("Device " + device + " was missing and starts empty.\n"));
+    if (options.train()) {
+      return () -> train(runtime, proxy.proxy().port());
+    }
+    String banner = banner(directory, cluster, proxy, console);
+    return () -> print(banner);
+  }
+
+  /// The proxy's file, with the address, port and TLS of the options.
+  private ProxyServerConfig proxyConfig(DataDirectory directory, SharedRuntime runtime)
+      throws IOException {
+    Path path = directory.file(ConfigRole.PROXY_SERVER);
+    ProxyServerConfig file =
+        runtime
+            .configuration()
+            .read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read)
+            .config();
+    ProxyServerConfig config =
+        file.with(
+            file.listen().withHost(options.address()).withPort(options.port()),
+            tls(file, directory),
+            file.console().withBuilders(directory.rings()));
+    checkConsole(config, path);
+    checkSamples(config, directory);
+    return config;
+  }
+
+  private String banner(
+      DataDirectory directory, Cluster cluster, ProxyService.Started proxy, int console) {
+    ProxyServerConfig config = proxy.config();
+    // With a port of its own for TLS, the one in the output is plain.
+    Optional<TlsFiles> tls =
+        config.tls().server().files().filter(files -> config.tls().port() == 0);
+    return Banner.of(
+        Network.ALONE.url(tls.isPresent(), options.address(), proxy.proxy().port()),
+        Network.ALONE.url(proxy.tls().isPresent(), Network.LOOPBACK, console),
+        tls.map(TlsFiles::certificate).map(EmbeddedCluster::shown),
+        config.tempAuth().users(),
+        directory.identity(),
+        shown(directory.root()),
+        shown(cluster.log().file().orElse(directory.logFile())),
+        config.encryption().flatMap(KeyFileAdvice::fileOf).map(EmbeddedCluster::shown));
   }
 
   /// Here, the console is served even if the file has no port for it.
@@ -155,7 +169,7 @@ final class EmbeddedCluster {
     }
     String text =
         "%s. To serve other machines, use martlet serve DIR, or change the users in %s"
-            .formatted(exposure.get(), shown(new EmbeddedFiles(directory).proxyFile()));
+            .formatted(exposure.get(), shown(directory.file(ConfigRole.PROXY_SERVER)));
     if (directory.identity().guarded()) {
       throw new UserMistake(text);
     }
@@ -176,12 +190,6 @@ final class EmbeddedCluster {
     out.flush();
   }
 
-  private void prepare(DataDirectory directory, PortClaims ports) throws IOException {
-    EmbeddedRings rings = new EmbeddedRings(directory, ports, options.port() != 0);
-    rings.prepare(InstantSource.system());
-    new EmbeddedFiles(directory).write(rings);
-  }
-
   /// The certificate from the user's configuration, or a new one if the user wants TLS.
   private ListenTlsConfig tls(ProxyServerConfig file, DataDirectory directory) throws IOException {
     return options.tls() && file.tls().server().files().isEmpty()
@@ -193,30 +201,8 @@ final class EmbeddedCluster {
         : file.tls();
   }
 
-  /// Whether the port in the output uses TLS.
-  private static boolean isSecure(ListenTlsConfig tls) {
-    return tls.server().files().isPresent() && tls.port() == 0;
-  }
-
-  private static ProxyServer start(
-      ProxyServerConfig config,
-      Optional<ServerTls> tls,
-      DataDirectory directory,
-      Cluster cluster,
-      SharedRuntime runtime,
-      Running running)
-      throws IOException {
-    cluster.watch(runtime.timer());
-    running.add("ring fetching", RingFetching.start(cluster, runtime.audit()));
-    ProxyService.startMetrics(config, tls, runtime, running);
-    StorageNode.startBesideProxy(directory.etc(), cluster, runtime, running);
-    ProxyServer proxy = ProxyService.start(config, tls, cluster, runtime, Version.text());
-    return running.addPublic("proxy-server", proxy, proxy.ports());
-  }
-
   /// On the usual port, or on any other one if that is taken, e.g. by another such cluster.
-  private int console(ProxyServerConfig config, ConsoleService console) throws IOException {
-    console.watch();
+  private int listen(ProxyServerConfig config, ConsoleService console) throws IOException {
     int given = config.console().port();
     if (given != 0 || options.port() == 0) {
       return console.listen(given);
@@ -241,26 +227,8 @@ final class EmbeddedCluster {
     }
   }
 
-  /// An address for clients on this machine, even if the proxy listens at all addresses.
-  private String clientHost() {
-    return switch (options.address()) {
-      case "0.0.0.0", "::" -> "127.0.0.1";
-      default ->
-          options.address().indexOf(':') >= 0 ? "[" + options.address() + "]" : options.address();
-    };
-  }
-
   private static Path shown(Path path) {
     Path here = Path.of("").toAbsolutePath();
     return path.startsWith(here) ? here.relativize(path) : path;
-  }
-
-  private static AuditConfig audit(Cluster cluster, DataDirectory directory) {
-    AuditConfig config = cluster.config().audit();
-    Optional<String> problem = config.problem();
-    if (problem.isPresent()) {
-      throw new UserMistake(problem.get());
-    }
-    return config.orIn(directory.logs().resolve("audit"));
   }
 }

@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.control.cluster.NewSecret;
 import org.martlet.control.cluster.UsedSchemes;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeEncryption;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
 import org.martlet.keymanager.KeyFile;
-import org.martlet.launcher.up.EmbeddedRings.Kind;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The configuration of an embedded cluster, in the same files as for any cluster.
@@ -33,27 +35,31 @@ final class EmbeddedFiles {
 
   /// Writes the missing files.
   void write(EmbeddedRings rings) throws IOException {
-    writeOnce("cluster.toml", cluster());
+    writeOnce(ConfigRole.CLUSTER, cluster());
     if (directory.created()) {
       writePolicies();
     }
     Path keys = directory.root().resolve(Home.KEY_FILE);
-    if (!Files.exists(proxyFile()) && !Files.exists(keys)) {
+    if (!Files.exists(directory.file(ConfigRole.PROXY_SERVER)) && !Files.exists(keys)) {
       Files.createDirectories(keys.resolveSibling(""));
       KeyFile.create(keys);
     }
-    writeOnce("proxy-server.toml", PROXY + "\n" + HomeEncryption.FIRST_SETTINGS);
-    write(directory.etc().resolve("object-server.toml"), objects(rings));
-    write(directory.etc().resolve("container-server.toml"), listings(rings));
+    writeOnce(ConfigRole.PROXY_SERVER, PROXY + "\n" + HomeEncryption.FIRST_SETTINGS);
+    write(ConfigRole.OBJECT_SERVER, storage("port = " + rings.port(RingKind.OBJECT)));
+    write(
+        ConfigRole.CONTAINER_SERVER,
+        storage(
+            "container_port = %d\naccount_port = %d"
+                .formatted(rings.port(RingKind.CONTAINER), rings.port(RingKind.ACCOUNT))));
   }
 
   /// A first start that failed may have written others.
   private void writePolicies() throws IOException {
     new UsedSchemes(directory.rings()).forget();
-    String text = Files.readString(clusterFile());
+    String text = Files.readString(directory.file(ConfigRole.CLUSTER));
     int begin = text.indexOf(POLICIES);
     write(
-        clusterFile(),
+        ConfigRole.CLUSTER,
         (begin < 0 ? text : text.substring(0, begin))
             + directory.identity().erasure().map(EmbeddedFiles::policies).orElse(""));
   }
@@ -76,32 +82,14 @@ final class EmbeddedFiles {
             .formatted(scheme);
   }
 
-  private String objects(EmbeddedRings rings) {
+  /// A TOML basic string uses the same escapes as JSON.
+  private String storage(String ports) {
     return """
     # Written at every start: the ports are those in the rings. Only the proxy of the same process
     # speaks to them, and stops first.
     [server]
     host = "%s"
-    port = %d
-    drain_grace = "0 s"
-
-    [devices]
-    root = %s
-    names = [%s]
-    mount_check = false
-    rejoin_check = false
-    """
-        .formatted(EmbeddedRings.HOST, rings.port(Kind.OBJECT), root(), names());
-  }
-
-  private String listings(EmbeddedRings rings) {
-    return """
-    # Written at every start: the ports are those in the rings. Only the proxy of the same process
-    # speaks to them, and stops first.
-    [server]
-    host = "%s"
-    container_port = %d
-    account_port = %d
+    %s
     drain_grace = "0 s"
 
     [devices]
@@ -111,39 +99,21 @@ final class EmbeddedFiles {
     rejoin_check = false
     """
         .formatted(
-            EmbeddedRings.HOST,
-            rings.port(Kind.CONTAINER),
-            rings.port(Kind.ACCOUNT),
-            root(),
-            names());
+            Network.LOOPBACK,
+            ports,
+            JSON.writeValueAsString(directory.devices().toString()),
+            directory.deviceNames().stream().map(JSON::writeValueAsString).collect(joining(", ")));
   }
 
-  private String names() {
-    return directory.deviceNames().stream().map(JSON::writeValueAsString).collect(joining(", "));
-  }
-
-  /// A TOML basic string uses the same escapes as JSON.
-  private String root() {
-    return JSON.writeValueAsString(directory.devices().toString());
-  }
-
-  Path clusterFile() {
-    return directory.etc().resolve("cluster.toml");
-  }
-
-  Path proxyFile() {
-    return directory.etc().resolve("proxy-server.toml");
-  }
-
-  private void writeOnce(String name, String text) throws IOException {
-    Path file = directory.etc().resolve(name);
-    if (!Files.exists(file)) {
-      write(file, text);
+  private void writeOnce(ConfigRole role, String text) throws IOException {
+    if (!Files.exists(directory.file(role))) {
+      write(role, text);
     }
   }
 
-  private static void write(Path file, String text) throws IOException {
-    AtomicFile.writeSecret(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+  private void write(ConfigRole role, String text) throws IOException {
+    AtomicFile.writeSecret(
+        directory.file(role), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static String cluster() {

@@ -10,6 +10,8 @@ import java.util.Optional;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.control.machine.Network;
+import org.martlet.control.machine.RingKind;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
@@ -20,7 +22,6 @@ import org.martlet.ringbuilder.file.BuilderFile;
 /// The ports are chosen once and stored in the rings, as in any cluster. If another program has
 /// taken a port in the meantime, new rings with a free one are written. This moves no data.
 final class EmbeddedRings {
-  static final String HOST = "127.0.0.1";
   private static final int REGION = 1;
   private static final double WEIGHT = 100;
   private static final int MIN_PART_HOURS = 1;
@@ -29,7 +30,7 @@ final class EmbeddedRings {
   private final DataDirectory directory;
   private final PortClaims claims;
   private final boolean usualPorts;
-  private final Map<Kind, Integer> ports = new EnumMap<>(Kind.class);
+  private final Map<RingKind, Integer> ports = new EnumMap<>(RingKind.class);
 
   /// @param usualPorts whether to prefer the usual ports
   EmbeddedRings(DataDirectory directory, PortClaims claims, boolean usualPorts) {
@@ -38,38 +39,23 @@ final class EmbeddedRings {
     this.usualPorts = usualPorts;
   }
 
-  /// The services of a storage node, each with its usual port.
-  enum Kind {
-    OBJECT("object", 6200),
-    CONTAINER("container", 6201),
-    ACCOUNT("account", 6202);
-
-    final String ring;
-    private final int usualPort;
-
-    Kind(String ring, int usualPort) {
-      this.ring = ring;
-      this.usualPort = usualPort;
-    }
-  }
-
   /// Makes missing rings, and replaces ports that are taken.
   void prepare(InstantSource clock) throws IOException {
     try {
-      for (Kind kind : Kind.values()) {
-        prepare(kind, kind.ring, directory.identity().replicas(), clock);
+      for (RingKind kind : RingKind.values()) {
+        prepare(kind, kind.ringName(), directory.identity().replicas(), clock);
       }
       Optional<Scheme> erasure = directory.identity().erasure();
       if (erasure.isPresent()) {
-        prepare(Kind.OBJECT, "fragments", erasure.get().fragments(), clock);
-        prepare(Kind.OBJECT, "object-1", directory.identity().replicas(), clock);
+        prepare(RingKind.OBJECT, "fragments", erasure.get().fragments(), clock);
+        prepare(RingKind.OBJECT, "object-1", directory.identity().replicas(), clock);
       }
     } catch (RingBuilderException e) {
       throw new UserMistake("the rings in " + directory.rings() + ": " + e.getMessage(), e);
     }
   }
 
-  private void prepare(Kind kind, String ring, int replicas, InstantSource clock)
+  private void prepare(RingKind kind, String ring, int replicas, InstantSource clock)
       throws IOException, RingBuilderException {
     try (BuilderFile file = BuilderFile.open(directory.rings().resolve(ring + ".builder"))) {
       // The rings of a failed first start may have been made for other options.
@@ -87,24 +73,26 @@ final class EmbeddedRings {
   }
 
   /// All rings of a kind have the same port.
-  private int claim(Kind kind, int preferred) throws IOException {
+  private int claim(RingKind kind, int preferred) throws IOException {
     if (!ports.containsKey(kind)) {
       ports.put(kind, claims.claim(preferred));
     }
     return port(kind);
   }
 
-  int port(Kind kind) {
-    return ports.getOrDefault(kind, kind.usualPort);
+  int port(RingKind kind) {
+    return ports.getOrDefault(kind, Network.Ports.USUAL.of(kind));
   }
 
-  private RingBuilder create(Kind kind, int replicas, InstantSource clock)
+  private RingBuilder create(RingKind kind, int replicas, InstantSource clock)
       throws IOException, RingBuilderException {
     RingBuilder builder = RingBuilder.create(UpOptions.PART_POWER, replicas, MIN_PART_HOURS);
-    int port = claim(kind, usualPorts ? kind.usualPort : 0);
+    int port = claim(kind, usualPorts ? Network.Ports.USUAL.of(kind) : 0);
     List<String> names = directory.deviceNames();
     for (int i = 0; i < names.size(); i++) {
-      builder.add(RingDevice.of(new DeviceId(i), REGION, i + 1, HOST, port, names.get(i), WEIGHT));
+      builder.add(
+          RingDevice.of(
+              new DeviceId(i), REGION, i + 1, Network.LOOPBACK, port, names.get(i), WEIGHT));
     }
     builder.rebalance(SEED, clock);
     // There is no data yet, so nothing has moved.

@@ -1,8 +1,8 @@
 /// `martlet up`: a whole cluster in one process, with its rings, configuration and data in one
 /// directory.
 ///
-/// It starts the same servers as `node` and `proxy-server`, from the same kinds of files. Only the
-/// process is shared.
+/// It prepares that directory, which is no home of a machine (ADR 47). `role/ServerProcess` starts
+/// the servers from it, as for `serve`.
 @NullMarked
 package org.martlet.launcher.up;
 
