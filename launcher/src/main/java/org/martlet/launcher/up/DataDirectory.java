@@ -1,9 +1,11 @@
 package org.martlet.launcher.up;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,13 +16,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The directory of an embedded cluster: its identity, its lock, and the places of its parts.
 ///
@@ -30,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class DataDirectory implements AutoCloseable {
   static final int FORMAT_VERSION = 1;
   private static final long MAX_IDENTITY_BYTES = 64 << 10;
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final Path root;
   private final Identity identity;
@@ -53,6 +53,36 @@ final class DataDirectory implements AutoCloseable {
   /// @param guarded false if an older release made it, which let other machines use sample keys
   record Identity(
       UUID clusterId, int devices, int replicas, Optional<Scheme> erasure, boolean guarded) {}
+
+  /// The content of `martlet.json`.
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record IdentityFile(
+      int formatVersion,
+      UUID clusterId,
+      int devices,
+      int replicas,
+      @Nullable String erasure,
+      @Nullable Boolean guarded) {
+    static IdentityFile of(Identity identity) {
+      return new IdentityFile(
+          FORMAT_VERSION,
+          identity.clusterId(),
+          identity.devices(),
+          identity.replicas(),
+          identity.erasure().map(Scheme::toString).orElse(null),
+          identity.guarded());
+    }
+
+    /// Releases that did not write `guarded` did not guard.
+    Identity identity() {
+      return new Identity(
+          clusterId,
+          devices,
+          replicas,
+          Optional.ofNullable(erasure).map(Scheme::parse),
+          Boolean.TRUE.equals(guarded));
+    }
+  }
 
   /// Opens the directory, or creates one with the devices and replicas in the options.
   ///
@@ -120,12 +150,19 @@ final class DataDirectory implements AutoCloseable {
     if (Files.size(file) > MAX_IDENTITY_BYTES) {
       throw new UserMistake(file + " is damaged: it is too large");
     }
-    JsonNode json;
+    byte[] bytes = Files.readAllBytes(file);
     try {
-      json = JSON.readTree(Files.readAllBytes(file));
+      checkVersion(file, Json.MAPPER.readTree(bytes));
+      return Json.read(bytes, IdentityFile.class).identity();
     } catch (JacksonException e) {
       throw new UserMistake(file + " is damaged: " + e.getOriginalMessage(), e);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(file + " is damaged: " + e.getMessage(), e);
     }
+  }
+
+  /// Another version may have any other fields.
+  private static void checkVersion(Path file, JsonNode json) {
     if (!json.isObject()) {
       throw new UserMistake(
           file
@@ -143,29 +180,12 @@ final class DataDirectory implements AutoCloseable {
               + FORMAT_VERSION
               + "; use the Martlet that wrote it, or another --data directory");
     }
-    try {
-      return new Identity(
-          UUID.fromString(json.path("cluster_id").asString("")),
-          json.path("devices").asInt(0),
-          json.path("replicas").asInt(0),
-          Optional.ofNullable(json.get("erasure")).map(text -> Scheme.parse(text.asString(""))),
-          json.path("guarded").asBoolean(false));
-    } catch (IllegalArgumentException e) {
-      throw new UserMistake(file + " is damaged: " + e.getMessage(), e);
-    }
   }
 
   /// Marks the directory as complete. If a start fails before this, nothing that it has created
   /// counts.
   void seal() throws IOException {
-    ObjectNode json = JSON.createObjectNode();
-    json.put("format_version", FORMAT_VERSION);
-    json.put("cluster_id", identity.clusterId().toString());
-    json.put("devices", identity.devices());
-    json.put("replicas", identity.replicas());
-    identity.erasure().ifPresent(scheme -> json.put("erasure", scheme.toString()));
-    json.put("guarded", identity.guarded());
-    byte[] text = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
+    byte[] text = Json.indented(IdentityFile.of(identity)).getBytes(StandardCharsets.UTF_8);
     AtomicFile.write(root.resolve("martlet.json"), out -> out.write(text));
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.control.cluster.NewSecret;
 import org.martlet.control.cluster.UsedSchemes;
@@ -16,7 +17,6 @@ import org.martlet.control.machine.HomeEncryption;
 import org.martlet.control.machine.Network;
 import org.martlet.control.machine.RingKind;
 import org.martlet.keymanager.KeyFile;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The configuration of an embedded cluster, in the same files as for any cluster.
 ///
@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// `proxy-server.toml`, which users may change, with its key file. The storage servers' files
 /// depend on the rings, and are written at every start.
 final class EmbeddedFiles {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String POLICIES = "\n# The policies of --erasure. Never change a scheme.\n";
 
   private final DataDirectory directory;
@@ -101,8 +100,8 @@ final class EmbeddedFiles {
         .formatted(
             Network.LOOPBACK,
             ports,
-            JSON.writeValueAsString(directory.devices().toString()),
-            directory.deviceNames().stream().map(JSON::writeValueAsString).collect(joining(", ")));
+            Json.text(directory.devices().toString()),
+            directory.deviceNames().stream().map(Json::text).collect(joining(", ")));
   }
 
   private void writeOnce(ConfigRole role, String text) throws IOException {
