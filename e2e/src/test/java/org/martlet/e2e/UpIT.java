@@ -2,6 +2,7 @@ package org.martlet.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,6 +71,19 @@ class UpIT {
             assertThat(SwiftClient.login(cluster.url(), userAndKey[0], userAndKey[1]).storageUrl())
                 .endsWith("/v1/" + account);
           });
+    }
+  }
+
+  @Test
+  void unlikeOtherServersItStartsWithAStrayVariableAndStopsAtAHangUp() throws IOException {
+    assumeFalse(MartletProcess.isHangUpIgnored(), "SIGHUP is ignored here, as under nohup");
+    Path data = work.resolve("data");
+    try (LocalCluster cluster =
+        LocalCluster.up(data, Map.of("MARTLET_PROXI__S3__PORT", "1"), "--devices=1")) {
+      cluster.process().reload();
+      assertThat(cluster.process().exitCode()).isZero();
+      assertThat(cluster.process().output()).endsWith("Stopping.").doesNotContain("INFO");
+      assertThat(data.resolve("logs/martlet.log")).content().contains("MARTLET_PROXI__S3__PORT");
     }
   }
 
