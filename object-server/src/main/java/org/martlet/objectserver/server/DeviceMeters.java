@@ -13,13 +13,13 @@ import java.util.function.ToDoubleFunction;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.VolumesReport;
+import org.martlet.common.recon.WrittenReport;
 import org.martlet.common.runtime.DeviceTags;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.FaultCounts;
 import org.martlet.objectserver.store.PolicyStatistics;
-import org.martlet.objectserver.store.VolumesReport;
-import org.martlet.objectserver.store.WrittenReport;
 
 /// The metrics of devices: `docs/reference/metrics.md` has the table.
 ///

@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.LongAdder;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.common.recon.WrittenReport;
 import org.martlet.objectserver.store.DeviceTimes;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StagedBlob;
-import org.martlet.objectserver.store.WrittenReport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

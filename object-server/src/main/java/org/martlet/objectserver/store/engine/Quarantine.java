@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskEntry;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.recon.QuarantineReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
-import org.martlet.objectserver.store.QuarantineReport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

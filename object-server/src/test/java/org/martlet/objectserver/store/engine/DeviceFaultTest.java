@@ -24,6 +24,7 @@ import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.recon.VolumesReport;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.BlobWriter;
@@ -39,7 +40,6 @@ import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.store.VolumesReport;
 
 /// A disk that fails, is full or hangs.
 class DeviceFaultTest {

@@ -16,8 +16,8 @@ import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.recon.QuarantineReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
-import org.martlet.objectserver.store.QuarantineReport;
 
 class QuarantineTest {
   private static final Path ROOT = Path.of("/srv/d1");

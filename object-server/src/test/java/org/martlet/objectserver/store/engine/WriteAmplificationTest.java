@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.recon.WrittenReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.MutationOutcome;
-import org.martlet.objectserver.store.WrittenReport;
 
 /// What compaction costs: bytes that it writes for each byte that users write, where objects are
 /// overwritten at random on a device that is filled to some share with live data and stays so.

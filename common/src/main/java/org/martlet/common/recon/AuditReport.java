@@ -1,4 +1,4 @@
-package org.martlet.objectserver.store;
+package org.martlet.common.recon;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package org.martlet.objectserver.store;
+package org.martlet.common.recon;
 
 /// The bytes that were written to a device since it was opened, without its index.
 ///

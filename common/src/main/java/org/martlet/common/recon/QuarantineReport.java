@@ -1,4 +1,4 @@
-package org.martlet.objectserver.store;
+package org.martlet.common.recon;
 
 /// The content of a device's `quarantine/`, as of the last look.
 ///

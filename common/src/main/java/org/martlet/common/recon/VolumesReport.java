@@ -1,4 +1,4 @@
-package org.martlet.objectserver.store;
+package org.martlet.common.recon;
 
 /// The content of a device's volumes; the rest of their bytes is garbage.
 ///

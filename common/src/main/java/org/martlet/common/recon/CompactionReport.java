@@ -1,4 +1,4 @@
-package org.martlet.objectserver.store;
+package org.martlet.common.recon;
 
 /// The work of compaction since the device was opened.
 ///
