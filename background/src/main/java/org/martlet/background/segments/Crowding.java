@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Place;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.ring.RingDevice;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Which writes full devices can keep from a majority. Such a write has failed, and reads still
 /// return the object before it, for as long as the devices are full. But listings show its row.
@@ -55,10 +55,10 @@ enum Crowding {
   private static Map<String, String> states(Backends backends, RingDevice at) throws ReplicaFault {
     Map<String, String> states = new HashMap<>();
     try {
-      byte[] report = backends.askServer(at, "/recon/martlet/devices").body();
-      for (JsonNode device : JsonMapper.shared().readTree(report).path("devices")) {
-        states.put(device.path("device").asString(""), device.path("state").asString(""));
-      }
+      byte[] report = backends.askServer(at, DevicesReport.PATH).body();
+      Lenient.read(report, DevicesReport.class)
+          .devices()
+          .forEach(device -> states.put(device.device(), device.state()));
       return states;
     } catch (ReplicaFault e) {
       if (e.kind() == ReplicaFault.Kind.STOPPED) {

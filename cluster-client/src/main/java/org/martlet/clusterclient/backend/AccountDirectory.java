@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.AccountsPage;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Finds the accounts of a cluster. Nothing lists them, so it asks every account device.
 ///
@@ -83,7 +83,7 @@ public final class AccountDirectory {
           pages.put(
               node.key(),
               calls.get(
-                  "/replication/accounts?limit=" + PAGE + "&from=" + from,
+                  AccountsPage.PATH + "?limit=" + PAGE + "&from=" + from,
                   MAX_BYTES,
                   answer -> page(answer.body())));
         }
@@ -95,13 +95,10 @@ public final class AccountDirectory {
   }
 
   private static Page page(byte[] json) {
-    JsonNode page = JsonMapper.shared().readTree(json);
+    AccountsPage page = Json.read(json, AccountsPage.class);
     return new Page(
-        page.required("accounts")
-            .valueStream()
-            .map(one -> one.required("account").asString())
-            .toList(),
-        Optional.ofNullable(page.get("next")).map(next -> ObjectHash.parse(next.asString())));
+        page.accounts().stream().map(AccountsPage.Account::account).toList(),
+        Optional.ofNullable(page.next()).map(ObjectHash::parse));
   }
 
   /// Half of the primaries are enough to meet every majority.

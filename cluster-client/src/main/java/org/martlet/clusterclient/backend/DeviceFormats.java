@@ -10,10 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.recon.DeviceFormat;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Asks all devices of the object rings for their disk formats.
 ///
@@ -66,10 +67,10 @@ public final class DeviceFormats {
   private CompletableFuture<Integer> ask(RingDevice device) {
     BackendNode node = new BackendNode(device, new PartitionId(0), false);
     return client
-        .sendToDevice(node, "GET", "/replication/format", Body.empty(), "-")
+        .sendToDevice(node, "GET", DeviceFormat.PATH, Body.empty(), "-")
         .response()
         .thenCompose(response -> Bodies.readAll(response.body(), MAX_ANSWER))
-        .thenApply(json -> JsonMapper.shared().readTree(json).path("format").asInt(UNKNOWN))
+        .thenApply(json -> Json.read(json, DeviceFormat.class).format())
         .exceptionally(silent -> UNKNOWN)
         .completeOnTimeout(UNKNOWN, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }

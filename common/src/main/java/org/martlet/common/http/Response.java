@@ -1,6 +1,7 @@
 package org.martlet.common.http;
 
 import java.nio.charset.StandardCharsets;
+import org.martlet.common.json.Json;
 
 /// A response that will be sent or was received. The receiver must read its body to the end, or
 /// close it.
@@ -27,6 +28,12 @@ public record Response(int status, Headers headers, Body body) {
         status,
         Headers.of("Content-Type", "text/plain; charset=utf-8"),
         Body.of(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /// A success with a message as JSON.
+  public static Response json(Object message) {
+    return new Response(
+        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(message)));
   }
 
   /// Whether a status says that a server has failed. With 501, it only lacks what was asked for.

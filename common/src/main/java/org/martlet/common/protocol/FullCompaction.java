@@ -1,11 +1,9 @@
 package org.martlet.common.protocol;
 
-import java.util.Locale;
-import java.util.Map;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.martlet.common.http.Response;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.EnumNamingStrategies;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /// How far a device is with rewriting all its files, so that replaced data leaves them. A device
 /// forgets it when its server stops.
@@ -20,7 +18,7 @@ public record FullCompaction(
     State state, long bytesLeft, long unencrypted, int quarantined, String problem) {
   public static final FullCompaction NONE = new FullCompaction(State.NONE, 0, 0, 0, "");
 
-  /// On the wire in lower case.
+  @EnumNaming(EnumNamingStrategies.LowerCaseStrategy.class)
   public enum State {
     NONE,
     RUNNING,
@@ -40,26 +38,12 @@ public record FullCompaction(
     return new FullCompaction(State.FAILED, 0, 0, 0, problem);
   }
 
+  @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;
   }
 
   public Response response() {
-    Map<String, ?> fields =
-        Map.of(
-            "state",
-            state.name().toLowerCase(Locale.ROOT),
-            "bytes_left",
-            bytesLeft,
-            "unencrypted",
-            unencrypted,
-            "quarantined",
-            quarantined,
-            "problem",
-            problem);
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(JsonMapper.shared().writeValueAsBytes(fields)));
+    return Response.json(this);
   }
 }

@@ -4,8 +4,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// Describes one object on a device, for operators.
 ///
@@ -30,10 +31,7 @@ public record ObjectFacts(
     @Nullable Leaf leaf,
     List<Check> checks,
     List<String> remarks) {
-  /// Another server may have sent these facts, so anything may be missing.
   public ObjectFacts {
-    Objects.requireNonNull(device);
-    Objects.requireNonNull(state);
     checks = List.copyOf(checks);
     remarks = List.copyOf(remarks);
   }
@@ -61,6 +59,7 @@ public record ObjectFacts(
   /// @param headLength of header, name and metadata
   /// @param oldestVolume the oldest volume that may have a record of this object
   /// @param due the container replicas whose listings still need the update
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record LogRecord(
       String kind,
       long epoch,
@@ -72,25 +71,19 @@ public record ObjectFacts(
       int oldestVolume,
       List<Integer> due) {
     public LogRecord {
-      Objects.requireNonNull(kind);
-      Objects.requireNonNull(file);
       due = List.copyOf(due);
     }
   }
 
   /// Timestamps in Swift's internal form.
-  public record Clocks(String data, boolean deleted, String contentType, String metadata) {
-    public Clocks {
-      Objects.requireNonNull(data);
-      Objects.requireNonNull(contentType);
-      Objects.requireNonNull(metadata);
-    }
-  }
+  @JsonNaming(LowerCamelCaseStrategy.class)
+  public record Clocks(String data, boolean deleted, String contentType, String metadata) {}
 
   /// The metadata of the object.
   ///
   /// @param dataHeaders belong to the body, and survive a POST
   /// @param metadata is replaced by a POST
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Content(
       String path,
       String contentType,
@@ -100,10 +93,6 @@ public record ObjectFacts(
       Map<String, String> dataHeaders,
       Map<String, String> metadata) {
     public Content {
-      Objects.requireNonNull(path);
-      Objects.requireNonNull(contentType);
-      Objects.requireNonNull(etag);
-      Objects.requireNonNull(crc32c);
       dataHeaders = Collections.unmodifiableMap(new LinkedHashMap<>(dataHeaders));
       metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
     }
@@ -115,12 +104,7 @@ public record ObjectFacts(
   /// @param file relative to the device's directory
   /// @param offset where the record or the body begins in the file
   /// @param length its length from there
-  public record Body(String kind, String file, long offset, long length) {
-    public Body {
-      Objects.requireNonNull(kind);
-      Objects.requireNonNull(file);
-    }
-  }
+  public record Body(String kind, String file, long offset, long length) {}
 
   /// A leaf of the digests that replicas compare.
   ///
@@ -131,12 +115,7 @@ public record ObjectFacts(
   /// The result of one check.
   ///
   /// @param detail a text for people; may be empty
-  public record Check(String what, boolean good, String detail) {
-    public Check {
-      Objects.requireNonNull(what);
-      Objects.requireNonNull(detail);
-    }
-  }
+  public record Check(String what, boolean good, String detail) {}
 
   /// Whether all checks succeeded.
   public boolean isSound() {

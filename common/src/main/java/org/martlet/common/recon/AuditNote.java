@@ -2,6 +2,8 @@ package org.martlet.common.recon;
 
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// How far the audit of a device has come. The index stores it, so that the audit continues there
 /// after a restart.
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param damaged damaged objects that were found in this pass
 /// @param passes finished passes since the index was made
 /// @param finishedMillis the end of the last one; 0 for never
+@JsonNaming(LowerCamelCaseStrategy.class)
 public record AuditNote(
     int volume, long blob, long verifiedBytes, int damaged, long passes, long finishedMillis) {
   public static final AuditNote NONE = new AuditNote(0, 0, 0, 0, 0, 0);

@@ -1,6 +1,8 @@
 package org.martlet.common.recon;
 
 import java.util.List;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// The findings of a device's audit.
 ///
@@ -10,6 +12,7 @@ import java.util.List;
 /// @param orphanBlobs files without an object that were removed since the device was opened
 /// @param alarms how the index contradicted its own entries at the end of the last pass; empty if
 ///     it did not
+@JsonNaming(LowerCamelCaseStrategy.class)
 public record AuditReport(
     AuditNote progress,
     long damagedSinceOpen,

@@ -1,5 +1,8 @@
 package org.martlet.common.recon;
 
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
+
 /// The work of compaction since the device was opened.
 ///
 /// @param volume the volume that is being rewritten; 0 for none
@@ -10,6 +13,7 @@ package org.martlet.common.recon;
 /// @param removedVolumes how many volumes were removed
 /// @param failedVolumes volumes that cannot be read, and are left alone until the device is next
 ///     opened
+@JsonNaming(LowerCamelCaseStrategy.class)
 public record CompactionReport(
     int volume,
     long volumeBytes,

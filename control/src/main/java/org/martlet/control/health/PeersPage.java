@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
@@ -19,7 +18,6 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.ring.Ring;
 import org.martlet.control.cluster.Cluster;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Tells how this process sees the cluster, and keeps its reservation to stop. All requests are
 /// signed; see `docs/internals/protocol/monitoring.md`. Without signatures, the page does not
@@ -39,6 +37,10 @@ public final class PeersPage {
   private final boolean signs;
   private final Ticker ticker;
   private volatile OptionalLong reservedAt = OptionalLong.empty();
+
+  /// @param unreached the reasons, by server
+  /// @param rings by name the versions in use, the present one first
+  record Peers(Map<String, String> unreached, Map<String, List<Long>> rings, boolean reserved) {}
 
   public PeersPage(Cluster cluster, Reach reach, BackendSignature signature, Ticker ticker) {
     this.quorums = () -> Quorum.of(cluster);
@@ -103,11 +105,6 @@ public final class PeersPage {
     unreached.forEach((server, fault) -> faults.put(server.toString(), fault));
     Map<String, List<Long>> rings = new LinkedHashMap<>();
     quorums.get().forEach(one -> rings.put(one.name(), one.versions().map(Ring::version).toList()));
-    Map<String, Object> report =
-        Map.of("unreached", faults, "rings", rings, "reserved", isReserved());
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(JsonMapper.shared().writeValueAsBytes(report)));
+    return Response.json(new Peers(faults, rings, isReserved()));
   }
 }

@@ -10,16 +10,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.operator.Sheet;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /// What one server says on the pages for which it was asked. What cannot be read counts as not
 // said.
@@ -28,34 +31,39 @@ public record Report(Map<Page, Said> pages) {
 
   private static final int MAX_ANSWER = 8 << 20;
   private static final int MAX_TEXT = 300;
-  private static final Set<String> SERVING = Set.of("online", "low_space", "full");
-  private static final Said NOTHING = new Said(0, "it was not asked", MissingNode.getInstance());
+  private static final Said NOTHING = new Said(0, "it was not asked", null);
 
   enum Page {
-    READY("/ready"),
-    DEVICES("/recon/martlet/devices"),
-    REPLICATION("/recon/martlet/replication"),
-    PEERS(PeersPage.PATH);
+    READY("/ready", json -> json),
+    DEVICES(DevicesReport.PATH, json -> Lenient.read(json, DevicesReport.class)),
+    REPLICATION(ReplicationReport.PATH, json -> Lenient.read(json, ReplicationReport.class)),
+    /// Without a word on its reservation, a server might be about to stop.
+    PEERS(PeersPage.PATH, json -> Json.read(json, PeersPage.Peers.class));
 
     private final String path;
 
-    Page(String path) {
+    @SuppressWarnings("ImmutableEnumChecker") // they have no state
+    private final Function<byte[], Object> reader;
+
+    Page(String path, Function<byte[], Object> reader) {
       this.path = path;
+      this.reader = reader;
+    }
+
+    private Said said(NodeClient.Reply reply) {
+      try {
+        return reply.fault() == null
+            ? new Said(reply.status(), "", reader.apply(reply.body()))
+            : new Said(reply.status(), reply.fault(), null);
+      } catch (JacksonException e) {
+        return new Said(reply.status(), this == PEERS ? "its answer could not be read" : "", null);
+      }
     }
   }
 
   /// @param status 0 if there is no answer
   /// @param fault empty after a success
-  record Said(int status, String fault, JsonNode json) {
-    static Said of(NodeClient.Answer answer) {
-      String fault = Optional.ofNullable(answer.fault()).orElse("");
-      try {
-        return new Said(answer.status(), fault, JsonMapper.shared().readTree(answer.body()));
-      } catch (JacksonException e) {
-        return new Said(answer.status(), fault, MissingNode.getInstance());
-      }
-    }
-  }
+  record Said(int status, String fault, @Nullable Object message) {}
 
   /// Asks all servers at once, and blocks for at most [#PATIENCE].
   static Map<Endpoint, Report> ask(NodeClient client, Collection<Endpoint> servers, Page... pages) {
@@ -69,7 +77,7 @@ public record Report(Map<Page, Said> pages) {
         for (Page page : pages) {
           HttpClient.Call call = client.send(server, "GET", page.path);
           readers.execute(
-              () -> said.put(page, Said.of(NodeClient.await(call, deadline, MAX_ANSWER))));
+              () -> said.put(page, page.said(NodeClient.reply(call, deadline, MAX_ANSWER))));
         }
       }
     }
@@ -78,6 +86,19 @@ public record Report(Map<Page, Said> pages) {
 
   private Said said(Page page) {
     return pages.getOrDefault(page, NOTHING);
+  }
+
+  private <T> Optional<T> said(Page page, Class<T> type) {
+    return Optional.ofNullable(type.cast(said(page).message()));
+  }
+
+  private Optional<PeersPage.Peers> peers() {
+    return said(Page.PEERS, PeersPage.Peers.class);
+  }
+
+  private ReplicationReport replication() {
+    return said(Page.REPLICATION, ReplicationReport.class)
+        .orElseGet(() -> Lenient.nothing(ReplicationReport.class));
   }
 
   boolean isSilent() {
@@ -89,7 +110,7 @@ public record Report(Map<Page, Said> pages) {
     if (said(Page.READY).status() == 503) {
       return Optional.of("is not ready: " + said(Page.READY).fault());
     }
-    if (said(Page.PEERS).json().path("reserved").asBoolean(false)) {
+    if (peers().filter(PeersPage.Peers::reserved).isPresent()) {
       return Optional.of("is about to stop");
     }
     return pages.entrySet().stream()
@@ -106,23 +127,20 @@ public record Report(Map<Page, Said> pages) {
 
   /// Why it does not reach another server; empty if it does, or does not tell.
   Optional<String> misses(Endpoint server) {
-    return text(said(Page.PEERS).json().path("unreached").path(server.toString()));
+    return peers().map(peers -> peers.unreached().get(server.toString())).flatMap(Report::text);
   }
 
   /// The versions of a ring that it uses: the present one, and those whose data still moves.
   List<Long> versions(Quorum quorum) {
-    JsonNode versions = said(Page.PEERS).json().path("rings").path(quorum.name());
-    return versions.valueStream().map(version -> version.asLong(-1)).toList();
+    return peers().map(peers -> peers.rings().get(quorum.name())).orElse(List.of());
   }
 
-  /// @param fact `settled` or `complete`
-  boolean says(Quorum quorum, String fact) {
-    JsonNode ring = said(Page.REPLICATION).json().path("rings").path(quorum.name());
-    return ring.path(fact).asBoolean(false);
+  boolean hasSettled(Quorum quorum) {
+    return replication().ring(quorum.name()).settled();
   }
 
   boolean tellsDevices() {
-    return said(Page.DEVICES).json().path("devices").isArray();
+    return said(Page.DEVICES, DevicesReport.class).isPresent();
   }
 
   boolean serves(RingDevice device) {
@@ -130,28 +148,24 @@ public record Report(Map<Page, Said> pages) {
   }
 
   boolean serves(String disk) {
-    return SERVING.contains(device(disk).path("state").asString(""));
+    return device(disk).filter(DevicesReport.Device::serves).isPresent();
   }
 
   boolean has(String disk) {
-    return !device(disk).isMissingNode();
+    return device(disk).isPresent();
   }
 
   /// Why one of its devices does not serve, or has no vote; empty if it counts.
   Optional<String> whyNoVote(RingDevice device, Quorum quorum) {
-    JsonNode facts = device(device.device());
-    if (!serves(device)) {
-      return Optional.of("is " + text(facts.path("state")).orElse("missing").replace('_', ' '));
+    Optional<DevicesReport.Device> told = device(device.device());
+    if (told.isEmpty() || !told.get().serves()) {
+      return Optional.of(
+          "is " + told.flatMap(one -> text(one.state())).orElse("missing").replace('_', ' '));
     }
     boolean votes =
         switch (quorum.of()) {
-          case Quorum.Of.Listings listings -> !facts.path("filling").asBoolean(false);
-          case Quorum.Of.Records records ->
-              !facts.has("votes_in")
-                  || facts
-                      .path("votes_in")
-                      .valueStream()
-                      .anyMatch(policy -> policy.asInt(-1) == records.policy());
+          case Quorum.Of.Listings listings -> told.get().votesOnListings();
+          case Quorum.Of.Records records -> told.get().votesIn(records.policy());
           case Quorum.Of.Fragments fragments -> true;
         };
     return votes ? Optional.empty() : Optional.of("has no vote until it is filled");
@@ -161,35 +175,20 @@ public record Report(Map<Page, Said> pages) {
   ///
   /// @param isOnline of `address/device`: a pass that has missed such a device proves nothing
   boolean hasFragments(RingDevice device, Quorum quorum, Predicate<String> isOnline) {
-    return said(Page.REPLICATION)
-        .json()
-        .path("fragments")
-        .valueStream()
-        .filter(repair -> repair.path("device").asString("").equals(device.device()))
-        .filter(repair -> repair.path("space").asString("").equals(quorum.name()))
-        .anyMatch(
-            repair ->
-                repair.has("filled")
-                    ? repair.path("filled").asBoolean(false)
-                        && repair
-                            .path("unreached")
-                            .valueStream()
-                            .noneMatch(missed -> isOnline.test(missed.asString("")))
-                    : says(quorum, "complete") && repair.path("left").asLong(-1) == 0);
+    ReplicationReport report = replication();
+    return report.fragments().stream()
+        .filter(repair -> repair.device().equals(device.device()))
+        .filter(repair -> repair.space().equals(quorum.name()))
+        .filter(repair -> repair.isFilled(report.ring(quorum.name())))
+        .anyMatch(repair -> repair.unreached().stream().noneMatch(isOnline));
   }
 
-  private JsonNode device(String disk) {
-    return said(Page.DEVICES)
-        .json()
-        .path("devices")
-        .valueStream()
-        .filter(one -> one.path("device").asString("").equals(disk))
-        .findFirst()
-        .orElse(MissingNode.getInstance());
+  private Optional<DevicesReport.Device> device(String disk) {
+    return said(Page.DEVICES, DevicesReport.class).flatMap(report -> report.device(disk));
   }
 
-  private static Optional<String> text(JsonNode node) {
-    return Optional.of(node.asString(""))
+  private static Optional<String> text(String told) {
+    return Optional.of(told)
         .filter(text -> !text.isEmpty())
         .map(text -> Sheet.shown(text.substring(0, Math.min(text.length(), MAX_TEXT))));
   }

@@ -142,7 +142,7 @@ final class StopRule {
     }
     List<Report> storage = Quorum.servers(List.of(quorum)).stream().map(this::report).toList();
     boolean mayMove =
-        storage.stream().anyMatch(report -> report.isOlder() && !report.says(quorum, "settled"));
+        storage.stream().anyMatch(report -> report.isOlder() && !report.hasSettled(quorum));
     return quorum.previous().stream()
         .filter(
             ring ->

@@ -1,7 +1,5 @@
 package org.martlet.control.recon;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The file system of one device.
@@ -38,29 +36,20 @@ record DiskUse(
     return mounted && fault == null;
   }
 
-  /// The form in `/recon/unmounted`: `mounted` is false, or the fault as a text.
-  Map<String, Object> unmounted() {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("device", device);
-    json.put("mounted", fault == null ? (Object) mounted : fault);
-    return json;
+  /// An entry of `/recon/unmounted`.
+  record Unmounted(String device, Object mounted) {}
+
+  Unmounted unmounted() {
+    return new Unmounted(device, usage().mounted());
   }
 
-  /// The form in `/recon/diskusage`.
-  Map<String, Object> usage() {
-    Map<String, Object> json = unmounted();
-    json.put("size", isWell() ? (Object) total : "");
-    json.put("used", isWell() ? (Object) (total - usable) : "");
-    json.put("avail", isWell() ? (Object) usable : "");
-    return json;
+  NodeReport.Usage usage() {
+    return isWell()
+        ? new NodeReport.Usage(device, true, total, total - usable, usable)
+        : new NodeReport.Usage(device, fault == null ? (Object) false : fault, "", "", "");
   }
 
-  /// The same with the file system, because two devices may share one, and with its place.
-  Map<String, Object> described() {
-    Map<String, Object> json = usage();
-    json.put("file_system", fileSystem);
-    json.put("directory", place.directory());
-    json.put("empty", place.isEmpty());
-    return json;
+  NodeReport.Disk described() {
+    return new NodeReport.Disk(usage(), fileSystem, place.directory(), place.isEmpty());
   }
 }

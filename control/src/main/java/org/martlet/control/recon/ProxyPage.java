@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
@@ -17,12 +15,9 @@ import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.storageservice.keystore.KeyWatch;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,
-/// because everybody can reach the port of a proxy. The answer has `instance`, `version`,
-/// `started`, `time`, `clients`, which are [ClientFigures], `majorities`, which older releases
-/// lack, `continued`: when the proxy last went on without a majority, or null, and `encryption`.
+/// because everybody can reach the port of a proxy.
 ///
 /// - Threads: any.
 public final class ProxyPage {
@@ -34,16 +29,19 @@ public final class ProxyPage {
   private final Supplier<Optional<KeyWatch.Report>> keys;
   private final BackendSignature signature;
   private final InstantSource clock;
-  private final JsonMapper json = JsonMapper.builder().build();
 
-  private record Answer(
+  /// @param instance identifies the process
+  /// @param majorities false from releases that read from one replica
+  /// @param continued when the proxy last went on without a majority; null if it has not
+  /// @param encryption null while it starts, and from older releases
+  public record Report(
       String instance,
       String version,
-      String started,
-      String time,
-      ClientFigures clients,
+      @Nullable Instant started,
+      @Nullable Instant time,
+      @Nullable ClientFigures clients,
       boolean majorities,
-      @Nullable String continued,
+      @Nullable Instant continued,
       KeyWatch.@Nullable Report encryption) {}
 
   /// @param registry with the proxy's requests
@@ -81,27 +79,21 @@ public final class ProxyPage {
     };
   }
 
-  private @Nullable String continued() {
+  private @Nullable Instant continued() {
     @Nullable Gauge last = registry.find("martlet.proxy.without.majority.last").gauge();
-    return last != null && last.value() > 0
-        ? Instant.ofEpochSecond((long) last.value()).toString()
-        : null;
+    return last != null && last.value() > 0 ? Instant.ofEpochSecond((long) last.value()) : null;
   }
 
   private Response answer() {
-    Answer answer =
-        new Answer(
+    return Response.json(
+        new Report(
             instance.id().toString(),
             instance.version(),
-            instance.started().toString(),
-            clock.instant().toString(),
+            instance.started(),
+            clock.instant(),
             ClientFigures.of(registry),
             true,
             continued(),
-            keys.get().orElse(null));
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(json.writeValueAsBytes(answer)));
+            keys.get().orElse(null)));
   }
 }

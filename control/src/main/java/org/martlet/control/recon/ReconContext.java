@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import org.martlet.common.recon.SwiftRecon;
 import org.martlet.common.ring.RingWatcher;
 
 /// The facts that all services of one process report in the same way.
@@ -37,8 +37,8 @@ public record ReconContext(
   /// yet.
   public interface Background {
     /// @param service `object`, `container` or `account`
-    Map<String, @Nullable Object> replication(String service);
+    Record replication(String service);
 
-    Map<String, @Nullable Object> expirer();
+    SwiftRecon.Expirer expirer();
   }
 }

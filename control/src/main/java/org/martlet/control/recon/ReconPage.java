@@ -1,8 +1,9 @@
 package org.martlet.control.recon;
 
+import static org.martlet.common.recon.SwiftRecon.nothing;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,16 +15,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
+import org.martlet.common.recon.SwiftRecon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Answers `GET /recon/…` for `swift-recon`, in front of one service. It passes on requests that
 /// only the service can answer, and all that it does not know.
@@ -44,21 +44,19 @@ public final class ReconPage {
   /// servers whose daemon has not reported.
   private static final Map<String, Owned> OWNED =
       Map.of(
-          "async", new Owned("object", List.of("async_pending", "async_pending_last")),
-          "updater/object", new Owned("object", List.of("object_updater_sweep")),
-          "updater/container", new Owned("container", List.of("container_updater_sweep")),
-          "auditor/object",
-              new Owned("object", List.of("object_auditor_stats_ALL", "object_auditor_stats_ZBF")),
-          "auditor/container", new Owned("container", audits("container")),
-          "auditor/account", new Owned("account", audits("account")));
+          "async", new Owned("object", new SwiftRecon.Async(null, null)),
+          "updater/object", new Owned("object", new SwiftRecon.ObjectUpdater(null)),
+          "updater/container", new Owned("container", new SwiftRecon.ContainerUpdater(null)),
+          "auditor/object", new Owned("object", new SwiftRecon.ObjectAuditor(null, null)),
+          "auditor/container", new Owned("container", SwiftRecon.listingAuditor("container")),
+          "auditor/account", new Owned("account", SwiftRecon.listingAuditor("account")));
 
-  private record Owned(String service, List<String> fields) {}
+  private record Owned(String service, Object unknown) {}
 
   private final ReconContext context;
   private final String service;
   private final DiskUses disks;
   private final Kernel kernel;
-  private final JsonMapper json = JsonMapper.builder().build();
 
   /// @param service `object`, `container` or `account`
   public ReconPage(ReconContext context, String service, DiskUses disks) {
@@ -66,14 +64,6 @@ public final class ReconPage {
     this.service = service;
     this.disks = disks;
     this.kernel = new Kernel(context.proc());
-  }
-
-  private static List<String> audits(String kind) {
-    return List.of(
-        kind + "_audits_passed",
-        kind + "_auditor_pass_completed",
-        kind + "_audits_since",
-        kind + "_audits_failed");
   }
 
   /// Returns a handler that answers requests for this page, and passes on all others.
@@ -117,17 +107,7 @@ public final class ReconPage {
 
   private @Nullable CompletableFuture<Response> ofOthers(String what) {
     Owned owned = OWNED.get(what);
-    return owned == null || owned.service().equals(service)
-        ? null
-        : now(nothing(owned.fields().toArray(String[]::new)));
-  }
-
-  private static Map<String, @Nullable Object> nothing(String... fields) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    for (String field : fields) {
-      json.put(field, null);
-    }
-    return json;
+    return owned == null || owned.service().equals(service) ? null : now(owned.unknown());
   }
 
   static double seconds(Instant moment) {
@@ -164,18 +144,17 @@ public final class ReconPage {
   }
 
   /// Martlet's own answer for `martlet status`.
-  private Map<String, Object> node(List<DiskUse> all) {
-    Map<String, Object> node = new LinkedHashMap<>();
-    Instant now = context.clock().instant();
-    node.put("service", service);
-    node.put("version", context.instance().version());
-    node.put("instance", context.instance().id().toString());
-    node.put("started", context.instance().started().toString());
-    node.put("time", now.toString());
-    node.put("majorities", true);
-    node.put("known_format", DeviceIdentity.FORMAT_VERSION);
-    node.put("disks", all.stream().map(DiskUse::described).toList());
-    return node;
+  private NodeReport node(List<DiskUse> all) {
+    ReconContext.Instance instance = context.instance();
+    return new NodeReport(
+        service,
+        instance.version(),
+        instance.id().toString(),
+        instance.started(),
+        context.clock().instant(),
+        true,
+        DeviceIdentity.FORMAT_VERSION,
+        all.stream().map(DiskUse::described).toList());
   }
 
   /// Reads data; may fail.
@@ -195,7 +174,7 @@ public final class ReconPage {
 
   private Response readNow(Reading reading) {
     try {
-      return json(reading.read());
+      return Response.json(reading.read());
     } catch (IOException e) {
       throw new CompletionException(e);
     }
@@ -212,17 +191,10 @@ public final class ReconPage {
   }
 
   private CompletableFuture<Response> disks(OfDisks answer) {
-    return disks.measure().thenApply(all -> json(answer.of(all)));
+    return disks.measure().thenApply(all -> Response.json(answer.of(all)));
   }
 
   private CompletableFuture<Response> now(Object content) {
-    return CompletableFuture.completedFuture(json(content));
-  }
-
-  private Response json(Object content) {
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(json.writeValueAsString(content).getBytes(StandardCharsets.UTF_8)));
+    return CompletableFuture.completedFuture(Response.json(content));
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
@@ -22,13 +23,11 @@ import org.martlet.control.where.WhereReport.Place;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the state of an object from devices, with every checksum verified, and finds the newest
 /// one.
 public final class ObjectSearch {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectSearch.class);
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int MAX_FAULT = 300;
 
   private ObjectSearch() {}
@@ -55,10 +54,7 @@ public final class ObjectSearch {
       return unknown(place, reply.fault());
     }
     try {
-      ObjectFacts facts = JSON.readValue(reply.body(), ObjectFacts.class);
-      if (facts != null) {
-        return copy(place, facts);
-      }
+      return copy(place, Json.read(reply.body(), ObjectFacts.class));
     } catch (JacksonException | IllegalArgumentException e) {
       LOG.debug("{} answers something else", place.name(), e);
     }

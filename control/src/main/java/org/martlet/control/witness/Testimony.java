@@ -1,14 +1,10 @@
 package org.martlet.control.witness;
 
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What a disk stores, and what a server tells others. Keys are those of [Slot].
 ///
@@ -23,7 +19,7 @@ record Testimony(String place, Map<String, History> own, Map<String, List<Stamp>
 
   Testimony {
     own = Map.copyOf(own);
-    seen = Map.copyOf(seen);
+    seen = Map.copyOf(Maps.transformValues(seen, List::copyOf));
   }
 
   /// Whether this is the slot in which a disk last served.
@@ -42,47 +38,15 @@ record Testimony(String place, Map<String, History> own, Map<String, List<Stamp>
   }
 
   byte[] json() {
-    ObjectNode root = JsonMapper.shared().createObjectNode().put("place", place);
-    ObjectNode histories = root.putObject("own");
-    own.forEach(
-        (slot, history) ->
-            write(
-                history.runs(),
-                histories.putObject(slot).put("floor", history.floor()).putArray("runs")));
-    ObjectNode others = root.putObject("seen");
-    seen.forEach((slot, stamps) -> write(stamps, others.putArray(slot)));
-    return JsonMapper.shared().writeValueAsBytes(root);
-  }
-
-  private static void write(List<Stamp> stamps, ArrayNode to) {
-    stamps.forEach(stamp -> to.addArray().add(stamp.run()).add(stamp.tick()));
+    return Json.bytes(this);
   }
 
   /// @throws IllegalArgumentException if it is damaged
   static Testimony parse(byte[] json) {
     try {
-      JsonNode root = JsonMapper.shared().readTree(json);
-      return new Testimony(
-          root.required("place").asString(),
-          each(
-              root.required("own"),
-              one -> new History(one.required("floor").longValue(), stamps(one.required("runs")))),
-          each(root.required("seen"), Testimony::stamps));
+      return Json.read(json, Testimony.class);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(e.getOriginalMessage(), e);
     }
-  }
-
-  private static <T> Map<String, T> each(JsonNode object, Function<JsonNode, T> reader) {
-    Map<String, T> all = new TreeMap<>();
-    object.forEachEntry((slot, value) -> all.put(slot, reader.apply(value)));
-    return all;
-  }
-
-  private static List<Stamp> stamps(JsonNode array) {
-    return array
-        .valueStream()
-        .map(pair -> new Stamp(pair.required(0).longValue(), pair.required(1).longValue()))
-        .toList();
   }
 }

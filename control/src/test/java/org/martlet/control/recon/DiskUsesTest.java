@@ -34,15 +34,17 @@ final class DiskUsesTest {
         uses(Files::isDirectory, Duration.ofSeconds(60), "d1").measure().join().getFirst();
     assertThat(use.isWell()).isTrue();
     assertThat(use.total()).isPositive();
-    assertThat(use.usage()).containsEntry("mounted", true).containsEntry("avail", use.usable());
-    assertThat(use.usage().get("used")).isEqualTo(use.total() - use.usable());
+    assertThat(use.usage())
+        .returns(true, NodeReport.Usage::mounted)
+        .returns(use.usable(), NodeReport.Usage::avail);
+    assertThat(use.usage().used()).isEqualTo(use.total() - use.usable());
   }
 
   @Test
   void tellsADiskThatIsNotMountedWithoutFigures() {
     DiskUse use = uses(device -> false, Duration.ofSeconds(60), "d1").measure().join().getFirst();
-    assertThat(use.unmounted()).containsEntry("device", "d1").containsEntry("mounted", false);
-    assertThat(use.usage()).containsEntry("size", "").containsEntry("avail", "");
+    assertThat(use.unmounted()).isEqualTo(new DiskUse.Unmounted("d1", false));
+    assertThat(use.usage()).isEqualTo(new NodeReport.Usage("d1", false, "", "", ""));
   }
 
   @Test
@@ -55,7 +57,7 @@ final class DiskUsesTest {
             Duration.ofSeconds(60),
             "d1");
     assertThat(uses.measure().join().getFirst().unmounted())
-        .containsEntry("mounted", "java.io.IOException: input/output error");
+        .returns("java.io.IOException: input/output error", DiskUse.Unmounted::mounted);
   }
 
   @Test

@@ -5,14 +5,13 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The common parts of the commands about one device.
 ///
@@ -59,7 +58,7 @@ abstract class InfoCommand implements Callable<Integer> {
     try {
       Path cluster = clusterFile == null ? DeviceRequest.clusterFileFor(directory) : clusterFile;
       Outcome outcome = run(new DeviceRequest(directory, cluster), endpoint());
-      out.println(json ? asJson(outcome.report()) : outcome.text().stripTrailing());
+      out.println(json ? Json.indented(outcome.report()) : outcome.text().stripTrailing());
       out.flush();
       if (outcome.complaint().isEmpty()) {
         return SOUND;
@@ -72,13 +71,6 @@ abstract class InfoCommand implements Callable<Integer> {
       err.flush();
       return NO_ANSWER;
     }
-  }
-
-  private static String asJson(Object report) {
-    return JsonMapper.builder()
-        .enable(SerializationFeature.INDENT_OUTPUT)
-        .build()
-        .writeValueAsString(report);
   }
 
   private @Nullable Endpoint endpoint() {

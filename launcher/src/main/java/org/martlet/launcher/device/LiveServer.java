@@ -26,6 +26,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.ObjectFacts;
@@ -34,7 +35,6 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.store.DeviceFacts;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The object server that has a device open. It is found in the rings: it listens at an address
 /// that they have for a device of this name, and answers with this device's identity.
@@ -49,7 +49,6 @@ final class LiveServer {
   private final String device;
   private final BackendSignature signature;
   private final HttpClient client;
-  private final JsonMapper json = JsonMapper.builder().build();
 
   private LiveServer(
       Endpoint endpoint, String device, BackendSignature signature, HttpClient client) {
@@ -162,7 +161,7 @@ final class LiveServer {
         if (response.status() != 200) {
           throw new UserMistake(refused(response.status(), answer));
         }
-        return json.readValue(answer, type);
+        return Json.read(answer, type);
       }
     } catch (HttpFault e) {
       throw new UserMistake("it does not answer: " + e.getMessage(), e);

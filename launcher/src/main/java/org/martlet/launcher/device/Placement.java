@@ -17,11 +17,14 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// The devices of an object by the ring.
 ///
 /// @param version of the ring
 /// @param nodes primaries in their order, then as many handoffs
+@JsonNaming(LowerCamelCaseStrategy.class)
 record Placement(
     int policy, String policyName, int partition, int partitions, long version, List<Node> nodes) {
 

@@ -1,26 +1,28 @@
 package org.martlet.launcher.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.recon.DevicesReport;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.device.DevicePage;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Asks the storage services of this machine about a disk, and to open or close it.
 ///
 /// - Threads: one; blocks.
 record LocalServers(NodeClient client) {
-  private static final String REPORT = "/recon/martlet/devices";
   private static final Duration CLOSING = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final List<String> SERVING = List.of("online", "low_space", "full");
 
   /// What the services make of a disk.
   sealed interface State {
@@ -46,38 +48,31 @@ record LocalServers(NodeClient client) {
   }
 
   private State state(Endpoint server, String name) {
-    NodeClient.Answer answer = NodeClient.await(client.send(server, "GET", REPORT));
+    NodeClient.Answer answer = NodeClient.await(client.send(server, "GET", DevicesReport.PATH));
     if (answer.fault() != null) {
       return new State.Silent(server + ": " + answer.fault());
     }
-    return devices(answer).stream()
-        .filter(device -> device.path("device").asString("").equals(name))
+    return device(answer, name)
         .map(LocalServers::state)
-        .findFirst()
         .orElse(new State.NotServed(server + " does not have it"));
   }
 
-  /// The devices in a [#REPORT]; none if the answer is not one.
-  private static List<JsonNode> devices(NodeClient.Answer answer) {
+  /// None if the answer is no report.
+  private static Optional<DevicesReport.Device> device(NodeClient.Answer answer, String name) {
     try {
-      return JsonMapper.shared().readTree(answer.body()).path("devices").valueStream().toList();
+      return Lenient.read(answer.body().getBytes(UTF_8), DevicesReport.class).device(name);
     } catch (JacksonException e) {
-      return List.of();
+      return Optional.empty();
     }
   }
 
-  private static boolean isServing(JsonNode device) {
-    return SERVING.contains(device.path("state").asString(""));
-  }
-
-  private static State state(JsonNode device) {
-    String state = device.path("state").asString("");
-    if (state.equals("opening")) {
+  private static State state(DevicesReport.Device device) {
+    if (device.state().equals("opening")) {
       return new State.Opening();
     }
-    return isServing(device)
+    return device.serves()
         ? new State.Served()
-        : new State.NotServed(device.path("reason").asString(state));
+        : new State.NotServed(Objects.requireNonNullElse(device.reason(), device.state()));
   }
 
   /// Waits until the device is open, however long its index takes, or until that has failed.

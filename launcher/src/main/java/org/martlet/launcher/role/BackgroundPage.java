@@ -9,7 +9,6 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
-import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutPage;
@@ -76,8 +75,7 @@ final class BackgroundPage {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET, HEAD"));
     }
-    byte[] text = Json.bytes(BackgroundJson.of(running()));
-    return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(text));
+    return Response.json(BackgroundJson.of(running()));
   }
 
   /// The background work in the form for Swift's tools.

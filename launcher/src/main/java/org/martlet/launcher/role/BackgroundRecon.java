@@ -2,13 +2,12 @@ package org.martlet.launcher.role;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.ServiceStatus;
+import org.martlet.common.recon.SwiftRecon;
 import org.martlet.control.recon.ReconContext;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.martlet.replicator.run.Space;
@@ -32,7 +31,7 @@ final class BackgroundRecon implements ReconContext.Background {
   /// `replication_time` is in minutes for objects, in seconds for containers and accounts, as in
   /// Swift; `replication_last` is 0 as long as a device has never ended a complete pass.
   @Override
-  public Map<String, @Nullable Object> replication(String kind) {
+  public Record replication(String kind) {
     BackgroundService background = service.get();
     List<HoldingStatus> holdings =
         background == null
@@ -42,20 +41,12 @@ final class BackgroundRecon implements ReconContext.Background {
                 .toList();
     @Nullable Double last = holdings.isEmpty() ? null : lastOf(holdings);
     @Nullable Double took = last == null || last == 0 ? null : tookOf(holdings);
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    if (kind.equals("object")) {
-      @Nullable Double minutes = took == null ? null : took / SECONDS_A_MINUTE;
-      json.put("replication_time", minutes);
-      json.put("replication_stats", stats(holdings));
-      json.put("replication_last", last);
-      json.put("object_replication_time", minutes);
-      json.put("object_replication_last", last);
-    } else {
-      json.put("replication_time", took);
-      json.put("replication_stats", stats(holdings));
-      json.put("replication_last", last);
+    if (!kind.equals("object")) {
+      return new SwiftRecon.Replication(took, stats(holdings), last);
     }
-    return json;
+    @Nullable Double minutes = took == null ? null : took / SECONDS_A_MINUTE;
+    return new SwiftRecon.ObjectReplication(
+        new SwiftRecon.Replication(minutes, stats(holdings), last), minutes, last);
   }
 
   private static boolean isOf(String kind, Space space) {
@@ -84,7 +75,7 @@ final class BackgroundRecon implements ReconContext.Background {
 
   /// Partitions that were compared with a peer in the current or the last passes, and the failed
   /// ones.
-  private static @Nullable Map<String, Object> stats(List<HoldingStatus> holdings) {
+  private static SwiftRecon.Replication.@Nullable Stats stats(List<HoldingStatus> holdings) {
     if (holdings.isEmpty()) {
       return null;
     }
@@ -94,15 +85,11 @@ final class BackgroundRecon implements ReconContext.Background {
             .flatMap(holding -> holding.faults().stream())
             .mapToLong(fault -> fault.count())
             .sum();
-    Map<String, Object> stats = new LinkedHashMap<>();
-    stats.put("attempted", attempted);
-    stats.put("failure", failed);
-    stats.put("success", Math.max(0, attempted - failed));
-    return stats;
+    return new SwiftRecon.Replication.Stats(attempted, failed, Math.max(0, attempted - failed));
   }
 
   @Override
-  public Map<String, @Nullable Object> expirer() {
+  public SwiftRecon.Expirer expirer() {
     BackgroundService background = service.get();
     Optional<ServiceStatus> expirer =
         background == null
@@ -110,17 +97,12 @@ final class BackgroundRecon implements ReconContext.Background {
             : background.serviceStatus().stream()
                 .filter(status -> status.name().equals("expirer"))
                 .findFirst();
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put(
-        "object_expiration_pass",
-        expirer.flatMap(ServiceStatus::lastTook).map(BackgroundRecon::seconds).orElse(null));
-    json.put(
-        "expired_last_pass",
+    return new SwiftRecon.Expirer(
+        expirer.flatMap(ServiceStatus::lastTook).map(BackgroundRecon::seconds).orElse(null),
         expirer
             .filter(status -> status.lastPass().isPresent())
             .map(ServiceStatus::lastDone)
             .orElse(null));
-    return json;
   }
 
   private static double at(Instant moment) {

@@ -1,6 +1,5 @@
 package org.martlet.objectserver.server;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -8,8 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.fragment.FragmentName;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
@@ -19,7 +16,6 @@ import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `GET /<device>/inspection`: describes a device and its content. With `?path=/a/c/o[&policy=0]`,
 /// it describes one object, and verifies every checksum; with `?fragment=NAME`, one fragment.
@@ -37,7 +33,6 @@ final class InspectionHandler {
   private final PathHasher hasher;
   private final LongSupplier nanos;
   private final Map<String, DeviceLane> lanes = new ConcurrentHashMap<>();
-  private final JsonMapper json = JsonMapper.builder().build();
 
   /// @param nanos counts up from an arbitrary number
   InspectionHandler(PathHasher hasher, LongSupplier nanos) {
@@ -78,16 +73,17 @@ final class InspectionHandler {
     if (fragment != null) {
       ObjectKey key =
           FragmentRecords.key(policy.check(query.getOr("policy", "0")), fragment(fragment));
-      return lane.call(() -> answer(device.store().inspect(key)));
+      return lane.call(() -> Response.json(device.store().inspect(key)));
     }
     if (path == null) {
-      return lane.call(() -> answer(device.store().describe()));
+      return lane.call(() -> Response.json(device.store().describe()));
     }
     int index = policy.check(query.getOr("policy", "0"));
     ObjectKey own = ObjectKey.whole(index, hasher.hash(object(path)));
     boolean isOfCurrent = "true".equals(query.get("current"));
     return lane.call(
-        () -> answer(device.store().inspect(isOfCurrent ? device.store().current(own) : own)));
+        () ->
+            Response.json(device.store().inspect(isOfCurrent ? device.store().current(own) : own)));
   }
 
   private static FragmentName fragment(String name) {
@@ -114,13 +110,6 @@ final class InspectionHandler {
       }
     }
     throw new Refused(400, "Invalid path: not /account/container/object");
-  }
-
-  private Response answer(Object facts) {
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(json.writeValueAsString(facts).getBytes(StandardCharsets.UTF_8)));
   }
 
   void refuseOverdue() {

@@ -2,6 +2,8 @@ package org.martlet.objectserver.store;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// Describes a device and its content for operators.
 ///
@@ -43,6 +45,7 @@ public record DeviceFacts(
   ///
   /// @param reserve with fewer free bytes, the device refuses changes that add data
   /// @param reserveHard with fewer free bytes, the device refuses all changes
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Space(long total, long usable, long reserve, long reserveHard) {}
 
   /// The length of the log, and how much of it is in the index.
@@ -54,6 +57,7 @@ public record DeviceFacts(
   /// @param indexedEnd the offset in that volume
   /// @param recordsBehind records that are not in the index: the next start replays them
   /// @param tornBytes bytes that a crash left behind the last record: the next start cuts them off
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Log(
       int volume,
       long end,
@@ -68,6 +72,7 @@ public record DeviceFacts(
   /// @param bytes the size of its files
   /// @param leafBits see `docs/internals/disk-format.md`
   /// @param rebuildPending whether the next start rebuilds it
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Index(long bytes, int leafBits, boolean rebuildPending) {}
 
   /// A file of the log.
@@ -120,6 +125,7 @@ public record DeviceFacts(
   /// @param damagedSinceOpen -1 if no server has the device open
   /// @param unreadableSinceOpen -1 if no server has the device open
   /// @param alarms how the index contradicted itself at the end of the last pass
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Audit(
       int volume,
       String blob,
@@ -134,6 +140,7 @@ public record DeviceFacts(
   /// Compaction, which frees the space of garbage, since the device was opened.
   ///
   /// @param volume the volume that is being rewritten; 0 for none
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Compaction(
       int volume,
       long volumeBytes,
@@ -143,6 +150,7 @@ public record DeviceFacts(
       int failedVolumes) {}
 
   /// What happened when the device was opened.
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Opening(
       boolean indexRebuilt, long records, long cutBytes, long damagedBytes, long sweptBlobs) {}
 

@@ -14,6 +14,8 @@ import org.martlet.storageservice.scope.MasterKeyName;
 import org.martlet.storageservice.scope.ScopeKeyId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 /// Finds problems with keys before clients do. Each round tries all master keys of the settings,
 /// the scope keys that have failed, and the next few of all scope keys. A key that is lost leaves
@@ -34,6 +36,7 @@ public final class KeyWatch {
   ///
   /// @param settings see [EncryptionConfig#fingerprint]
   /// @param unusedKey the version of the master key while no witness shows the right one; or empty
+  @JsonNaming(LowerCamelCaseStrategy.class)
   public record Report(String settings, String unusedKey, List<String> problems) {
     public static final Report OFF = new Report("off", "", List.of());
   }

@@ -7,19 +7,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.SwiftRecon;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
-import tools.jackson.core.JsonGenerator;
 
 /// The answers that need no signature: `/healthcheck` and read-only `/recon/…`, for the facts that
 /// only this service knows.
 public final class ReconAnswers {
-  private static final double NANOS = 1e9;
-
-  /// Swift's tool treats 0 as a missing value.
-  private static final double LEAST_SECONDS = 1e-6;
-
   private final ListingKind kind;
   private final String version;
   private final Map<String, ListingDevice> devices;
@@ -52,33 +48,29 @@ public final class ReconAnswers {
     Response response =
         switch (path) {
           case "/healthcheck" -> Response.text(200, "OK");
-          case "/recon/version" ->
-              PeerAnswers.json(out -> out.writeStringProperty("version", version));
-          case "/recon/quarantined" -> PeerAnswers.json(this::quarantined);
-          case "/recon/driveaudit" ->
-              PeerAnswers.json(out -> out.writeNumberProperty("drive_audit_errors", failed()));
-          case "/recon/updater/container" -> PeerAnswers.json(this::updater);
-          case "/recon/martlet/devices" -> PeerAnswers.json(this::devices);
-          default -> path.equals("/recon/auditor/" + kind.service()) ? audits() : unknown();
+          case "/recon/version" -> Response.json(new SwiftRecon.Version(version));
+          case "/recon/quarantined" -> Response.json(quarantined());
+          case "/recon/driveaudit" -> Response.json(new SwiftRecon.DriveAudit(failed()));
+          case "/recon/updater/container" ->
+              Response.json(new SwiftRecon.ContainerUpdater(SwiftRecon.sweep(lastSweep.get())));
+          case DevicesReport.PATH ->
+              Response.json(
+                  new DevicesReport(devices.values().stream().map(this::device).toList()));
+          default ->
+              path.equals("/recon/auditor/" + kind.service())
+                  ? Response.json(SwiftRecon.listingAuditor(kind.service()))
+                  : Response.text(404, "No such report\n");
         };
     return request.method().equals("HEAD")
         ? Response.empty(response.status(), response.headers())
         : response;
   }
 
-  private static Response unknown() {
-    return Response.text(404, "No such report\n");
-  }
-
   /// A corrupt database is moved aside as a whole, with containers and accounts. So it counts as
   /// one of each.
-  private void quarantined(JsonGenerator out) {
+  private SwiftRecon.Quarantined quarantined() {
     int aside = devices.values().stream().mapToInt(ListingDevice::movedAside).sum();
-    out.writeNumberProperty("objects", 0);
-    out.writeNumberProperty("containers", aside);
-    out.writeNumberProperty("accounts", aside);
-    out.writeObjectPropertyStart("policies");
-    out.writeEndObject();
+    return new SwiftRecon.Quarantined(0, aside, aside, Map.of());
   }
 
   private long failed() {
@@ -94,54 +86,25 @@ public final class ReconAnswers {
         .count();
   }
 
-  private void updater(JsonGenerator out) {
-    Optional<Duration> sweep = lastSweep.get();
-    if (sweep.isPresent()) {
-      out.writeNumberProperty(
-          "container_updater_sweep", Math.max(LEAST_SECONDS, sweep.get().toNanos() / NANOS));
-    } else {
-      out.writeNullProperty("container_updater_sweep");
-    }
+  private DevicesReport.Device device(ListingDevice device) {
+    return switch (device.state()) {
+      case DeviceState.Opening opening -> device(device, "opening", null, null);
+      case DeviceState.Refused refused -> device(device, "refused", refused.reason(), null);
+      case DeviceState.Offline offline -> device(device, "offline", offline.reason(), null);
+      case DeviceState.Online online ->
+          device(
+              device,
+              online.store().unavailable() == null ? "online" : "unavailable",
+              online.store().complaint().orElse(null),
+              online.store().isFilling(kind));
+    };
   }
 
-  /// Listings have no separate audit: the database verifies every block when it reads it, and
-  /// replicas compare digests of all rows.
-  private Response audits() {
-    return PeerAnswers.json(
-        out -> {
-          out.writeNullProperty(kind.service() + "_audits_passed");
-          out.writeNullProperty(kind.service() + "_auditor_pass_completed");
-          out.writeNullProperty(kind.service() + "_audits_since");
-          out.writeNullProperty(kind.service() + "_audits_failed");
-        });
-  }
-
-  private void devices(JsonGenerator out) {
-    out.writeArrayPropertyStart("devices");
-    for (ListingDevice device : devices.values()) {
-      out.writeStartObject();
-      out.writeStringProperty("device", device.name());
-      switch (device.state()) {
-        case DeviceState.Opening opening -> out.writeStringProperty("state", "opening");
-        case DeviceState.Refused refused -> {
-          out.writeStringProperty("state", "refused");
-          out.writeStringProperty("reason", refused.reason());
-        }
-        case DeviceState.Offline offline -> {
-          out.writeStringProperty("state", "offline");
-          out.writeStringProperty("reason", offline.reason());
-        }
-        case DeviceState.Online online -> {
-          out.writeStringProperty(
-              "state", online.store().unavailable() == null ? "online" : "unavailable");
-          online.store().complaint().ifPresent(why -> out.writeStringProperty("reason", why));
-          out.writeBooleanProperty("filling", online.store().isFilling(kind));
-        }
-      }
-      out.writeNumberProperty("waiting", device.lane().depth());
-      out.writeNumberProperty("moved_aside", device.movedAside());
-      out.writeEndObject();
-    }
-    out.writeEndArray();
+  private static DevicesReport.Device device(
+      ListingDevice device, String state, @Nullable String reason, @Nullable Boolean filling) {
+    long waiting = device.lane().depth();
+    long aside = device.movedAside();
+    return new DevicesReport.Device(
+        device.name(), state, reason, filling, null, waiting, aside, null);
   }
 }

@@ -13,6 +13,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.recon.AccountsPage;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.replica.ListingWork;
 import org.martlet.containerserver.listing.replica.MisplacedRows;
@@ -172,23 +173,19 @@ final class ServiceWork {
     ListingWork.UsedAccounts found =
         work(device)
             .accounts(query.hashOr("from", FIRST), limit(query), ReplicationHandler.SCAN, shown);
-    return PeerAnswers.json(
-        out -> {
-          out.writeArrayPropertyStart("accounts");
-          for (ListingWork.UsedAccount account : found.accounts()) {
-            out.writeStartObject();
-            out.writeStringProperty("account", account.id().path().account());
-            out.writeNumberProperty("containers", account.use().rows());
-            out.writeNumberProperty("objects", account.use().objects());
-            out.writeNumberProperty("bytes", account.use().bytes());
-            out.writeObjectPropertyStart("attributes");
-            account.attributes().forEach(out::writeStringProperty);
-            out.writeEndObject();
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          found.next().ifPresent(next -> out.writeStringProperty("next", next.toString()));
-        });
+    return Response.json(
+        new AccountsPage(
+            found.accounts().stream()
+                .map(
+                    one ->
+                        new AccountsPage.Account(
+                            one.id().path().account(),
+                            one.use().rows(),
+                            one.use().objects(),
+                            one.use().bytes(),
+                            one.attributes()))
+                .toList(),
+            found.next().map(Object::toString).orElse(null)));
   }
 
   private static Response deletedAccounts(ListingDevice device, ReplicationQuery query)
