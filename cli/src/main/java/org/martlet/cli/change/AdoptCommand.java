@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Failures;
@@ -29,6 +32,7 @@ import org.martlet.control.layout.Pending;
 import org.martlet.control.layout.Ports;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.ring.RingLook;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
@@ -36,7 +40,6 @@ import org.martlet.ringbuilder.builder.RingRelation;
 import org.martlet.ringbuilder.file.BuilderFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet cluster adopt`: makes the record for rings that were made by hand.
 @Command(
@@ -134,13 +137,15 @@ public final class AdoptCommand extends LayoutCommand {
   /// By server, the size of each disk that it has mounted.
   private static Map<Endpoint, Map<String, Long>> sizes(NodeClient client, List<Endpoint> servers) {
     Map<Endpoint, Map<String, Long>> sizes = new HashMap<>();
-    Reports.of(client, servers, "diskusage")
+    Reports.of(
+            client, servers, "/recon/diskusage", json -> Json.read(json, NodeReport.Usage[].class))
         .forEach(
             (server, disks) -> {
               Map<String, Long> known = sizes.computeIfAbsent(server, key -> new TreeMap<>());
-              for (JsonNode disk : disks) {
-                known.put(disk.path("device").asString(""), disk.path("size").asLong(0));
-              }
+              disks.stream()
+                  .flatMap(Stream::of)
+                  .filter(Objects::nonNull)
+                  .forEach(disk -> known.put(disk.device(), disk.sizeBytes()));
               known.values().removeIf(size -> size <= 0);
             });
     return sizes;

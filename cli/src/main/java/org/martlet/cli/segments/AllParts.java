@@ -12,17 +12,18 @@ import org.martlet.background.segments.WaitingParts;
 import org.martlet.clusterclient.fragment.Delays;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.OutboxReport;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.change.Reports;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet segments --parts`: the parts of multipart uploads that wait for their removal, in all
 /// accounts.
@@ -79,21 +80,17 @@ final class AllParts implements WaitingParts.Listener {
             .distinct()
             .toList();
     try (NodeClient client = NodeClient.over(wire.client(), cluster, wire.timeouts().idle())) {
-      Reports.of(client, servers, "martlet/outbox")
+      Reports.of(client, servers, OutboxReport.PATH, json -> Json.read(json, OutboxReport.class))
           .forEach(
               (server, outbox) -> {
-                if (!outbox.has("devices")) {
+                if (outbox.isEmpty()) {
                   throw notYet(server + " does not answer");
                 }
-                if (outbox.path("devices").valueStream().anyMatch(AllParts::isBehind)) {
+                if (outbox.get().devices().stream().anyMatch(device -> device.due() > 0)) {
                   throw notYet(server + " has updates of listings that are not delivered yet");
                 }
               });
     }
-  }
-
-  private static boolean isBehind(JsonNode device) {
-    return device.path("due").asLong(0) > 0;
   }
 
   private static UserMistake notYet(String why) {

@@ -1,19 +1,23 @@
 package org.martlet.cli.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.strict;
+
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
-import org.martlet.control.status.Facts;
 import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,18 +45,18 @@ public final class CompactCommand extends ClusterCommand {
   @Override
   int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
     Map<StorageNodes.Question, String> devices = devices(nodes.cluster());
-    Map<StorageNodes.Question, StorageNodes.Reply> replies =
-        nodes.ask(checkOnly ? "GET" : "POST", devices.keySet().stream());
+    Map<StorageNodes.Question, StorageNodes.Reply<FullCompaction>> replies =
+        nodes.ask(
+            checkOnly ? "GET" : "POST", devices.keySet().stream(), strict(FullCompaction.class));
     for (int look = 1; !checkOnly && !running(replies).isEmpty(); look++) {
       if (look % LOOKS_PER_LINE == 0) {
-        long left =
-            replies.values().stream().mapToLong(reply -> Facts.of(reply).count("bytes_left")).sum();
+        long left = replies.values().stream().mapToLong(reply -> told(reply).bytesLeft()).sum();
         out.println("compacting, " + Words.size(left) + " of volumes left");
         out.flush();
       }
       Pause.of(LOOK);
       // A device that has missed the start would show an earlier result.
-      replies.putAll(nodes.ask(running(replies).stream()));
+      replies.putAll(nodes.ask("GET", running(replies).stream(), strict(FullCompaction.class)));
     }
     replies.forEach(
         (device, reply) -> out.println(devices.get(device) + ": " + remains(reply).orElse("done")));
@@ -68,25 +72,28 @@ public final class CompactCommand extends ClusterCommand {
   }
 
   private static List<StorageNodes.Question> running(
-      Map<StorageNodes.Question, StorageNodes.Reply> replies) {
+      Map<StorageNodes.Question, StorageNodes.Reply<FullCompaction>> replies) {
     return replies.entrySet().stream()
-        .filter(reply -> Facts.of(reply.getValue()).text("state").equals("running"))
+        .filter(reply -> told(reply.getValue()).isRunning())
         .map(Map.Entry::getKey)
         .toList();
   }
 
+  private static FullCompaction told(StorageNodes.Reply<FullCompaction> reply) {
+    return Objects.requireNonNullElse(reply.message(), FullCompaction.NONE);
+  }
+
   /// Why a device may have plaintext; empty if it has none.
-  private static Optional<String> remains(StorageNodes.Reply reply) {
+  private static Optional<String> remains(StorageNodes.Reply<FullCompaction> reply) {
     if (reply.fault() != null) {
       return Optional.of(reply.fault());
     }
-    Facts facts = Facts.of(reply);
-    return switch (facts.text("state")) {
-      case "done" -> afterwards(facts.count("unencrypted"), facts.count("quarantined"));
-      case "running" ->
-          Optional.of("running, " + Words.size(facts.count("bytes_left")) + " of volumes left");
-      case "failed" -> Optional.of("failed: " + Sheet.shown(facts.text("problem")));
-      default -> Optional.of("not compacted since its server started");
+    FullCompaction told = told(reply);
+    return switch (told.state()) {
+      case DONE -> afterwards(told.unencrypted(), told.quarantined());
+      case RUNNING -> Optional.of("running, " + Words.size(told.bytesLeft()) + " of volumes left");
+      case FAILED -> Optional.of("failed: " + Sheet.shown(Lenient.shortened(told.problem())));
+      case NONE -> Optional.of("not compacted since its server started");
     };
   }
 

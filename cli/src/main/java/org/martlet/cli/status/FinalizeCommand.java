@@ -1,17 +1,18 @@
 package org.martlet.cli.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.recon.DeviceFormat;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.control.status.Facts;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.status.StorageNodes;
-import org.martlet.control.status.Survey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet finalize`: raises the disk format of all object devices, when all servers know the new
 /// one.
@@ -30,27 +31,28 @@ import tools.jackson.databind.JsonNode;
       "Exit code: 0 all devices have it; 1 some do not; 2 no node answers."
     })
 public final class FinalizeCommand extends ClusterCommand {
-  private static final String TARGET = "/replication/format";
 
   @Option(names = "--check", description = "Only show the format of each device; change nothing.")
   private boolean checkOnly;
 
   @Override
   int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
-    Map<StorageNodes.Question, StorageNodes.Reply> answers = nodes.ask(devices(nodes).stream());
+    Map<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answers =
+        nodes.ask("GET", devices(nodes).stream(), lenient(DeviceFormat.class));
     int silent = 0;
     int unfit = 0;
-    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply> answer : answers.entrySet()) {
-      StorageNodes.Reply reply = answer.getValue();
-      JsonNode json = reply.json();
-      if (json == null) {
+    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answer :
+        answers.entrySet()) {
+      StorageNodes.Reply<DeviceFormat> reply = answer.getValue();
+      DeviceFormat told = reply.message();
+      if (told == null) {
         err.println("martlet: " + name(answer.getKey()) + ": " + reply.fault());
         silent++;
-      } else if (json.path("known").asInt(0) < DeviceIdentity.FORMAT_VERSION) {
+      } else if (told.known() < DeviceIdentity.FORMAT_VERSION) {
         err.println("martlet: " + name(answer.getKey()) + ": its server is of an older release");
         unfit++;
       } else if (checkOnly) {
-        out.println(name(answer.getKey()) + ": format " + json.path("format").asInt(0));
+        out.println(name(answer.getKey()) + ": format " + told.format());
       }
     }
     if (silent == answers.size()) {
@@ -71,12 +73,15 @@ public final class FinalizeCommand extends ClusterCommand {
             .distinct()
             .toList();
     int unfit = 0;
-    for (Map.Entry<Endpoint, StorageNodes.Reply> answer :
-        nodes.ask(servers, "GET", Survey.NODE).entrySet()) {
-      StorageNodes.Reply reply = answer.getValue();
-      if (Facts.of(reply).count("known_format") < DeviceIdentity.FORMAT_VERSION) {
+    for (Map.Entry<Endpoint, StorageNodes.Reply<NodeReport>> answer :
+        nodes.ask(servers, "GET", NodeReport.PATH, lenient(NodeReport.class)).entrySet()) {
+      StorageNodes.Reply<NodeReport> reply = answer.getValue();
+      if (reply.message() == null
+          || reply.message().knownFormat() < DeviceIdentity.FORMAT_VERSION) {
         String why =
-            reply.json() == null ? reply.fault() : "this container server is of an older release";
+            reply.message() == null
+                ? reply.fault()
+                : "this container server is of an older release";
         err.println("martlet: " + answer.getKey() + ": " + why);
         unfit++;
       }
@@ -86,14 +91,14 @@ public final class FinalizeCommand extends ClusterCommand {
 
   private static int raise(StorageNodes nodes, PrintWriter out, PrintWriter err) {
     int failed = 0;
-    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply> answer :
-        nodes.ask("POST", devices(nodes).stream()).entrySet()) {
-      JsonNode json = answer.getValue().json();
-      if (json == null) {
+    for (Map.Entry<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answer :
+        nodes.ask("POST", devices(nodes).stream(), lenient(DeviceFormat.class)).entrySet()) {
+      DeviceFormat told = answer.getValue().message();
+      if (told == null) {
         err.println("martlet: " + name(answer.getKey()) + ": " + answer.getValue().fault());
         failed++;
       } else {
-        out.println(name(answer.getKey()) + ": format " + json.path("format").asInt(0));
+        out.println(name(answer.getKey()) + ": format " + told.format());
       }
     }
     if (failed > 0) {
@@ -112,10 +117,10 @@ public final class FinalizeCommand extends ClusterCommand {
 
   private static StorageNodes.Question question(RingDevice device) {
     return new StorageNodes.Question(
-        new Endpoint(device.ip(), device.port()), "/" + device.device() + TARGET);
+        new Endpoint(device.ip(), device.port()), "/" + device.device() + DeviceFormat.PATH);
   }
 
   private static String name(StorageNodes.Question question) {
-    return question.server() + question.target().replace(TARGET, "");
+    return question.server() + question.target().replace(DeviceFormat.PATH, "");
   }
 }

@@ -1,10 +1,13 @@
 package org.martlet.cli.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,8 +38,12 @@ public final class ReplicationCommand extends ClusterCommand {
   @Override
   int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
     String what = String.valueOf(action).toLowerCase(Locale.ROOT);
-    Map<Endpoint, StorageNodes.Reply> answers =
-        nodes.ask(nodes.objectServers(), "POST", "/replication/" + what);
+    Map<Endpoint, StorageNodes.Reply<ReplicationReport>> answers =
+        nodes.ask(
+            nodes.objectServers(),
+            "POST",
+            "/replication/" + what,
+            lenient(ReplicationReport.class));
     answers.forEach(
         (node, reply) -> {
           if (reply.fault() == null) {

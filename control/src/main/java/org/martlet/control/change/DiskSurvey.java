@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.DevicesReport;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Disk;
@@ -14,17 +15,15 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
 import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Presence;
-import tools.jackson.databind.JsonNode;
 
 /// What the object servers say about the disks of a record.
 ///
 /// @param data by ring, the bytes of one replica of all objects
 /// @param offline in words, each disk that a change needs and that its server does not serve
 public record DiskSurvey(Map<String, Long> data, List<String> offline) {
-  private static final List<String> SERVING = List.of("online", "low_space", "full");
 
   public static DiskSurvey of(Cluster cluster, NodeClient client, Layout layout) {
-    Map<Endpoint, JsonNode> reports = reports(client, layout.living());
+    Map<Endpoint, Optional<DevicesReport>> reports = reports(client, layout.living());
     Map<String, Long> data = new TreeMap<>();
     for (StoragePolicy policy : cluster.policies().all()) {
       policy.ringNames().stream()
@@ -33,7 +32,6 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
     }
     List<String> offline = new ArrayList<>();
     for (Member member : layout.living()) {
-      JsonNode report = reports.get(member.endpoint());
       for (Disk disk : member.disks()) {
         boolean needed =
             member.presenceOf(disk) == Presence.STAYING
@@ -43,7 +41,7 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
             layout.rings().stream()
                 .filter(LayoutRing::hasObjects)
                 .anyMatch(ring -> disk.weights().getOrDefault(ring.name(), 1.0) > 0);
-        boolean answers = report != null && report.has("devices");
+        boolean answers = reports.getOrDefault(member.endpoint(), Optional.empty()).isPresent();
         if (needed && hasObjects && answers && online(reports, member, disk).isEmpty()) {
           offline.add(
               "the disk %2$s of %1$s is not online: see martlet status. If it is sound, mount it in any machine, and run martlet disk add DIR there. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
@@ -59,24 +57,30 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
     return online(reports(client, List.of(member)), member, disk).isPresent();
   }
 
-  private static Map<Endpoint, JsonNode> reports(NodeClient client, List<Member> members) {
-    return Reports.of(client, members.stream().map(Member::endpoint).toList(), "martlet/devices");
+  private static Map<Endpoint, Optional<DevicesReport>> reports(
+      NodeClient client, List<Member> members) {
+    return Reports.of(
+        client,
+        members.stream().map(Member::endpoint).toList(),
+        DevicesReport.PATH,
+        DevicesReport.class);
   }
 
   /// From the disks that answer, by their share of the partitions.
   private static long data(
-      Layout layout, LayoutRing ring, StoragePolicy policy, Map<Endpoint, JsonNode> reports) {
+      Layout layout,
+      LayoutRing ring,
+      StoragePolicy policy,
+      Map<Endpoint, Optional<DevicesReport>> reports) {
     double bytes = 0;
     double shares = 0;
     for (Member member : layout.living()) {
       for (Disk disk : member.disks()) {
-        JsonNode device = online(reports, member, disk).orElse(null);
+        DevicesReport.Device device = online(reports, member, disk).orElse(null);
         if (device != null) {
-          JsonNode stored = device.path("policies").path("" + policy.index());
-          long fragments =
-              policy.erasure().isPresent() ? stored.path("fragment_bytes").asLong(0) : 0;
-          bytes +=
-              ring.scheme().isPresent() ? fragments : stored.path("bytes").asLong(0) - fragments;
+          DevicesReport.Held stored = device.held(policy.index());
+          long fragments = policy.erasure().isPresent() ? stored.fragmentBytes() : 0;
+          bytes += ring.scheme().isPresent() ? fragments : stored.bytes() - fragments;
           shares += ring.shareOf(member, disk);
         }
       }
@@ -84,12 +88,11 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
     return shares == 0 ? 0 : Math.round(bytes / shares);
   }
 
-  private static Optional<JsonNode> online(
-      Map<Endpoint, JsonNode> reports, Member member, Disk disk) {
-    return Optional.ofNullable(reports.get(member.endpoint())).stream()
-        .flatMap(report -> report.path("devices").valueStream())
-        .filter(device -> device.path("device").asString("").equals(disk.name()))
-        .filter(device -> SERVING.contains(device.path("state").asString("")))
-        .findFirst();
+  private static Optional<DevicesReport.Device> online(
+      Map<Endpoint, Optional<DevicesReport>> reports, Member member, Disk disk) {
+    return reports
+        .getOrDefault(member.endpoint(), Optional.empty())
+        .flatMap(report -> report.device(disk.name()))
+        .filter(DevicesReport.Device::serves);
   }
 }

@@ -8,10 +8,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutCopies;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.Progress;
@@ -19,7 +21,6 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.ring.RingLook;
-import tools.jackson.databind.JsonNode;
 
 /// Tells how the data of one plan moves: a line every few seconds, if there is something new to
 /// say, and the same to the consoles of all machines.
@@ -130,21 +131,18 @@ final class MoveReport {
   /// @return the partitions that their passes have left
   private long count(RingLook look, Set<String> reasons) {
     long left = 0;
-    for (Map.Entry<Endpoint, JsonNode> report :
-        Reports.of(client, look.processes(), "martlet/replication").entrySet()) {
-      for (JsonNode holding : report.getValue().path("holdings")) {
-        String key = report.getKey() + " " + holding.path("space") + holding.path("device");
-        long bytes = holding.path("moved").path("bytes").asLong(0);
+    for (Map.Entry<Endpoint, Optional<ReplicationReport>> report :
+        Reports.of(client, look.processes(), ReplicationReport.PATH, ReplicationReport.class)
+            .entrySet()) {
+      for (ReplicationReport.Holding holding :
+          report.getValue().map(ReplicationReport::holdings).orElse(List.of())) {
+        String key = report.getKey() + " " + holding.space() + " " + holding.device();
+        long bytes = holding.moved().bytes();
         // A restart sets the counter back.
         copied += Math.max(0, bytes - counters.getOrDefault(key, bytes));
         counters.put(key, bytes);
-        left +=
-            Math.max(
-                holding.path("pass").path("left").asLong(0),
-                holding.path("backlog").path("handoff_partitions").asLong(0));
-        for (JsonNode reason : holding.path("pass").path("waiting")) {
-          reasons.add(report.getKey().host() + ": " + reason.asString(""));
-        }
+        left += Math.max(holding.pass().left(), holding.backlog().handoffPartitions());
+        holding.pass().waiting().forEach(why -> reasons.add(report.getKey().host() + ": " + why));
       }
     }
     return left;

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Lenient;
 import org.martlet.control.cluster.NodeClient;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /// Fetches one report of `/recon` from many servers at once.
 public final class Reports {
@@ -19,27 +19,33 @@ public final class Reports {
 
   private Reports() {}
 
-  /// @param report its path below `/recon/`
-  /// @return a missing node for a server that does not give it
-  public static Map<Endpoint, JsonNode> of(
-      NodeClient client, Collection<Endpoint> servers, String report) {
+  /// @param reader throws [JacksonException] if the answer is no such report
+  /// @return empty for a server that does not give it
+  public static <T> Map<Endpoint, Optional<T>> of(
+      NodeClient client, Collection<Endpoint> servers, String path, Function<byte[], T> reader) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
     for (Endpoint server : servers) {
-      calls.computeIfAbsent(server, key -> client.send(server, "GET", "/recon/" + report));
+      calls.computeIfAbsent(server, key -> client.send(server, "GET", path));
     }
-    Map<Endpoint, JsonNode> reports = new LinkedHashMap<>();
+    Map<Endpoint, Optional<T>> reports = new LinkedHashMap<>();
     calls.forEach(
         (server, call) ->
-            reports.put(server, parsed(NodeClient.await(call, deadline, MAX_BYTES).body())));
+            reports.put(server, read(NodeClient.reply(call, deadline, MAX_BYTES), reader)));
     return reports;
   }
 
-  private static JsonNode parsed(String body) {
+  /// The same with whatever can be read of each.
+  public static <T extends Record> Map<Endpoint, Optional<T>> of(
+      NodeClient client, Collection<Endpoint> servers, String path, Class<T> type) {
+    return of(client, servers, path, json -> Lenient.read(json, type));
+  }
+
+  private static <T> Optional<T> read(NodeClient.Reply reply, Function<byte[], T> reader) {
     try {
-      return JsonMapper.shared().readTree(body);
+      return reply.fault() == null ? Optional.of(reader.apply(reply.body())) : Optional.empty();
     } catch (JacksonException e) {
-      return MissingNode.getInstance();
+      return Optional.empty();
     }
   }
 }

@@ -24,6 +24,7 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.ring.RingLook;
 
 /// Carries out the cluster's record: waits until all data is where its rings place it, stores the
@@ -109,10 +110,11 @@ public final class Rollout {
   private List<String> older(RingLook look) {
     List<Endpoint> servers = new ArrayList<>(look.processes());
     servers.removeAll(cluster.separateProxies());
-    return Reports.of(client, servers, "martlet/node").entrySet().stream()
+    return Reports.of(client, servers, NodeReport.PATH, NodeReport.class).entrySet().stream()
         .filter(
             node ->
-                node.getValue().path("known_format").asInt(0) < DeviceIdentity.ENCRYPTION_FORMAT)
+                node.getValue().map(NodeReport::knownFormat).orElse(0)
+                    < DeviceIdentity.ENCRYPTION_FORMAT)
         .map(node -> node.getKey() + " runs a release without erasure coding: upgrade it first")
         .toList();
   }

@@ -1,5 +1,7 @@
 package org.martlet.control.log;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// What a warning or an error says. Equal ones can be counted together.
@@ -9,4 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param error the exception and its causes, without their places; null if there is none
 /// @param txn the transaction id of the request; null if it is about none
 public record LogEvent(
-    String level, String logger, String message, @Nullable String error, @Nullable String txn) {}
+    String level, String logger, String message, @Nullable String error, @Nullable String txn) {
+  /// @param time of the last one
+  /// @param count how often it came since the first that is remembered
+  public record Seen(@JsonUnwrapped LogEvent event, Instant time, long count) {}
+}

@@ -111,7 +111,7 @@ public final class LogPage {
   }
 
   /// @param instance identifies the process
-  public record Recent(String instance, List<RecentEvents.Seen> events) {}
+  public record Recent(String instance, List<LogEvent.Seen> events) {}
 
   /// The levels of all loggers that have one.
   public record Levels(@JsonValue Map<String, LogLevel> byLogger) {

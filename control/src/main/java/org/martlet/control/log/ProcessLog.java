@@ -193,7 +193,7 @@ public final class ProcessLog implements AutoCloseable {
   }
 
   /// The latest warnings and errors, and requests that failed; the latest last.
-  List<RecentEvents.Seen> recent() {
+  List<LogEvent.Seen> recent() {
     return recent.all();
   }
 

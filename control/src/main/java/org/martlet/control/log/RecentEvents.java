@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.runtime.LogFields;
+import org.martlet.control.log.LogEvent.Seen;
 
 /// Remembers the latest warnings and errors of the process, and the latest requests that it
 /// answered with a server error.
@@ -28,10 +28,6 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   private final Map<LogEvent, Seen> warnings = new LinkedHashMap<>();
   private final Map<LogEvent, Seen> failures = new LinkedHashMap<>();
-
-  /// @param time of the last one
-  /// @param count how often it came since the first that is remembered
-  record Seen(@JsonUnwrapped LogEvent event, Instant time, long count) {}
 
   @Override
   protected void append(ILoggingEvent event) {
@@ -107,7 +103,7 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   private synchronized void note(Map<LogEvent, Seen> all, LogEvent event, Instant time) {
     Seen before = all.remove(event);
-    all.put(event, new Seen(event, time, before == null ? 1 : before.count + 1));
+    all.put(event, new Seen(event, time, before == null ? 1 : before.count() + 1));
     if (all.size() > MOST) {
       all.remove(all.keySet().iterator().next());
     }

@@ -1,5 +1,7 @@
 package org.martlet.control.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import java.io.IOException;
@@ -14,11 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.recon.AccountsPage;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
@@ -45,7 +49,7 @@ public final class AccountSurvey {
   private static final String QUOTA = Quotas.accountField(Quotas.Kind.BYTES, null);
   private static final String COUNT = Quotas.accountField(Quotas.Kind.COUNT, null);
   private static final String QUERY =
-      "/replication/accounts?show=" + QUOTA + "," + COUNT + "," + Quotas.OLD_ACCOUNT_BYTES;
+      AccountsPage.PATH + "?show=" + QUOTA + "," + COUNT + "," + Quotas.OLD_ACCOUNT_BYTES;
 
   private final Cluster cluster;
   private final InstantSource clock;
@@ -110,8 +114,9 @@ public final class AccountSurvey {
     try (StorageNodes nodes = new StorageNodes(cluster)) {
       boolean complete =
           read(nodes, ring, pages, found).values().stream()
-                  .allMatch(page -> page.isThere() && page.text("next").isEmpty())
-              && pages.size() == ring.devices().size();
+                  .filter(page -> page.next() == null)
+                  .count()
+              == ring.devices().size();
       return report(found, complete);
     }
   }
@@ -148,17 +153,16 @@ public final class AccountSurvey {
     boolean complete = true;
     boolean answered = false;
     while (!next.isEmpty() && found.size() < MOST && System.nanoTime() - end < 0) {
-      Map<RingDevice, Facts> pages = read(nodes, ring, next, found);
+      Map<RingDevice, AccountsPage> pages = read(nodes, ring, next, found);
+      complete &= pages.size() == next.size();
+      answered |= !pages.isEmpty();
       next.clear();
-      for (Map.Entry<RingDevice, Facts> asked : pages.entrySet()) {
-        Facts page = asked.getValue();
-        complete &= page.isThere();
-        answered |= page.isThere();
-        String from = page.text("next");
-        if (from.matches("[0-9a-f]{32}")) {
-          next.put(asked.getKey(), "&from=" + from);
-        }
-      }
+      pages.forEach(
+          (device, page) -> {
+            if (page.next() != null && page.next().matches("[0-9a-f]{32}")) {
+              next.put(device, "&from=" + page.next());
+            }
+          });
     }
     if (!answered) {
       throw new IOException("No account server answers.");
@@ -169,16 +173,20 @@ public final class AccountSurvey {
   /// Asks each device for one page, and notes its accounts.
   ///
   /// @param wanted by device, the end of the query
-  private Map<RingDevice, Facts> read(
+  /// @return the pages of those that answer
+  private Map<RingDevice, AccountsPage> read(
       StorageNodes nodes, Ring ring, Map<RingDevice, String> wanted, Map<String, Told> found) {
     Map<RingDevice, StorageNodes.Question> questions = new HashMap<>();
     wanted.forEach((device, more) -> questions.put(device, question(device, more)));
-    Map<StorageNodes.Question, StorageNodes.Reply> replies = nodes.ask(questions.values().stream());
-    Map<RingDevice, Facts> pages = new HashMap<>();
-    questions.forEach((device, question) -> pages.put(device, Facts.of(replies.get(question))));
-    pages.forEach(
-        (device, page) ->
-            page.list("accounts").forEach(account -> note(account, ring, device, found)));
+    Map<StorageNodes.Question, StorageNodes.Reply<AccountsPage>> replies =
+        nodes.ask("GET", questions.values().stream(), lenient(AccountsPage.class));
+    Map<RingDevice, AccountsPage> pages = new HashMap<>();
+    questions.forEach(
+        (device, question) ->
+            Optional.ofNullable(replies.get(question))
+                .map(StorageNodes.Reply::message)
+                .ifPresent(page -> pages.put(device, page)));
+    pages.forEach((device, page) -> page.accounts().forEach(one -> note(one, ring, device, found)));
     return pages;
   }
 
@@ -188,8 +196,9 @@ public final class AccountSurvey {
   }
 
   /// Leaves out accounts that belong to the cluster itself, except those with the parts of uploads.
-  private void note(Facts told, Ring ring, RingDevice device, Map<String, Told> found) {
-    String name = told.text("account");
+  private void note(
+      AccountsPage.Account told, Ring ring, RingDevice device, Map<String, Told> found) {
+    String name = told.account();
     String owner = UploadNames.ownerOf(name).orElse(name);
     if (owner.isEmpty() || owner.startsWith(".") || owner.indexOf('/') >= 0) {
       return;
@@ -203,22 +212,22 @@ public final class AccountSurvey {
       Account account =
           new Account(
               name,
-              told.count("containers"),
-              told.count("objects"),
-              told.count("bytes"),
-              quota(told.at("attributes")),
-              number(told.at("attributes").text(COUNT.toLowerCase(Locale.ROOT))));
+              told.containers(),
+              told.objects(),
+              told.bytes(),
+              quota(told),
+              number(attribute(told, COUNT)));
       found.put(name, new Told(rank, account));
     }
   }
 
-  private static @Nullable Long quota(Facts attributes) {
-    String newer = attributes.text(QUOTA.toLowerCase(Locale.ROOT));
-    String value =
-        newer.isEmpty()
-            ? attributes.text(Quotas.OLD_ACCOUNT_BYTES.toLowerCase(Locale.ROOT))
-            : newer;
-    return number(value);
+  private static @Nullable Long quota(AccountsPage.Account told) {
+    String newer = attribute(told, QUOTA);
+    return number(newer.isEmpty() ? attribute(told, Quotas.OLD_ACCOUNT_BYTES) : newer);
+  }
+
+  private static String attribute(AccountsPage.Account told, String name) {
+    return told.attributes().getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
   private static @Nullable Long number(String value) {

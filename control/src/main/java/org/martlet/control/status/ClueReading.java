@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.martlet.common.http.Endpoint;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.OutboxReport;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Pending;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.recon.ProxyPage;
 import org.martlet.storageservice.keystore.KeyWatch;
 
@@ -45,13 +48,13 @@ record ClueReading(Survey survey, Cluster cluster) {
             (question, reply) -> {
               Clues.Silence.Of of =
                   switch (question.target()) {
-                    case Survey.DEVICES -> Clues.Silence.Of.DEVICES;
-                    case Survey.OUTBOX -> Clues.Silence.Of.LISTING_UPDATES;
+                    case DevicesReport.PATH -> Clues.Silence.Of.DEVICES;
+                    case OutboxReport.PATH -> Clues.Silence.Of.LISTING_UPDATES;
                     case Survey.RINGS -> Clues.Silence.Of.RINGS;
-                    case Survey.REPLICATION -> Clues.Silence.Of.REPLICATION;
+                    case ReplicationReport.PATH -> Clues.Silence.Of.REPLICATION;
                     default -> null;
                   };
-              if (of != null && reply.json() == null && survey.isNode(question.server())) {
+              if (of != null && reply.message() == null && survey.isNode(question.server())) {
                 found.add(
                     new Clues.Silence(
                         question.server().toString(), of, String.valueOf(reply.fault())));
@@ -76,13 +79,13 @@ record ClueReading(Survey survey, Cluster cluster) {
     Map<String, Clues.Directory> found = new HashMap<>();
     for (Ring ring : rings()) {
       for (RingDevice device : ring.devices()) {
-        Facts disk = survey.diskOf(server(device), device.device());
-        String path = disk.text("directory");
+        Optional<NodeReport.Disk> disk = survey.diskOf(device);
+        String path = disk.map(NodeReport.Disk::directory).orElse("");
         found.put(
             name(device),
             new Clues.Directory(
                 path.matches(HARMLESS_PATH) ? path : Clues.Directory.UNKNOWN.path(),
-                disk.isTrue("empty")));
+                disk.filter(NodeReport.Disk::empty).isPresent()));
       }
     }
     return found;
@@ -92,7 +95,7 @@ record ClueReading(Survey survey, Cluster cluster) {
     Map<String, Long> found = new HashMap<>();
     for (Ring ring : survey.objectServerRings()) {
       for (RingDevice device : ring.devices()) {
-        long format = survey.deviceOf(server(device), device.device()).count("format");
+        long format = survey.deviceOf(device).map(told -> told.stored().format()).orElse(0);
         if (format > 0) {
           found.put(name(device), format);
         }
@@ -107,12 +110,8 @@ record ClueReading(Survey survey, Cluster cluster) {
         .answers()
         .forEach(
             (question, reply) -> {
-              Facts told = Facts.of(reply).at("encryption");
-              if (question.target().equals(ProxyPage.PATH) && told.isThere()) {
-                found.put(
-                    question.server().toString(),
-                    new KeyWatch.Report(
-                        told.text("settings"), told.text("unusedKey"), told.texts("problems")));
+              if (reply.message() instanceof ProxyPage.Report told && told.encryption() != null) {
+                found.put(question.server().toString(), told.encryption());
               }
             });
     return found;
@@ -133,7 +132,8 @@ record ClueReading(Survey survey, Cluster cluster) {
         .forEach(filling -> found.add(name(filling.device())));
     listingRings()
         .flatMap(ring -> ring.devices().stream())
-        .filter(device -> survey.deviceOf(server(device), device.device()).isTrue("filling"))
+        .filter(
+            device -> survey.deviceOf(device).filter(told -> !told.votesOnListings()).isPresent())
         .forEach(device -> found.add(name(device)));
     return found;
   }
@@ -142,12 +142,8 @@ record ClueReading(Survey survey, Cluster cluster) {
   private boolean hasObjects(int policy) {
     return survey.objectRings().values().stream()
         .flatMap(ring -> ring.devices().stream())
-        .map(device -> survey.deviceOf(server(device), device.device()))
-        .anyMatch(facts -> facts.at("policies").at(Integer.toString(policy)).count("objects") > 0);
-  }
-
-  private static Endpoint server(RingDevice device) {
-    return new Endpoint(device.ip(), device.port());
+        .flatMap(device -> survey.deviceOf(device).stream())
+        .anyMatch(told -> told.held(policy).objects() > 0);
   }
 
   private static String name(RingDevice device) {

@@ -2,9 +2,16 @@ package org.martlet.control.status;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.recon.AuditNote;
+import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.control.recon.NodeReport;
 
 /// What a server reports about one of its devices in an object ring.
 ///
@@ -13,100 +20,81 @@ import org.martlet.common.ring.RingDevice;
 record DeviceReading(RingDevice placed, Survey survey) {
 
   ClusterStatus.Device status() {
-    Endpoint server = new Endpoint(placed.ip(), placed.port());
-    Facts facts = survey.deviceOf(server, placed.device());
-    Facts disk = survey.diskOf(server, placed.device());
-    Facts audit = facts.at("audit");
+    DevicesReport.Device told =
+        survey.deviceOf(placed).orElseGet(() -> Lenient.nothing(DevicesReport.Device.class));
+    Optional<NodeReport.Disk> disk = survey.diskOf(placed);
+    String mounted = disk.map(one -> one.usage().mounted().toString()).orElse("true");
+    String state = survey.stateOf(placed);
+    DevicesReport.Store store = told.stored();
+    DevicesReport.Latency sync = store.latency().get("sync");
     return new ClusterStatus.Device(
         placed.address(),
         placed.device(),
         placed.region(),
         placed.zone(),
         placed.weight(),
-        state(server, facts, disk),
-        reason(facts, disk),
-        size(disk),
-        sum(facts, "objects"),
-        sum(facts, "bytes"),
-        sum(facts, "tombstones"),
-        facts.at("written").count("userBytes"),
-        facts.count("quarantined"),
-        facts.at("quarantine").count("bytes"),
-        errors(facts),
-        facts.count("waiting"),
-        facts.count("queued"),
-        mean(facts.at("latency").at("sync")),
-        millis(facts.at("latency").at("sync").decimal("max_seconds")),
-        lastAudit(audit),
-        facts.second("last_pass").orElse(null),
-        audit.texts("alarms"));
+        state.equals("refused") && !mounted.equals("true") ? "not_mounted" : state,
+        reason(told, mounted),
+        disk.map(DeviceReading::size).orElse(null),
+        sum(store, DevicesReport.Held::objects),
+        sum(store, DevicesReport.Held::bytes),
+        sum(store, DevicesReport.Held::tombstones),
+        store.written().userBytes(),
+        store.quarantined(),
+        store.quarantine().bytes(),
+        errors(store.faults()),
+        Objects.requireNonNullElse(told.waiting(), 0L),
+        store.queued(),
+        sync == null || sync.count() == 0 ? null : millis(sync.seconds() / sync.count()),
+        sync == null ? null : millis(sync.maxSeconds()),
+        lastAudit(store.audit().progress()),
+        Survey.second(Lenient.moment(store.lastPass())),
+        store.audit().alarms());
   }
 
-  private String state(Endpoint server, Facts facts, Facts disk) {
-    if (!facts.isThere()) {
-      return survey.answers(server) ? "missing" : "unknown";
+  private static @Nullable String reason(DevicesReport.Device told, String mounted) {
+    if (told.reason() != null) {
+      return told.reason();
     }
-    String state = facts.text("state");
-    boolean mounted = !disk.isThere() || disk.isTrue("mounted");
-    return state.equals("refused") && !mounted ? "not_mounted" : state;
+    return switch (mounted) {
+      case "", "true" -> null;
+      case "false" ->
+          told.state().equals("online") ? "its directory is no longer a mount point" : null;
+      default -> mounted;
+    };
   }
 
-  private static @Nullable String reason(Facts facts, Facts disk) {
-    String reason = facts.text("reason");
-    String fault = disk.text("mounted");
-    boolean told = !fault.isEmpty() && !fault.equals("true") && !fault.equals("false");
-    if (reason.isEmpty() && told) {
-      return fault;
-    }
-    if (reason.isEmpty() && fault.equals("false") && facts.text("state").equals("online")) {
-      return "its directory is no longer a mount point";
-    }
-    return reason.isEmpty() ? null : reason;
-  }
-
-  private static ClusterStatus.@Nullable DiskSize size(Facts disk) {
-    long size = disk.number("size");
-    long free = disk.number("avail");
+  private static ClusterStatus.@Nullable DiskSize size(NodeReport.Disk disk) {
+    long size = disk.usage().sizeBytes();
+    long free = disk.usage().freeBytes();
     if (size <= 0 || free < 0 || free > size) {
       return null;
     }
     double fill = (double) (size - free) / size;
-    return new ClusterStatus.DiskSize(size, size - free, free, fill, disk.text("file_system"));
+    return new ClusterStatus.DiskSize(size, size - free, free, fill, disk.fileSystem());
   }
 
-  private static long sum(Facts facts, String what) {
-    long sum = 0;
-    for (Facts policy : facts.list("policies")) {
-      sum += policy.count(what);
-    }
-    return sum;
+  private static long sum(DevicesReport.Store store, ToLongFunction<DevicesReport.Held> what) {
+    return store.policies().values().stream().mapToLong(what).sum();
   }
 
   /// Operations that failed. Running out of space is not a failure.
-  private static long errors(Facts facts) {
+  private static long errors(Map<String, Long> faults) {
     long errors = 0;
     for (String operation : List.of("open", "read", "write", "sync", "remove", "index")) {
-      errors += facts.at("faults").count(operation + ".failed");
-      errors += facts.at("faults").count(operation + ".damaged");
+      errors += faults.getOrDefault(operation + ".failed", 0L);
+      errors += faults.getOrDefault(operation + ".damaged", 0L);
     }
     return errors;
   }
 
-  private static @Nullable Double mean(Facts calls) {
-    Double seconds = calls.decimal("seconds");
-    long count = calls.count("count");
-    return seconds == null || count == 0 ? null : millis(seconds / count);
+  private static Double millis(double seconds) {
+    return Math.round(seconds * 1e6) / 1e3;
   }
 
-  private static @Nullable Double millis(@Nullable Double seconds) {
-    return seconds == null ? null : Math.round(seconds * 1e6) / 1e3;
-  }
-
-  private static @Nullable String lastAudit(Facts audit) {
-    Facts progress = audit.at("progress");
-    long finished = progress.count("finishedMillis");
-    return progress.count("passes") == 0 || finished == 0
+  private static @Nullable String lastAudit(AuditNote progress) {
+    return progress.passes() == 0 || progress.finishedMillis() == 0
         ? null
-        : Instant.ofEpochMilli(finished).toString();
+        : Instant.ofEpochMilli(progress.finishedMillis()).toString();
   }
 }

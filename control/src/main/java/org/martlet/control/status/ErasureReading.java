@@ -8,11 +8,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.DevicesReport.Held;
+import org.martlet.common.recon.ReplicationReport.Fragments;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
@@ -27,23 +31,19 @@ public record ErasureReading(
     Map<StoragePolicy, Ring> records,
     Set<String> online,
     List<Filling> filling,
-    List<Facts> devices,
-    List<Facts> repairs) {
+    List<DevicesReport.Device> devices,
+    List<Fragments> repairs) {
 
   /// Empty for a policy that keeps all bodies with their records.
   Optional<Erasure> of(StoragePolicy policy, Ring bodyRing) {
-    List<Facts> held =
-        devices.stream()
-            .map(device -> device.at("policies").at(Integer.toString(policy.index())))
-            .toList();
-    long fragments = sum(held, "fragments");
+    List<Held> held = devices.stream().map(device -> device.held(policy.index())).toList();
+    long fragments = sum(held, Held::fragments);
     if (policy.erasure().isEmpty() && policy.storageClass().isEmpty() && fragments == 0) {
       return Optional.empty();
     }
     int needed = policy.erasure().map(Scheme::data).orElse(1);
     int total = (int) bodyRing.replicaCount();
-    List<Facts> told =
-        repairs.stream().filter(one -> one.number("policy") == policy.index()).toList();
+    List<Fragments> told = repairs.stream().filter(one -> one.policy() == policy.index()).toList();
     List<Long> bodies =
         bodies(told.stream().filter(one -> !isFalseAlarm(one, needed)).toList(), total);
     WorstLoss ofBodies = new WorstLoss(bodyRing, this::isOnline);
@@ -66,7 +66,7 @@ public record ErasureReading(
             fewest,
             policy.erasure().map(scheme -> text(policy, scheme, fewest)).orElse(""),
             fragments,
-            sum(held, "fragment_bytes"),
+            sum(held, Held::fragmentBytes),
             bodies,
             repair(told),
             failures,
@@ -75,10 +75,9 @@ public record ErasureReading(
 
   /// Whether a device has counted bodies as unreadable while it missed devices that are online. It
   /// is cut off, or was so during its last pass, and the others count the same bodies.
-  private boolean isFalseAlarm(Facts repair, int needed) {
-    return repair.texts("unreached").stream().anyMatch(online::contains)
-        && IntStream.range(0, needed)
-            .anyMatch(left -> repair.at("bodies").count(Integer.toString(left)) > 0);
+  private boolean isFalseAlarm(Fragments repair, int needed) {
+    return repair.unreached().stream().anyMatch(online::contains)
+        && repair.bodies().headMap(needed).values().stream().anyMatch(count -> count > 0);
   }
 
   private boolean isOnline(RingDevice device) {
@@ -119,29 +118,34 @@ public record ErasureReading(
             scheme.data());
   }
 
-  private static List<Long> bodies(List<Facts> told, int total) {
-    List<Facts> counts = told.stream().map(one -> one.at("bodies")).toList();
+  private static List<Long> bodies(List<Fragments> told, int total) {
     long[] bodies = new long[total + 1];
     for (int left = 0; left <= Scheme.MAX_FRAGMENTS; left++) {
-      bodies[Math.min(left, total)] += sum(counts, Integer.toString(left));
+      for (Fragments one : told) {
+        bodies[Math.min(left, total)] += one.bodies().getOrDefault(left, 0L);
+      }
     }
     return Arrays.stream(bodies).boxed().toList();
   }
 
-  private static Erasure.Repair repair(List<Facts> told) {
-    List<Facts> busy = told.stream().filter(one -> one.count("left") > 0).toList();
-    List<Long> etas = busy.stream().map(one -> one.number("eta_seconds")).sorted().toList();
+  private static Erasure.Repair repair(List<Fragments> told) {
+    List<Fragments> busy = told.stream().filter(one -> one.left() > 0).toList();
+    List<Long> etas =
+        busy.stream()
+            .map(one -> Objects.requireNonNullElse(one.etaSeconds(), -1L))
+            .sorted()
+            .toList();
     return new Erasure.Repair(
-        sum(busy.isEmpty() ? told : busy, "done"),
-        sum(busy, "left"),
+        sum(busy.isEmpty() ? told : busy, Fragments::done),
+        sum(busy, Fragments::left),
         etas.isEmpty() || etas.getFirst() < 0 ? null : etas.getLast(),
-        sum(told, "copied"),
-        sum(told, "rebuilt"),
-        sum(told, "handed_over"));
+        sum(told, Fragments::copied),
+        sum(told, Fragments::rebuilt),
+        sum(told, Fragments::handedOver));
   }
 
-  private static long sum(List<Facts> all, String field) {
-    return all.stream().mapToLong(one -> one.count(field)).sum();
+  private static <T> long sum(List<T> all, ToLongFunction<T> what) {
+    return all.stream().mapToLong(what).sum();
   }
 
   /// One more each time, up to the first that loses data.

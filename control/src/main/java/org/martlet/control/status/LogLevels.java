@@ -1,11 +1,12 @@
 package org.martlet.control.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.strict;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.log.LogPage;
 import org.slf4j.Logger;
@@ -53,12 +54,13 @@ public final class LogLevels {
               .filter(one -> one.toString().equals(address))
               .findFirst()
               .orElseThrow(() -> new IllegalArgumentException("This is no server of the cluster."));
-      StorageNodes.Reply reply =
-          Objects.requireNonNull(nodes.ask(List.of(server), method, target).get(server));
-      if (reply.json() == null) {
+      StorageNodes.Reply<LogPage.Levels> reply =
+          Objects.requireNonNull(
+              nodes.ask(List.of(server), method, target, strict(LogPage.Levels.class)).get(server));
+      if (reply.message() == null) {
         throw new IOException(address + " does not do this: " + reply.fault());
       }
-      return Json.MAPPER.treeToValue(reply.json(), LogPage.Levels.class);
+      return reply.message();
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.martlet.control.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Iterables;
 import java.time.Instant;
@@ -77,15 +79,15 @@ public final class LogSurvey {
   /// @param own the answer of this process; null if it is no server
   /// @throws UserMistake if nobody answers
   public static LogSurvey take(
-      StorageNodes nodes, Collection<Endpoint> others, @Nullable Facts own, String text) {
+      StorageNodes nodes, Collection<Endpoint> others, LogPage.@Nullable Recent own, String text) {
     LogSurvey survey = new LogSurvey(nodes.cluster().signs(), text);
     Set<Endpoint> servers = new LinkedHashSet<>(nodes.services().keySet());
     servers.addAll(nodes.cluster().proxies());
     servers.addAll(others);
     boolean isAnswered = false;
     for (List<Endpoint> some : Iterables.partition(servers, AT_ONCE)) {
-      for (Map.Entry<Endpoint, StorageNodes.Reply> answer :
-          nodes.ask(some, "GET", LogPage.RECENT).entrySet()) {
+      for (Map.Entry<Endpoint, StorageNodes.Reply<LogPage.Recent>> answer :
+          nodes.ask(some, "GET", LogPage.RECENT, lenient(LogPage.Recent.class)).entrySet()) {
         survey.add(answer.getKey().toString(), answer.getValue());
         isAnswered |= answer.getValue().status() != 0;
       }
@@ -99,15 +101,15 @@ public final class LogSurvey {
   }
 
   /// Notes the answer of one server.
-  void add(String server, StorageNodes.Reply reply) {
-    if (reply.json() != null) {
-      add(server, Facts.of(reply));
+  void add(String server, StorageNodes.Reply<LogPage.Recent> reply) {
+    if (reply.message() != null) {
+      add(server, reply.message());
     } else {
       silent.add(new Silent(server, reason(reply)));
     }
   }
 
-  private String reason(StorageNodes.Reply reply) {
+  private String reason(StorageNodes.Reply<LogPage.Recent> reply) {
     if (reply.status() == 0 || reply.status() == REFUSED) {
       return String.valueOf(reply.fault());
     }
@@ -117,32 +119,20 @@ public final class LogSurvey {
   }
 
   /// A process with several addresses counts once.
-  private void add(String server, Facts process) {
-    if (!instances.add(process.text("instance"))) {
+  private void add(String server, LogPage.Recent process) {
+    if (!instances.add(process.instance())) {
       return;
     }
-    for (Facts one : process.list("events")) {
-      LogEvent event =
-          new LogEvent(
-              one.text("level"),
-              one.text("logger"),
-              one.text("message"),
-              orNull(one.text("error")),
-              orNull(one.text("txn")));
-      one.moment("time")
-          .map(time -> new Event(event, time, Math.max(1, one.count("count")), List.of(server)))
-          .filter(found -> found.contains(text))
-          .ifPresent(found -> events.merge(event, found, Event::with));
-    }
+    process.events().stream()
+        .filter(one -> !one.time().equals(Instant.EPOCH))
+        .map(one -> new Event(one.event(), one.time(), Math.max(1, one.count()), List.of(server)))
+        .filter(found -> found.contains(text))
+        .forEach(found -> events.merge(found.event(), found, Event::with));
     if (events.size() > MOST) {
       List<Event> oldest =
           events.values().stream().sorted(Comparator.comparing(Event::time)).toList();
       oldest.subList(0, oldest.size() - MOST).forEach(old -> events.remove(old.event()));
     }
-  }
-
-  private static @Nullable String orNull(String text) {
-    return text.isEmpty() ? null : text;
   }
 
   public Report report() {

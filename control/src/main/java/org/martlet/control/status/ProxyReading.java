@@ -1,11 +1,11 @@
 package org.martlet.control.status;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
@@ -25,60 +25,58 @@ record ProxyReading(Endpoint proxy, Survey survey) {
   }
 
   ClusterStatus.Proxy status() {
-    StorageNodes.Reply reply = survey.answer(proxy, ProxyPage.PATH);
-    Facts facts = Facts.of(reply);
-    boolean answers = answers(reply);
+    StorageNodes.Reply<?> reply = survey.answer(proxy, ProxyPage.PATH);
+    ProxyPage.Report told = report().orElse(null);
     List<String> services = List.of("proxy " + proxy.port());
+    if (told != null) {
+      return new ClusterStatus.Proxy(
+          survey.node(proxy, services, told.version(), told.started(), told.time()),
+          told.instance(),
+          clients(told.clients()));
+    }
+    boolean answers = answers(reply);
     ClusterStatus.Node node =
-        facts.isThere()
-            ? survey.node(proxy, services, facts)
-            : new ClusterStatus.Node(
-                proxy.toString(),
-                services,
-                answers,
-                answers ? null : reply.fault(),
-                null,
-                null,
-                survey.ready(proxy),
-                null);
-    return new ClusterStatus.Proxy(node, facts.text("instance"), clients(facts.at("clients")));
+        new ClusterStatus.Node(
+            proxy.toString(),
+            services,
+            answers,
+            answers ? null : reply.fault(),
+            null,
+            null,
+            survey.ready(proxy),
+            null);
+    return new ClusterStatus.Proxy(node, "", null);
+  }
+
+  private Optional<ProxyPage.Report> report() {
+    return survey.report(proxy, ProxyPage.PATH, ProxyPage.Report.class);
   }
 
   /// One of an older release answers that it does not know the request.
-  private static boolean answers(StorageNodes.Reply reply) {
-    return reply.json() != null || (reply.status() != 0 && reply.status() != REFUSED);
+  private static boolean answers(StorageNodes.Reply<?> reply) {
+    return reply.message() != null || (reply.status() != 0 && reply.status() != REFUSED);
   }
 
   /// Whether it runs a release that reads from one replica. A proxy of a cluster that signs nothing
   /// tells nothing.
   boolean isOlder(boolean signs) {
-    StorageNodes.Reply reply = survey.answer(proxy, ProxyPage.PATH);
-    return signs && answers(reply) && !Facts.of(reply).isTrue("majorities");
+    StorageNodes.Reply<?> reply = survey.answer(proxy, ProxyPage.PATH);
+    return signs && answers(reply) && report().filter(ProxyPage.Report::majorities).isEmpty();
   }
 
   /// When it last went on without a majority.
   Optional<Instant> continued() {
-    return Facts.of(survey.answer(proxy, ProxyPage.PATH)).moment("continued");
+    return report().map(ProxyPage.Report::continued);
   }
 
-  private static @Nullable ClientFigures clients(Facts facts) {
-    if (!facts.isThere()) {
-      return null;
-    }
-    return new ClientFigures(
-        facts.count("requests"),
-        facts.count("failed"),
-        histogram(facts.at("reads")),
-        histogram(facts.at("writes")));
+  private static @Nullable ClientFigures clients(@Nullable ClientFigures told) {
+    return told == null
+        ? null
+        : new ClientFigures(
+            told.requests(), told.failed(), first(told.reads()), first(told.writes()));
   }
 
-  private static SortedMap<Long, Long> histogram(Facts told) {
-    SortedMap<Long, Long> counts = new TreeMap<>();
-    told.node().properties().stream()
-        .map(Map.Entry::getKey)
-        .filter(millis -> millis.matches("[0-9]{1,9}"))
-        .limit(MAX_LIMITS)
-        .forEach(millis -> counts.put(Long.valueOf(millis), told.count(millis)));
-    return counts;
+  private static SortedMap<Long, Long> first(SortedMap<Long, Long> counts) {
+    return ImmutableSortedMap.copyOf(Iterables.limit(counts.entrySet(), MAX_LIMITS));
   }
 }

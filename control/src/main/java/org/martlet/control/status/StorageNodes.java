@@ -22,6 +22,8 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
@@ -30,21 +32,16 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.storageservice.container.ListingPart;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Sends requests to the storage servers in a cluster's rings, many at a time.
 ///
-/// - Bound: 64 running requests. An answer has five seconds until its last byte, at most 8 MiB, and
-///   JSON with a depth of 20. Anything beyond that counts as a fault of the server.
+/// - Bound: 64 running requests. An answer has five seconds until its last byte, and at most 8 MiB.
+///   Anything beyond that, or beyond the bounds of [Lenient], counts as a fault of the server.
 /// - Threads: one.
 public final class StorageNodes implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int AT_ONCE = 64;
   private static final int MAX_ANSWER = 8 << 20;
-  private static final int MAX_DEPTH = 20;
   private static final int UNAUTHORIZED = 401;
   private static final int MAX_FAULT = 300;
   private static final String NOT_UNDERSTOOD =
@@ -53,16 +50,6 @@ public final class StorageNodes implements AutoCloseable {
   private final Cluster cluster;
   private final Duration patience;
   private final NodeClient client;
-  private final JsonMapper json =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxNestingDepth(MAX_DEPTH)
-                          .maxStringLength(64 << 10)
-                          .build())
-                  .build())
-          .build();
 
   public StorageNodes(Cluster cluster) {
     this(cluster, PATIENCE);
@@ -113,36 +100,44 @@ public final class StorageNodes implements AutoCloseable {
   /// A server's answer.
   ///
   /// @param status 0 if there is no answer
-  /// @param json null if there is a fault
+  /// @param message null if there is a fault
   /// @param fault why there is no answer; null if there is one
   /// @param barrier the kind of the fault, if it is one of these
-  public record Reply(
-      int status,
-      @Nullable JsonNode json,
-      @Nullable String fault,
-      Optional<Clues.Barrier> barrier) {
-    Reply(int status, @Nullable JsonNode json, @Nullable String fault) {
-      this(status, json, fault, Optional.empty());
+  public record Reply<T>(
+      int status, @Nullable T message, @Nullable String fault, Optional<Clues.Barrier> barrier) {
+    Reply(int status, @Nullable T message, @Nullable String fault) {
+      this(status, message, fault, Optional.empty());
+    }
+  }
+
+  /// Makes the message of a successful answer.
+  public interface Reader<T> {
+    /// @throws JacksonException if it is no such message
+    T read(Question question, byte[] json);
+
+    static <T extends Record> Reader<T> lenient(Class<T> type) {
+      return (question, json) -> Lenient.read(json, type);
+    }
+
+    static <T> Reader<T> strict(Class<T> type) {
+      return (question, json) -> Json.read(json, type);
     }
   }
 
   /// All servers' answers to one request, in their order.
-  public Map<Endpoint, Reply> ask(Collection<Endpoint> servers, String method, String target) {
-    Map<Endpoint, Reply> answers = new LinkedHashMap<>();
-    ask(method, servers.stream().map(server -> new Question(server, target)))
+  public <T> Map<Endpoint, Reply<T>> ask(
+      Collection<Endpoint> servers, String method, String target, Reader<T> reader) {
+    Map<Endpoint, Reply<T>> answers = new LinkedHashMap<>();
+    ask(method, servers.stream().map(server -> new Question(server, target)), reader)
         .forEach((question, reply) -> answers.put(question.server(), reply));
     return answers;
   }
 
   /// The answers to different requests.
-  public Map<Question, Reply> ask(Stream<Question> questions) {
-    return ask("GET", questions);
-  }
-
-  /// The same with another method.
-  public Map<Question, Reply> ask(String method, Stream<Question> questions) {
+  public <T> Map<Question, Reply<T>> ask(
+      String method, Stream<Question> questions, Reader<T> reader) {
     List<Question> all = questions.distinct().toList();
-    Map<Question, Reply> answers = new LinkedHashMap<>();
+    Map<Question, Reply<T>> answers = new LinkedHashMap<>();
     for (int from = 0; from < all.size(); from += AT_ONCE) {
       List<Question> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
       List<HttpClient.Call> calls = new ArrayList<>();
@@ -150,7 +145,7 @@ public final class StorageNodes implements AutoCloseable {
           question -> calls.add(client.send(question.server(), method, question.target())));
       long deadline = System.nanoTime() + patience.toNanos();
       for (int i = 0; i < some.size(); i++) {
-        answers.put(some.get(i), reply(calls.get(i), deadline));
+        answers.put(some.get(i), reply(some.get(i), calls.get(i), deadline, reader));
       }
     }
     return answers;
@@ -209,22 +204,17 @@ public final class StorageNodes implements AutoCloseable {
     return status == UNAUTHORIZED ? Optional.of(Clues.Barrier.SIGNATURE) : Optional.empty();
   }
 
-  private Reply reply(HttpClient.Call call, long deadline) {
-    NodeClient.Answer answer = NodeClient.await(call, deadline, MAX_ANSWER);
+  private static <T> Reply<T> reply(
+      Question question, HttpClient.Call call, long deadline, Reader<T> reader) {
+    NodeClient.Reply answer = NodeClient.reply(call, deadline, MAX_ANSWER);
     if (answer.fault() != null) {
-      return new Reply(
-          answer.status(),
-          null,
-          Facts.shortened(answer.fault(), MAX_FAULT),
-          barrier(call, answer.status()));
+      String fault = Lenient.shortened(answer.fault(), MAX_FAULT);
+      return new Reply<>(answer.status(), null, fault, barrier(call, answer.status()));
     }
     try {
-      JsonNode root = json.readTree(answer.body());
-      return root.isObject()
-          ? new Reply(answer.status(), root, null)
-          : new Reply(answer.status(), null, NOT_UNDERSTOOD);
+      return new Reply<>(answer.status(), reader.read(question, answer.body()), null);
     } catch (JacksonException e) {
-      return new Reply(answer.status(), null, NOT_UNDERSTOOD);
+      return new Reply<>(answer.status(), null, NOT_UNDERSTOOD);
     }
   }
 

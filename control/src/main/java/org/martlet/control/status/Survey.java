@@ -1,5 +1,8 @@
 package org.martlet.control.status;
 
+import static java.util.Objects.requireNonNullElse;
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,22 +24,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.OutboxReport;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.RingVersions;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.recon.NodeReport;
+import org.martlet.control.recon.ProxyPage;
 
 /// Reads the state of a cluster. First it asks every server for its identity, and then only those
 /// that answered for everything else. So it waits only once for a server that is down.
 public final class Survey {
-  public static final String NODE = "/recon/martlet/node";
-  static final String DEVICES = "/recon/martlet/devices";
-  static final String OUTBOX = "/recon/martlet/outbox";
-  static final String REPLICATION = "/recon/martlet/replication";
   public static final String RINGS = "/rings";
   static final String READY = "/ready";
 
@@ -45,12 +51,29 @@ public final class Survey {
 
   private static final int UNAVAILABLE = 503;
 
+  /// By path. Of other pages, only the status counts.
+  private static final Map<String, Class<? extends Record>> REPORTS =
+      Map.of(
+          DevicesReport.PATH,
+          DevicesReport.class,
+          OutboxReport.PATH,
+          OutboxReport.class,
+          ReplicationReport.PATH,
+          ReplicationReport.class,
+          RINGS,
+          RingVersions.class,
+          ProxyPage.PATH,
+          ProxyPage.Report.class);
+
+  private static final RingVersions.State NO_RING =
+      new RingVersions.State(-1, "", 0, 0, false, false);
+
   private final StorageNodes nodes;
   private final Cluster cluster;
   private final InstantSource clock;
 
-  private Map<Endpoint, StorageNodes.Reply> who = Map.of();
-  private Map<StorageNodes.Question, StorageNodes.Reply> rest = Map.of();
+  private Map<Endpoint, StorageNodes.Reply<NodeReport>> who = Map.of();
+  private Map<StorageNodes.Question, StorageNodes.Reply<Object>> rest = Map.of();
   private final Map<Endpoint, Endpoint> processes = new LinkedHashMap<>();
   private Instant asked;
   private boolean countsParts;
@@ -118,8 +141,8 @@ public final class Survey {
   private void askWho(Set<Endpoint> servers) {
     for (int attempt = 0; attempt < 2; attempt++) {
       asked = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-      who = nodes.ask(servers, "GET", NODE);
-      if (who.values().stream().anyMatch(reply -> reply.json() != null)) {
+      who = nodes.ask(servers, "GET", NodeReport.PATH, lenient(NodeReport.class));
+      if (who.values().stream().anyMatch(reply -> reply.message() != null)) {
         return;
       }
     }
@@ -133,15 +156,12 @@ public final class Survey {
   }
 
   private ClusterStatus.Capacity explained(ClusterStatus.Capacity capacity) {
-    List<Facts> devices =
+    List<DevicesReport.Device> devices =
         nodes.objectServers().stream()
             .filter(processes::containsKey)
-            .flatMap(server -> reply(server, DEVICES).list("devices").stream())
+            .flatMap(server -> devicesOf(server).stream())
             .toList();
-    long released =
-        firsts().stream()
-            .mapToLong(node -> reply(node, REPLICATION).count("waiting_part_bytes"))
-            .sum();
+    long released = firsts().stream().mapToLong(node -> replication(node).waitingPartBytes()).sum();
     PartsSurvey parts = new PartsSurvey(nodes, this::hasListings);
     Optional<Map<String, AccountSurvey.Account>> accounts =
         countsParts ? parts.accounts() : Optional.empty();
@@ -160,16 +180,17 @@ public final class Survey {
         .filter(processes::containsKey)
         .flatMap(
             server ->
-                reply(server, DEVICES).list("devices").stream()
-                    .filter(device -> device.text("state").equals("online"))
-                    .map(device -> new ReplacedBodies.Device(server, device.text("device"))))
+                devicesOf(server).stream()
+                    .filter(device -> device.state().equals("online"))
+                    .map(device -> new ReplacedBodies.Device(server, device.device())))
         .toList();
   }
 
   private ConsistencyReading consistency(List<ProxyReading> proxies) {
     Stream<Endpoint> older =
         Stream.concat(
-            firsts().stream().filter(node -> !Facts.of(who.get(node)).isTrue("majorities")),
+            firsts().stream()
+                .filter(node -> identity(node).filter(NodeReport::majorities).isEmpty()),
             proxies.stream()
                 .filter(proxy -> proxy.isOlder(cluster.signs()))
                 .map(ProxyReading::proxy));
@@ -210,48 +231,83 @@ public final class Survey {
     Map<String, Endpoint> firsts = new HashMap<>();
     who.forEach(
         (address, reply) -> {
-          if (reply.json() != null) {
-            String instance = Facts.of(reply).text("instance");
+          if (reply.message() != null) {
+            String instance = reply.message().instance();
             processes.put(
                 address,
                 instance.isEmpty()
                     ? address
-                    : Objects.requireNonNullElse(firsts.putIfAbsent(instance, address), address));
+                    : requireNonNullElse(firsts.putIfAbsent(instance, address), address));
           }
         });
   }
 
   private void askTheRest(SortedMap<Endpoint, Set<String>> services, List<Endpoint> proxies) {
     Stream<StorageNodes.Question> ofAddresses =
-        processes.keySet().stream().map(address -> new StorageNodes.Question(address, DEVICES));
+        processes.keySet().stream()
+            .map(address -> new StorageNodes.Question(address, DevicesReport.PATH));
     Stream<StorageNodes.Question> ofObjects =
         processes.keySet().stream()
             .filter(address -> services.getOrDefault(address, Set.of()).contains("object"))
-            .map(address -> new StorageNodes.Question(address, OUTBOX));
+            .map(address -> new StorageNodes.Question(address, OutboxReport.PATH));
     Stream<StorageNodes.Question> ofProcesses =
         processes.values().stream()
             .flatMap(
                 first ->
-                    Stream.of(RINGS, REPLICATION, READY, SIGNED)
+                    Stream.of(RINGS, ReplicationReport.PATH, READY, SIGNED)
                         .map(target -> new StorageNodes.Question(first, target)));
     Stream<StorageNodes.Question> ofProxies = proxies.stream().flatMap(ProxyReading::questions);
-    rest = nodes.ask(Stream.of(ofAddresses, ofObjects, ofProcesses, ofProxies).flatMap(all -> all));
+    rest =
+        nodes.ask(
+            "GET",
+            Stream.of(ofAddresses, ofObjects, ofProcesses, ofProxies).flatMap(all -> all),
+            Survey::read);
   }
 
-  private Facts reply(Endpoint server, String target) {
-    return Facts.of(rest.get(new StorageNodes.Question(server, target)));
+  private static Object read(StorageNodes.Question question, byte[] json) {
+    Class<? extends Record> type = REPORTS.get(question.target());
+    return type == null ? json : Lenient.read(json, type);
+  }
+
+  /// Empty if it was not asked for, or not given.
+  <T> Optional<T> report(Endpoint server, String target, Class<T> type) {
+    return Optional.ofNullable(rest.get(new StorageNodes.Question(server, target)))
+        .map(StorageNodes.Reply::message)
+        .map(type::cast);
+  }
+
+  private Optional<NodeReport> identity(Endpoint server) {
+    return Optional.ofNullable(who.get(server)).map(StorageNodes.Reply::message);
+  }
+
+  private List<DevicesReport.Device> devicesOf(Endpoint server) {
+    return report(server, DevicesReport.PATH, DevicesReport.class)
+        .map(DevicesReport::devices)
+        .orElse(List.of());
+  }
+
+  private ReplicationReport replication(Endpoint server) {
+    return report(server, ReplicationReport.PATH, ReplicationReport.class)
+        .orElseGet(() -> Lenient.nothing(ReplicationReport.class));
+  }
+
+  /// Empty if the server does not tell its rings.
+  private Optional<RingVersions.State> ringOf(Endpoint server, String name) {
+    return report(server, RINGS, RingVersions.class)
+        .map(told -> told.rings().getOrDefault(name, NO_RING));
   }
 
   /// The answer to a question that was asked.
-  StorageNodes.Reply answer(Endpoint server, String target) {
+  StorageNodes.Reply<?> answer(Endpoint server, String target) {
     return Objects.requireNonNull(
         rest.get(new StorageNodes.Question(server, target)), "a question that was asked");
   }
 
   /// All questions so far, with their answers.
-  Map<StorageNodes.Question, StorageNodes.Reply> answers() {
-    Map<StorageNodes.Question, StorageNodes.Reply> all = new LinkedHashMap<>(rest);
-    who.forEach((server, reply) -> all.put(new StorageNodes.Question(server, NODE), reply));
+  Map<StorageNodes.Question, StorageNodes.Reply<?>> answers() {
+    Map<StorageNodes.Question, StorageNodes.Reply<?>> all = new LinkedHashMap<>(rest);
+    who.forEach(
+        (server, reply) -> all.put(new StorageNodes.Question(server, NodeReport.PATH), reply));
     return all;
   }
 
@@ -296,35 +352,38 @@ public final class Survey {
   }
 
   private ClusterStatus.Node node(Endpoint address, List<String> services) {
-    StorageNodes.Reply reply =
+    StorageNodes.Reply<NodeReport> reply =
         Objects.requireNonNull(who.get(address), "an address that was asked");
-    if (reply.json() == null) {
+    NodeReport told = reply.message();
+    if (told == null) {
       return new ClusterStatus.Node(
           address.toString(), services, false, reply.fault(), null, null, null, null);
     }
-    return node(address, services, Facts.of(reply));
+    return node(address, services, told.version(), told.started(), told.time());
   }
 
-  /// @param facts what a process says of itself
-  ClusterStatus.Node node(Endpoint address, List<String> services, Facts facts) {
-    Instant theirs = facts.moment("time").orElse(asked);
+  /// From what a process says of itself.
+  ClusterStatus.Node node(
+      Endpoint address,
+      List<String> services,
+      String version,
+      @Nullable Instant started,
+      @Nullable Instant time) {
+    Instant theirs = requireNonNullElse(time, asked);
     return new ClusterStatus.Node(
         address.toString(),
         services,
         true,
         null,
-        facts.text("version"),
-        facts
-            .moment("started")
-            .map(started -> Math.max(0, Duration.between(started, theirs).toSeconds()))
-            .orElse(null),
+        version,
+        started == null ? null : (Long) Math.max(0, Duration.between(started, theirs).toSeconds()),
         ready(address),
         Duration.between(asked, theirs).toMillis() / 1e3);
   }
 
   /// Whether a server accepts requests; null if unknown.
   @Nullable Boolean ready(Endpoint address) {
-    StorageNodes.Reply reply = rest.get(new StorageNodes.Question(address, READY));
+    StorageNodes.Reply<?> reply = rest.get(new StorageNodes.Question(address, READY));
     if (reply == null) {
       return null;
     }
@@ -348,41 +407,43 @@ public final class Survey {
     return List.copyOf(found.values());
   }
 
-  Facts diskOf(Endpoint server, String device) {
-    return named(Facts.of(who.get(server)).list("disks"), device);
+  Optional<NodeReport.Disk> diskOf(RingDevice device) {
+    return identity(server(device)).stream()
+        .flatMap(node -> node.disks().stream())
+        .filter(disk -> disk.usage().device().equals(device.device()))
+        .findFirst();
   }
 
-  Facts deviceOf(Endpoint server, String device) {
-    return named(reply(server, DEVICES).list("devices"), device);
+  Optional<DevicesReport.Device> deviceOf(RingDevice device) {
+    return report(server(device), DevicesReport.PATH, DevicesReport.class)
+        .flatMap(told -> told.device(device.device()));
   }
 
-  boolean answers(Endpoint server) {
-    StorageNodes.Reply reply = rest.get(new StorageNodes.Question(server, DEVICES));
-    return reply != null && reply.json() != null;
+  /// `missing` if its server does not know it, and `unknown` if that does not answer.
+  String stateOf(RingDevice device) {
+    return report(server(device), DevicesReport.PATH, DevicesReport.class)
+        .map(
+            told -> told.device(device.device()).map(DevicesReport.Device::state).orElse("missing"))
+        .orElse("unknown");
+  }
+
+  private static Endpoint server(RingDevice device) {
+    return new Endpoint(device.ip(), device.port());
   }
 
   private boolean hasListings(RingDevice device) {
-    return deviceOf(new Endpoint(device.ip(), device.port()), device.device())
-        .text("state")
-        .equals("online");
-  }
-
-  private static Facts named(List<Facts> all, String device) {
-    return all.stream()
-        .filter(facts -> facts.text("device").equals(device))
-        .findFirst()
-        .orElse(Facts.of((StorageNodes.Reply) null));
+    return stateOf(device).equals("online");
   }
 
   private Map<Integer, long[]> storedByPolicy() {
     Map<Integer, long[]> stored = new HashMap<>();
     for (Endpoint server : processes.keySet()) {
-      for (Facts device : reply(server, DEVICES).list("devices")) {
+      for (DevicesReport.Device device : devicesOf(server)) {
         for (StoragePolicy policy : cluster.policies().all()) {
-          Facts held = device.at("policies").at(Integer.toString(policy.index()));
+          DevicesReport.Held held = device.held(policy.index());
           long[] sums = stored.computeIfAbsent(policy.index(), first -> new long[2]);
-          sums[0] += held.count("objects");
-          sums[1] += replicatedBytes(held);
+          sums[0] += held.objects();
+          sums[1] += held.replicatedBytes();
         }
       }
     }
@@ -401,23 +462,17 @@ public final class Survey {
             .orElse(0);
     Instant since = asked.minusSeconds(youngest + 1);
     return firsts().stream()
-            .map(server -> reply(server, RINGS).at("rings"))
             .allMatch(
-                rings ->
+                server ->
                     cluster.policies().all().stream()
                         .flatMap(policy -> policy.ringNames().stream())
-                        .allMatch(name -> rings.at(name).isTrue("complete")))
+                        .allMatch(name -> ringOf(server, name).orElse(NO_RING).complete()))
         && passes.stream()
             .filter(pass -> pass.ring().startsWith("object") || pass.ring().startsWith("fragments"))
             .allMatch(
                 pass ->
                     pass.lastComplete() != null
                         && Instant.parse(pass.lastComplete()).isAfter(since));
-  }
-
-  /// @param held what a device has of one policy
-  static long replicatedBytes(Facts held) {
-    return Math.max(0, held.count("bytes") - held.count("fragment_bytes"));
   }
 
   private List<Erasure> erasure(List<ClusterStatus.Device> devices) {
@@ -429,12 +484,8 @@ public final class Survey {
                 .map(device -> device.node() + "/" + device.device())
                 .collect(Collectors.toSet()),
             Filling.of(this),
-            processes.keySet().stream()
-                .flatMap(server -> reply(server, DEVICES).list("devices").stream())
-                .toList(),
-            firsts().stream()
-                .flatMap(server -> reply(server, REPLICATION).list("fragments").stream())
-                .toList());
+            processes.keySet().stream().flatMap(server -> devicesOf(server).stream()).toList(),
+            firsts().stream().flatMap(server -> replication(server).fragments().stream()).toList());
     return reading.records().keySet().stream()
         .flatMap(policy -> reading.of(policy, cluster.bodyRing(policy).current()).stream())
         .toList();
@@ -470,17 +521,15 @@ public final class Survey {
     rings.forEach(
         (service, ring) -> {
           for (RingDevice device : ring.devices()) {
-            Endpoint server = new Endpoint(device.ip(), device.port());
-            Facts facts = deviceOf(server, device.device());
-            String state = answers(server) ? "missing" : "unknown";
+            Optional<DevicesReport.Device> told = deviceOf(device);
             found.add(
                 new ClusterStatus.ListingDevice(
                     device.address(),
                     device.device(),
                     service,
-                    facts.isThere() ? facts.text("state") : state,
-                    facts.text("reason").isEmpty() ? null : facts.text("reason"),
-                    facts.count("moved_aside")));
+                    stateOf(device),
+                    told.map(DevicesReport.Device::reason).orElse(null),
+                    told.map(DevicesReport.Device::movedAside).orElse(0L)));
           }
         });
     return found;
@@ -495,13 +544,9 @@ public final class Survey {
         .rings()
         .forEach(
             (name, ring) -> {
-              Map<Endpoint, Facts> told = new LinkedHashMap<>();
-              for (Endpoint server : haveRings) {
-                Facts reply = reply(server, RINGS);
-                if (reply.isThere()) {
-                  told.put(server, reply.at("rings").at(name));
-                }
-              }
+              Map<Endpoint, RingVersions.State> told = new LinkedHashMap<>();
+              haveRings.forEach(
+                  server -> ringOf(server, name).ifPresent(its -> told.put(server, its)));
               found.add(ring(name, ring.loaded().ring().version(), ring.loaded().md5(), told));
             });
     found.sort(Comparator.comparing(ClusterStatus.RingState::ring));
@@ -509,13 +554,12 @@ public final class Survey {
   }
 
   private ClusterStatus.RingState ring(
-      String name, long here, String md5Here, Map<Endpoint, Facts> told) {
-    long newest =
-        told.values().stream().mapToLong(facts -> facts.number("version")).max().orElse(here);
+      String name, long here, String md5Here, Map<Endpoint, RingVersions.State> told) {
+    long newest = told.values().stream().mapToLong(RingVersions.State::version).max().orElse(here);
     List<String> sums =
         told.values().stream()
-            .filter(facts -> facts.number("version") == newest)
-            .map(facts -> facts.text("md5"))
+            .filter(state -> state.version() == newest)
+            .map(RingVersions.State::md5)
             .toList();
     // The MD5 that most servers have: this command cannot know which one is right.
     String md5 =
@@ -524,14 +568,14 @@ public final class Survey {
             .orElse("");
     List<ClusterStatus.Lag> lagging = new ArrayList<>();
     boolean settled = !told.isEmpty();
-    for (Map.Entry<Endpoint, Facts> server : told.entrySet()) {
-      long version = server.getValue().number("version");
-      boolean same = server.getValue().text("md5").equals(md5);
+    for (Map.Entry<Endpoint, RingVersions.State> server : told.entrySet()) {
+      long version = server.getValue().version();
+      boolean same = server.getValue().md5().equals(md5);
       if (version != newest || !same) {
         lagging.add(new ClusterStatus.Lag(server.getKey().toString(), version, version == newest));
       }
       // A proxy has no data. It finds out later than the nodes that all data has moved.
-      settled &= !processes.containsKey(server.getKey()) || server.getValue().isTrue("settled");
+      settled &= !processes.containsKey(server.getKey()) || server.getValue().settled();
     }
     boolean differsHere = newest == here && !sums.isEmpty() && !md5.equals(md5Here);
     return new ClusterStatus.RingState(name, newest, here, settled, lagging, differsHere);
@@ -540,62 +584,65 @@ public final class Survey {
   private List<ClusterStatus.Pass> passes() {
     List<ClusterStatus.Pass> found = new ArrayList<>();
     for (Endpoint server : firsts()) {
-      for (Facts holding : reply(server, REPLICATION).list("holdings")) {
+      for (ReplicationReport.Holding holding : replication(server).holdings()) {
         found.add(pass(server, holding));
       }
     }
     return found;
   }
 
-  private static ClusterStatus.Pass pass(Endpoint server, Facts holding) {
-    Facts pass = holding.at("pass");
-    Facts moved = holding.at("moved");
-    Facts backlog = holding.at("backlog");
-    long eta = pass.number("eta_seconds");
+  private static ClusterStatus.Pass pass(Endpoint server, ReplicationReport.Holding holding) {
+    ReplicationReport.Pass pass = holding.pass();
+    ReplicationReport.Moved moved = holding.moved();
+    ReplicationReport.Backlog backlog = holding.backlog();
     return new ClusterStatus.Pass(
         server.toString(),
-        holding.text("device"),
-        holding.text("space"),
-        pass.count("number"),
-        pass.text("phase"),
-        pass.count("done"),
-        pass.count("left"),
-        eta < 0 ? null : (Long) eta,
-        moved.count("bytes_per_second"),
-        moved.count("objects"),
-        moved.count("bytes"),
-        backlog.count("handoff_partitions"),
-        backlog.count("handoffs_kept"),
-        backlog.count("handoffs_held"),
-        backlog.count("tombstones_kept"),
-        pass.second("last_complete").orElse(null),
-        pass.texts("waiting"),
-        pass.list("peers_down").stream()
+        holding.device(),
+        holding.space(),
+        pass.number(),
+        pass.phase(),
+        pass.done(),
+        pass.left(),
+        pass.etaSeconds(),
+        moved.bytesPerSecond(),
+        moved.objects(),
+        moved.bytes(),
+        backlog.handoffPartitions(),
+        backlog.handoffsKept(),
+        backlog.handoffsHeld(),
+        backlog.tombstonesKept(),
+        second(pass.lastComplete()),
+        pass.waiting().stream().filter(reason -> !reason.isEmpty()).toList(),
+        pass.peersDown().stream()
             .map(
                 down ->
                     new ClusterStatus.PeerDown(
-                        down.text("peer"),
-                        down.text("address"),
-                        down.second("since").orElse(null),
-                        down.text("fault")))
+                        down.peer(), down.address(), second(down.since()), down.fault()))
             .toList(),
-        holding.list("faults").stream()
-            .map(fault -> new ClusterStatus.PeerFault(fault.text("peer"), fault.text("last")))
+        holding.faults().stream()
+            .map(fault -> new ClusterStatus.PeerFault(fault.peer(), fault.last()))
             .toList());
+  }
+
+  /// A moment to the second, which is exact enough for a status; null if it is unknown.
+  static @Nullable String second(@Nullable Instant moment) {
+    return moment == null || moment.equals(Instant.EPOCH)
+        ? null
+        : moment.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   private List<ClusterStatus.Repairs> repairs() {
     List<ClusterStatus.Repairs> found = new ArrayList<>();
     for (Endpoint server : firsts()) {
-      for (Facts repair : reply(server, REPLICATION).list("repairs")) {
+      for (ReplicationReport.RepairStatus repair : replication(server).repairs()) {
         found.add(
             new ClusterStatus.Repairs(
                 server.toString(),
-                repair.text("device"),
-                repair.count("queued"),
-                repair.count("done"),
-                repair.count("dropped"),
-                repair.count("lost")));
+                repair.device(),
+                repair.queued(),
+                repair.done(),
+                repair.dropped(),
+                repair.lost()));
       }
     }
     return found;
@@ -604,36 +651,32 @@ public final class Survey {
   private List<ClusterStatus.Service> services() {
     List<ClusterStatus.Service> found = new ArrayList<>();
     for (Endpoint server : firsts()) {
-      for (Facts service : reply(server, REPLICATION).list("services")) {
-        String error = service.text("last_error");
+      for (ReplicationReport.Service service : replication(server).services()) {
         found.add(
             new ClusterStatus.Service(
                 server.toString(),
-                service.text("service"),
-                service.count("done"),
-                service.count("left"),
-                service.count("errors"),
-                service.isTrue("running"),
-                service.second("last_pass").orElse(null),
-                error.isEmpty() ? null : error));
+                service.service(),
+                service.done(),
+                service.left(),
+                service.errors(),
+                service.running(),
+                second(service.lastPass()),
+                service.lastError()));
       }
     }
     return found;
   }
 
   private ClusterStatus.Outbox outbox() {
-    long queued = 0;
-    long due = 0;
-    double oldest = 0;
-    for (Endpoint server : processes.keySet()) {
-      Facts outbox = reply(server, OUTBOX);
-      queued += outbox.count("queued");
-      for (Facts device : outbox.list("devices")) {
-        due += device.count("due");
-        oldest =
-            Math.max(oldest, Objects.requireNonNullElse(device.decimal("oldest_seconds"), 0.0));
-      }
-    }
-    return new ClusterStatus.Outbox(queued, due, oldest);
+    List<OutboxReport> told =
+        processes.keySet().stream()
+            .flatMap(server -> report(server, OutboxReport.PATH, OutboxReport.class).stream())
+            .toList();
+    List<OutboxReport.Device> devices =
+        told.stream().flatMap(one -> one.devices().stream()).toList();
+    return new ClusterStatus.Outbox(
+        told.stream().mapToLong(OutboxReport::queued).sum(),
+        devices.stream().mapToLong(OutboxReport.Device::due).sum(),
+        devices.stream().mapToDouble(OutboxReport.Device::oldestSeconds).max().orElse(0));
   }
 }

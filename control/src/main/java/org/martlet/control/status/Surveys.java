@@ -1,5 +1,7 @@
 package org.martlet.control.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,13 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /// Reads the state of the cluster for everybody who watches it on a page: at most every five
 /// seconds while somebody asks, and every minute otherwise, for the history. The history begins
@@ -123,7 +126,8 @@ public final class Surveys implements AutoCloseable {
     if (survey == null
         || !text.equals(lastText)
         || logTaken.plus(FRESH).isBefore(clock.instant())) {
-      Facts own = Facts.of(Json.MAPPER.<JsonNode>valueToTree(log.recent()));
+      // Cut like the answers of others, so that equal events count as one.
+      LogPage.Recent own = Lenient.read(Json.bytes(log.recent()), LogPage.Recent.class);
       survey = LogSurvey.take(nodes(), List.of(), own, text);
       lastText = text;
       lastLog = survey;
@@ -164,8 +168,12 @@ public final class Surveys implements AutoCloseable {
   public void resumeReplication(String user) throws IOException {
     LOG.info("{} resumes replication in the web console", user);
     try (StorageNodes asked = new StorageNodes(cluster)) {
-      Map<Endpoint, StorageNodes.Reply> answers =
-          asked.ask(asked.objectServers(), "POST", "/replication/resume");
+      Map<Endpoint, StorageNodes.Reply<ReplicationReport>> answers =
+          asked.ask(
+              asked.objectServers(),
+              "POST",
+              "/replication/resume",
+              lenient(ReplicationReport.class));
       String silent =
           answers.entrySet().stream()
               .filter(answer -> answer.getValue().fault() != null)

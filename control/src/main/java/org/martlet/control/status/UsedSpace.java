@@ -3,6 +3,8 @@ package org.martlet.control.status;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.VolumesReport;
 import org.martlet.control.operator.Words;
 
 /// What the used space of the disks holds, with all replicas and fragments. The figures add up to
@@ -25,14 +27,15 @@ public record UsedSpace(
   /// @param bodies the bytes of all bodies and fragments
   /// @param dead see [UsedSpace#deadBytes]
   record OnDevices(long bodies, long dead) {
-    static OnDevices of(List<Facts> devices) {
+    static OnDevices of(List<DevicesReport.Device> devices) {
       long bodies = 0;
       long dead = 0;
-      for (Facts device : devices) {
-        bodies += device.list("policies").stream().mapToLong(held -> held.count("bytes")).sum();
-        Facts volumes = device.at("volumes");
-        long kept = volumes.count("liveBytes") + volumes.count("goneBytes");
-        dead += Math.max(0, volumes.count("bytes") - kept);
+      for (DevicesReport.Device device : devices) {
+        bodies +=
+            device.stored().policies().values().stream().mapToLong(DevicesReport.Held::bytes).sum();
+        VolumesReport volumes = device.stored().volumes();
+        long kept = volumes.liveBytes() + volumes.goneBytes();
+        dead += Math.max(0, volumes.bytes() - kept);
       }
       return new OnDevices(bodies, dead);
     }

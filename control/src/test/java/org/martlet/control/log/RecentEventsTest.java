@@ -51,7 +51,7 @@ class RecentEventsTest {
     logger.warn("second");
     logger.warn("first");
     assertThat(messages()).containsExactly("second", "first");
-    assertThat(recent.all()).extracting(RecentEvents.Seen::count).containsExactly(1L, 2L);
+    assertThat(recent.all()).extracting(LogEvent.Seen::count).containsExactly(1L, 2L);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -12,11 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.HealthConfig;
-import tools.jackson.databind.json.JsonMapper;
 
 final class ErasureStatusTest {
   private static final StoragePolicy EC =
@@ -54,7 +56,11 @@ final class ErasureStatusTest {
             filling.stream().map(device -> new Filling(device, EC.index(), 0, 0)).toList(),
             List.of(),
             Stream.of(repairs)
-                .map(json -> Facts.of(JsonMapper.shared().readTree(json.replace('\'', '"'))))
+                .map(
+                    json ->
+                        Lenient.read(
+                            json.replace('\'', '"').getBytes(UTF_8),
+                            ReplicationReport.Fragments.class))
                 .toList())
         .of(EC, fragments)
         .orElseThrow();

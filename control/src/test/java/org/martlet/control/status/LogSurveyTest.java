@@ -1,18 +1,23 @@
 package org.martlet.control.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.json.Lenient;
 import org.martlet.control.log.LogEvent;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.control.log.LogPage;
 
 class LogSurveyTest {
   private LogSurvey survey = new LogSurvey(true, "");
 
   private void told(String server, String instance, String events) {
     String json = "{\"instance\": \"%s\", \"events\": [%s]}".formatted(instance, events);
-    survey.add(server, new StorageNodes.Reply(200, JsonMapper.shared().readTree(json), null));
+    survey.add(
+        server,
+        new StorageNodes.Reply<>(
+            200, Lenient.read(json.getBytes(UTF_8), LogPage.Recent.class), null));
   }
 
   private static String event(String time, int count, String message, String txn) {
@@ -81,8 +86,8 @@ class LogSurveyTest {
 
   @Test
   void serversOfAnOlderVersionAreNamedWithoutAlarm() {
-    survey.add("n1:6200", new StorageNodes.Reply(404, null, "it does not know the request"));
-    survey.add("n2:6200", new StorageNodes.Reply(0, null, "no answer: refused"));
+    survey.add("n1:6200", new StorageNodes.Reply<>(404, null, "it does not know the request"));
+    survey.add("n2:6200", new StorageNodes.Reply<>(0, null, "no answer: refused"));
     assertThat(survey.report().silent())
         .containsExactly(
             new LogSurvey.Silent("n1:6200", "it runs an older version, which cannot do this yet"),

@@ -3,6 +3,7 @@ package org.martlet.launcher.disk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.control.api.ClusterChanges;
@@ -11,8 +12,7 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.health.Votes;
 import org.martlet.control.layout.Member;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
+import org.martlet.control.recon.NodeReport;
 
 /// What a machine says about its disks, so that the console sees what `martlet disk` has done
 /// there.
@@ -24,21 +24,19 @@ public record MachineDisks(Cluster cluster, NodeClient client) {
   public ClusterChanges.Disks of(String machine) {
     Endpoint first = known(machine);
     List<Endpoint> servers = serversBeside(first);
-    JsonNode node =
-        Reports.of(client, List.of(first), "martlet/node")
-            .getOrDefault(first, MissingNode.getInstance());
-    Votes votes = Votes.ask(cluster, client, node.has("disks") ? servers : List.of());
+    Optional<NodeReport> node =
+        Reports.of(client, List.of(first), NodeReport.PATH, NodeReport.class)
+            .getOrDefault(first, Optional.empty());
+    Votes votes = Votes.ask(cluster, client, node.isPresent() ? servers : List.of());
     List<ClusterChanges.Disk> disks = new ArrayList<>();
-    for (JsonNode disk : node.path("disks")) {
-      String name = disk.path("device").asString("");
+    for (NodeReport.Disk disk : node.map(NodeReport::disks).orElse(List.of())) {
+      String name = disk.usage().device();
       Bay bay = new Bay(name, Path.of(""), servers);
       boolean filled =
           votes.areWhole(bay::is) && new FragmentPlaces(cluster, client).areFilledOn(bay);
-      disks.add(
-          new ClusterChanges.Disk(
-              name, disk.path("directory").asString(""), votes.isServed(name), filled));
+      disks.add(new ClusterChanges.Disk(name, disk.directory(), votes.isServed(name), filled));
     }
-    return new ClusterChanges.Disks(node.has("disks"), disks);
+    return new ClusterChanges.Disks(node.isPresent(), disks);
   }
 
   private Stream<Endpoint> inRings() {
