@@ -21,6 +21,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.recon.DeviceFormat;
 
 /// One storage server in memory: accounts, containers and objects as a proxy expects them, no
 /// clocks, no ranges.
@@ -70,7 +71,7 @@ final class FakeStorage implements HttpHandler {
 
   private CompletableFuture<Response> answer(Request request) {
     if (request.rawPath().endsWith("/replication/format")) {
-      return CompletableFuture.completedFuture(Response.text(200, "{\"format\":" + format + "}"));
+      return CompletableFuture.completedFuture(Response.json(new DeviceFormat(format, format)));
     }
     transactions.add(request.headers().getOr("X-Trans-Id", "-"));
     String path =

@@ -1,21 +1,26 @@
 package org.martlet.cli.segments;
 
 import java.io.PrintWriter;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Instant;
 import org.martlet.background.segments.SegmentScan;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Prints segments as they are found, in any number, and finally their count.
 final class SegmentLines {
-  private static final JsonMapper JSON = new JsonMapper();
-
   private final PrintWriter out;
   private final boolean json;
   private long segments;
   private long bytes;
+
+  private record Segment(String name, long bytes, Instant modified) {}
+
+  private record Part(String path, long bytes) {}
+
+  private record Found(long unreferenced, long bytes) {}
+
+  private record Removed(long removed, long bytes, long left) {}
 
   SegmentLines(PrintWriter out, boolean json) {
     this.out = out;
@@ -26,10 +31,7 @@ final class SegmentLines {
     segments++;
     bytes += segment.bytes();
     if (json) {
-      line(
-          "name", segment.name(),
-          "bytes", segment.bytes(),
-          "modified", segment.modified().toInstant().toString());
+      line(new Segment(segment.name(), segment.bytes(), segment.modified().toInstant()));
     } else {
       out.printf(
           "%s  %10s  %s%n",
@@ -42,7 +44,7 @@ final class SegmentLines {
   /// Call this when all were found.
   void found() {
     if (json) {
-      line("unreferenced", segments, "bytes", bytes);
+      line(new Found(segments, bytes));
     } else if (segments == 0) {
       out.println("Every segment is in use, or too new to tell.");
     } else {
@@ -53,7 +55,7 @@ final class SegmentLines {
 
   void removed(SegmentScan.Removed removed) {
     if (json) {
-      line("removed", removed.segments(), "bytes", removed.bytes(), "left", removed.left());
+      line(new Removed(removed.segments(), removed.bytes(), removed.left()));
     } else if (segments > 0) {
       String left =
           removed.left() == 0
@@ -71,7 +73,7 @@ final class SegmentLines {
     segments++;
     bytes += part.bytes();
     if (json) {
-      line("path", part.path().toString(), "bytes", part.bytes());
+      line(new Part(part.path().toString(), part.bytes()));
     }
   }
 
@@ -97,11 +99,7 @@ final class SegmentLines {
     }
   }
 
-  private void line(Object... pairs) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      fields.put(String.valueOf(pairs[i]), pairs[i + 1]);
-    }
-    out.println(JSON.writeValueAsString(fields));
+  private void line(Record fields) {
+    out.println(Json.text(fields));
   }
 }

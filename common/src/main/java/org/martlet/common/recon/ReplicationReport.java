@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.ring.Departure;
 
 /// The background work of a storage process.
@@ -22,25 +23,15 @@ public record ReplicationReport(
     boolean paused,
     Map<String, RingState> rings,
     List<Holding> holdings,
-    @Nullable List<Fragments> fragments,
+    @OrEmpty List<Fragments> fragments,
     List<RepairStatus> repairs,
     List<Service> services,
-    @Nullable Long waitingPartBytes) {
+    @OrEmpty long waitingPartBytes) {
   public static final String PATH = "/recon/martlet/replication";
-
-  @Override
-  public List<Fragments> fragments() {
-    return requireNonNullElse(fragments, List.of());
-  }
-
-  @Override
-  public Long waitingPartBytes() {
-    return requireNonNullElse(waitingPartBytes, 0L);
-  }
 
   /// A server that does not know a ring has done nothing by it.
   public RingState ring(String name) {
-    return rings.getOrDefault(name, new RingState(-1, null, null, false, false, null));
+    return rings.getOrDefault(name, new RingState(-1, List.of(), List.of(), false, false, false));
   }
 
   /// @param departed absent means none: older releases only know their former servers
@@ -51,26 +42,11 @@ public record ReplicationReport(
   ///     no: older releases have no such devices
   public record RingState(
       long version,
-      @Nullable List<Departed> departed,
-      @Nullable List<Server> formerServers,
+      @OrEmpty List<Departed> departed,
+      @OrEmpty List<Server> formerServers,
       boolean settled,
       boolean complete,
-      @Nullable Boolean newcomers) {
-    @Override
-    public List<Departed> departed() {
-      return requireNonNullElse(departed, List.of());
-    }
-
-    @Override
-    public List<Server> formerServers() {
-      return requireNonNullElse(formerServers, List.of());
-    }
-
-    @Override
-    public Boolean newcomers() {
-      return requireNonNullElse(newcomers, false);
-    }
-  }
+      @OrEmpty boolean newcomers) {}
 
   /// A [Departure], at milliseconds since 1970.
   public record Departed(long at, List<String> devices, String ip, int port, double share) {
@@ -107,12 +83,7 @@ public record ReplicationReport(
       @Nullable Long etaSeconds,
       @Nullable Instant lastComplete,
       List<String> waiting,
-      @Nullable List<PeerDown> peersDown) {
-    @Override
-    public List<PeerDown> peersDown() {
-      return requireNonNullElse(peersDown, List.of());
-    }
-  }
+      @OrEmpty List<PeerDown> peersDown) {}
 
   /// A device that does not answer to replication.
   ///
@@ -142,12 +113,7 @@ public record ReplicationReport(
   ///
   /// @param delivered whether only a silent minority of primaries lacks what it hands over; absent
   ///     means no
-  public record Handover(long version, boolean settled, @Nullable Boolean delivered) {
-    @Override
-    public Boolean delivered() {
-      return requireNonNullElse(delivered, false);
-    }
-  }
+  public record Handover(long version, boolean settled, @OrEmpty boolean delivered) {}
 
   /// The repair of one device's fragments in one policy.
   ///
@@ -161,7 +127,7 @@ public record ReplicationReport(
       int needed,
       int total,
       SortedMap<Integer, Long> bodies,
-      @Nullable List<String> unreached,
+      @OrEmpty List<String> unreached,
       @Nullable Boolean filled,
       long done,
       long left,
@@ -169,11 +135,6 @@ public record ReplicationReport(
       long copied,
       long rebuilt,
       long handedOver) {
-    @Override
-    public List<String> unreached() {
-      return requireNonNullElse(unreached, List.of());
-    }
-
     /// Whether it has all that the others could give. With an older release, that takes a complete
     /// pass that has left nothing.
     public boolean isFilled(RingState ring) {

@@ -1,6 +1,6 @@
 /// What storage servers report about their state, as records for writers and readers alike:
-/// `docs/internals/protocol/monitoring.md`. A component is `@Nullable` if an older release lacks
-/// it, and a method of its record says what that means.
+/// `docs/internals/protocol/monitoring.md`. Each record says what it means that an older release
+/// lacks a field.
 ///
 /// Not here: the reports that only `control` writes and reads.
 @NullMarked

@@ -49,6 +49,9 @@ final class FakeMachines extends Ticker {
   final Set<String> voteless = new HashSet<>();
   final Set<String> unfilled = new HashSet<>();
 
+  /// Their reports on peers have no fields.
+  final Set<String> vague = new HashSet<>();
+
   /// As `m1>m2`, where the first does not reach the second.
   final Set<String> cuts = new HashSet<>();
 
@@ -154,7 +157,7 @@ final class FakeMachines extends Ticker {
           default ->
               older.contains(host)
                   ? completedFuture(Response.text(404, "no such page"))
-                  : page(host).answer(request);
+                  : vague.contains(host) ? json(Map.of()) : page(host).answer(request);
         };
     afterAnswer.accept(host, request);
     return answer;

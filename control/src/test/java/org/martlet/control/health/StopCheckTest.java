@@ -186,6 +186,13 @@ class StopCheckTest {
   }
 
   @Test
+  void aMachineThatDoesNotSayWhetherItIsReservedMayBeAboutToStop() throws Exception {
+    start(THREE);
+    machines.vague.add("m2");
+    mustWait("m1", "m2 is away: its answer could not be read");
+  }
+
+  @Test
   void garbledReportsGiveAVerdict() throws Exception {
     start(CODED);
     Random random = new Random(41);
