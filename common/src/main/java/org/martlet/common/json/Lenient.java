@@ -67,11 +67,18 @@ public final class Lenient {
 
   /// @throws tools.jackson.core.JacksonException if it is no JSON object within the bounds
   public static <T extends Record> T read(byte[] json, Class<T> type) {
+    return type.cast(requireNonNull(RECORDS.get(type).read(object(json))));
+  }
+
+  /// Checks only the bounds of depth and size.
+  ///
+  /// @throws tools.jackson.core.JacksonException as [#read]
+  public static JsonNode object(byte[] json) {
     JsonNode root = TREES.readTree(json);
     if (!root.isObject()) {
-      throw MismatchedInputException.from(null, type, "the message is no object");
+      throw MismatchedInputException.from(null, Record.class, "the message is no object");
     }
-    return type.cast(requireNonNull(RECORDS.get(type).read(root)));
+    return root;
   }
 
   /// The message without any field.

@@ -8,15 +8,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.job.JobStatus;
-import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.storageservice.container.Failure;
@@ -103,8 +100,6 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
   }
 
   private Response report(List<JobStatus> jobs) {
-    Report report = new Report(instance.toString(), list.hasJobs(), jobs);
-    return new Response(
-        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(report)));
+    return Response.json(new Report(instance.toString(), list.hasJobs(), jobs));
   }
 }

@@ -1,5 +1,8 @@
 package org.martlet.control.status;
 
+import static org.martlet.control.status.StorageNodes.Reader.lenient;
+import static org.martlet.control.status.StorageNodes.Reader.strict;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.JobStatus.Control;
@@ -21,12 +23,12 @@ import org.martlet.common.job.JobStatus.Figures;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.Rate;
 import org.martlet.common.job.StoredJobs;
-import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.operator.UserMistake;
-import tools.jackson.core.JacksonException;
+import org.martlet.control.recon.NodeReport;
 
 /// One look at the jobs and services of a cluster, which can then be steered. Every process tells
 /// its services, and one with a proxy tells the jobs.
@@ -57,17 +59,21 @@ public final class JobSurvey {
     Set<String> instances = new HashSet<>();
     List<Endpoint> older = new ArrayList<>();
     nodes
-        .ask(Stream.concat(storage.stream(), proxies.stream()).toList(), "GET", JobsPage.PATH)
+        .ask(
+            Stream.concat(storage.stream(), proxies.stream()).toList(),
+            "GET",
+            JobsPage.PATH,
+            strict(JobsPage.Report.class))
         .forEach(
             (server, reply) -> {
-              Optional<JobsPage.Report> report = read(reply, JobsPage.Report.class);
+              Optional<JobsPage.Report> report = Optional.ofNullable(reply.message());
               isAnswered |= reply.status() != 0;
               if (report.isPresent()) {
                 report.filter(one -> instances.add(one.instance())).ifPresent(r -> add(server, r));
               } else if (storage.contains(server) && isUnknownRequest(reply)) {
                 older.add(server);
               } else if (storage.contains(server)) {
-                missing.add("the services of " + server + ": " + fault(reply));
+                missing.add("the services of " + server + ": " + reply.fault());
               }
             });
     addOlder(older);
@@ -102,22 +108,8 @@ public final class JobSurvey {
             .toList();
   }
 
-  private static boolean isUnknownRequest(StorageNodes.Reply reply) {
+  private static boolean isUnknownRequest(StorageNodes.Reply<?> reply) {
     return reply.status() == 400 || reply.status() == 404;
-  }
-
-  private static String fault(StorageNodes.Reply reply) {
-    return Objects.requireNonNullElse(reply.fault(), "its answer could not be read");
-  }
-
-  private static <T> Optional<T> read(StorageNodes.@Nullable Reply reply, Class<T> type) {
-    try {
-      return Optional.ofNullable(reply)
-          .map(StorageNodes.Reply::json)
-          .map(json -> Json.MAPPER.treeToValue(json, type));
-    } catch (JacksonException e) {
-      return Optional.empty();
-    }
   }
 
   private void add(Endpoint server, JobsPage.Report report) {
@@ -127,27 +119,28 @@ public final class JobSurvey {
     }
   }
 
-  private record OlderNode(String instance) {}
-
   /// Servers without the page tell their services, and whether replication is paused.
   private void addOlder(List<Endpoint> servers) {
     Map<String, Endpoint> processes = new LinkedHashMap<>();
     nodes
-        .ask(servers, "GET", Survey.NODE)
+        .ask(servers, "GET", NodeReport.PATH, lenient(NodeReport.class))
         .forEach(
             (server, reply) ->
                 processes.putIfAbsent(
-                    read(reply, OlderNode.class).map(OlderNode::instance).orElse(server.toString()),
+                    Optional.ofNullable(reply.message())
+                        .map(NodeReport::instance)
+                        .filter(instance -> !instance.isEmpty())
+                        .orElse(server.toString()),
                     server));
     nodes
-        .ask(processes.values(), "GET", ReplicationReport.PATH)
+        .ask(processes.values(), "GET", ReplicationReport.PATH, strict(ReplicationReport.class))
         .forEach(
             (server, reply) ->
-                read(reply, ReplicationReport.class)
+                Optional.ofNullable(reply.message())
                     .ifPresentOrElse(
                         work ->
                             older(work).forEach(one -> services.add(new Local(server, one, true))),
-                        () -> missing.add("the services of " + server + ": " + fault(reply))));
+                        () -> missing.add("the services of " + server + ": " + reply.fault())));
   }
 
   private static Stream<JobStatus> older(ReplicationReport work) {
@@ -233,13 +226,15 @@ public final class JobSurvey {
             () ->
                 new IOException(
                     "no proxy of this release answers. One that runs by itself must be named in 'proxies' of cluster.toml"));
-    StorageNodes.Reply reply =
-        Objects.requireNonNull(nodes.ask(List.of(server), method, target).get(server));
+    StorageNodes.Reply<JobsPage.Report> reply =
+        Objects.requireNonNull(
+            nodes.ask(List.of(server), method, target, strict(JobsPage.Report.class)).get(server));
     if (reply.status() == JobsPage.NO_SUCH_NAME || reply.status() == 400) {
-      throw new IllegalArgumentException(fault(reply).replaceFirst("^it answers [0-9]+: ", ""));
+      throw new IllegalArgumentException(
+          String.valueOf(reply.fault()).replaceFirst("^it answers [0-9]+: ", ""));
     }
-    return read(reply, JobsPage.Report.class)
-        .orElseThrow(() -> new IOException(server + ": " + fault(reply)))
+    return Optional.ofNullable(reply.message())
+        .orElseThrow(() -> new IOException(server + ": " + reply.fault()))
         .jobs();
   }
 
@@ -264,7 +259,10 @@ public final class JobSurvey {
         .filter(local -> !able.contains(local) && steering.act() != Steering.Act.RESUME)
         .forEach(local -> lacking.add(local.server() + ": " + OLDER.text()));
     nodes
-        .ask("POST", able.stream().map(local -> question(local, steering)))
+        .ask(
+            "POST",
+            able.stream().map(local -> question(local, steering)),
+            (asked, json) -> Lenient.object(json))
         .forEach(
             (asked, reply) ->
                 Optional.ofNullable(reply.fault())

@@ -120,7 +120,7 @@ public final class StorageNodes implements AutoCloseable {
     }
 
     static <T> Reader<T> strict(Class<T> type) {
-      return (question, json) -> Json.read(json, type);
+      return (question, json) -> Json.MAPPER.treeToValue(Lenient.object(json), type);
     }
   }
 
