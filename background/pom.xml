@@ -21,6 +21,14 @@
       <artifactId>martlet-cluster-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-storage-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-jobs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -41,6 +49,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-cluster-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-storage-service</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

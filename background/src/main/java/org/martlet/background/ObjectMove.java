@@ -1,12 +1,13 @@
 package org.martlet.background;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.Deletion;
 import org.martlet.background.backend.MajorityCall;
 import org.martlet.background.backend.ObjectReader;
@@ -16,15 +17,11 @@ import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
-import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.LedgerMark;
@@ -33,12 +30,15 @@ import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
-import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.PolicyCopier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Moves an object, or its deletion, from one storage policy to another.
+/// Moves an object, or its deletion, from one storage policy to another. The storage service copies
+/// the bodies.
 ///
 /// - Order: a majority in the right policy must have the copy before anything is deleted. Until the
 ///   move is complete, the row shows that there is work left.
@@ -49,6 +49,7 @@ import org.martlet.common.ring.RingDevice;
 ///   mistaken for a deletion, and moved; [#COPIED] is the copy; [#UNDER_WAY] is the row during the
 ///   move, which neither of them can remove from the list; [#LISTED] is the row after that.
 final class ObjectMove {
+  private static final Logger LOG = LoggerFactory.getLogger(ObjectMove.class);
   private static final int REMOVED = 1;
   private static final int COPIED = 3;
   private static final int UNDER_WAY = 4;
@@ -86,12 +87,12 @@ final class ObjectMove {
   private final Backends backends;
   private final ObjectReader reader;
   private final Deletion deletion;
-  private final CodedBodies coded;
+  private final Supplier<PolicyCopier> copier;
   private final Ledgers ledgers;
 
-  ObjectMove(Backends backends, CodedBodies coded, Ledgers ledgers) {
+  ObjectMove(Backends backends, Supplier<PolicyCopier> copier, Ledgers ledgers) {
     this.ledgers = ledgers;
-    this.coded = coded;
+    this.copier = copier;
     this.backends = backends;
     this.reader = new ObjectReader(backends);
     this.deletion = new Deletion(backends);
@@ -185,6 +186,7 @@ final class ObjectMove {
   }
 
   /// Sends a change without a body to all primaries.
+  @CanIgnoreReturnValue
   private boolean hasMajority(Place place, DeviceCommand command, Timestamp at)
       throws ReplicaFault {
     int stored = 0;
@@ -227,7 +229,7 @@ final class ObjectMove {
     if (live.isEmpty()) {
       // If the object was moved before, only the row is left to do.
       return source.view().hasNoBody() && hasArrived(target.view(), route)
-          ? Outcome.MOVED
+          ? moved(route, target.view())
           : Outcome.LEFT;
     }
 
@@ -240,7 +242,7 @@ final class ObjectMove {
     if (!route.isOfRow(data) || holder.isEmpty()) {
       return Outcome.LEFT;
     }
-    ReplicaState copy = holder.get();
+    ObjectHead copy = holder.get().head();
     boolean overtaken = newest(target.view()).isAfter(after(data, COPIED));
     if (!overtaken && !(isHeld(route, data, listing) && isCopied(copy, route, target.view()))) {
       return Outcome.LEFT;
@@ -250,7 +252,13 @@ final class ObjectMove {
     if (!isUnchanged(copy, from) || !(stays || isGone(from, route.version, after(data, REMOVED)))) {
       return Outcome.LEFT;
     }
-    return overtaken ? Outcome.OVERTAKEN : Outcome.MOVED;
+    return overtaken ? Outcome.OVERTAKEN : moved(route, source.view());
+  }
+
+  /// Asks for the body's place while the row still shows that there is work left.
+  private Outcome moved(Route route, ObjectView view) {
+    view.live().ifPresent(head -> copier.get().place(route.to.path(), route.to.policy(), head));
+    return Outcome.MOVED;
   }
 
   /// Whether all replicas know the same locks. Otherwise, the copy could lack one.
@@ -282,20 +290,18 @@ final class ObjectMove {
   }
 
   /// Whether a majority in the right policy now has the copy, with the newest metadata.
-  private boolean isCopied(ReplicaState copy, Route route, ObjectView there) throws ReplicaFault {
-    leavePartsToScan(copy.head());
-    Timestamp at = after(copy.head().data(), REMOVED);
-    int stored = 0;
-    for (RingDevice device : route.to.primaries()) {
-      try {
-        stored += has(there, device, at, copy) || put(copy, route, device) ? 1 : 0;
-      } catch (ReplicaFault e) {
-        if (e.kind() == ReplicaFault.Kind.STOPPED) {
-          throw e;
-        }
-      }
+  private boolean isCopied(ObjectHead original, Route route, ObjectView there) throws ReplicaFault {
+    leavePartsToScan(original);
+    if (copies(there, route, original).count() < route.to.majority()) {
+      copy(original, route);
     }
-    return stored >= route.to.majority();
+    if (original.metadata().isAfter(after(original.data(), COPIED))) {
+      post(original, route);
+    }
+    return copies(reader.readAll(route.to).view(), route, original)
+            .filter(head -> !original.metadata().isAfter(head.metadata()))
+            .count()
+        >= route.to.majority();
   }
 
   /// The ledger of a multipart upload would take the removal from the wrong policy for the end.
@@ -308,53 +314,31 @@ final class ObjectMove {
     }
   }
 
-  private static boolean has(ObjectView view, RingDevice device, Timestamp at, ReplicaState copy) {
+  /// The heads of the primaries that have the copy's body, or a newer one.
+  private static Stream<ObjectHead> copies(ObjectView view, Route route, ObjectHead original) {
     return view.states().stream()
-        .filter(state -> state.device().equals(device))
+        .filter(state -> route.to.primaries().contains(state.device()))
         .map(ReplicaState::head)
-        .filter(ObjectHead::isLive)
-        .anyMatch(
-            head -> !at.isAfter(head.data()) && !copy.head().metadata().isAfter(head.metadata()));
+        .filter(head -> head.isLive() && !after(original.data(), REMOVED).isAfter(head.data()));
   }
 
-  private boolean put(ReplicaState copy, Route route, RingDevice device) throws ReplicaFault {
-    Response read = backends.get(copy.device(), route.from);
-    Timestamp at = after(copy.head().data(), COPIED);
+  /// Only the heads of the devices tell afterwards whether it has worked.
+  private void copy(ObjectHead original, Route route) throws ReplicaFault {
+    backends.paid(route.to.primaries().size());
     try {
-      ObjectHead head = ObjectHead.of(read.status(), read.headers());
-      if (!read.isSuccess() || !isThatCopy(head, copy)) {
-        return false;
-      }
-      DeviceCommand put =
-          new DeviceCommand.Put(
-              Versioning.NEVER,
-              Optional.of(route.version),
-              LedgerMark.removedFrom(head.attributes()).remove(Attributes.CODED),
-              Register.in(head.attributes()),
-              checksums(head, copy.device()),
-              Optional.empty());
-      Reply reply = backends.change(device, route.to, unlisted(put, at), bytes(read, route));
-      boolean isThere = reply.isSuccess() || isConflictWith(reply, at);
-      return isThere && (!head.metadata().isAfter(at) || post(head, route, device));
-    } finally {
-      read.body().close();
+      copier
+          .get()
+          .copy(
+              new PolicyCopier.Original(
+                  route.from.path(), route.version, route.from.policy(), original),
+              route.to.policy(),
+              after(original.data(), COPIED),
+              backends.budget());
+    } catch (Failure failure) {
+      LOG.debug("{} is not copied yet", route.from.path(), failure);
+    } catch (InterruptedException e) {
+      throw ReplicaFault.stopped(e);
     }
-  }
-
-  /// Fragments belong to the record in the wrong policy, and go with it. So the copy gets the
-  /// bytes.
-  private Body bytes(Response read, Route route) throws ReplicaFault {
-    try {
-      Optional<CodedBody> body = CodedBody.in(read.headers());
-      return body.isEmpty() ? read.body() : coded.open(route.from.path(), body.get());
-    } catch (HttpFault | IllegalArgumentException e) {
-      throw new ReplicaFault(
-          ReplicaFault.Kind.UNAVAILABLE, route.from.path() + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static boolean isThatCopy(ObjectHead read, ReplicaState copy) {
-    return copy.head().data().equals(read.data()) && copy.head().metadata().equals(read.metadata());
   }
 
   private static boolean isConflictWith(Reply reply, Timestamp at) {
@@ -364,35 +348,22 @@ final class ObjectMove {
 
   /// Metadata that is newer than the body gets its own clock. So it loses only against newer
   /// metadata.
-  private boolean post(ObjectHead read, Route route, RingDevice device) throws ReplicaFault {
+  private void post(ObjectHead original, Route route) throws ReplicaFault {
     Headers metadata =
-        read.attributes().copy().removeIf(name -> !Attributes.kind(name).isReplacedByPost());
-    DeviceCommand post = new DeviceCommand.Post(Optional.of(route.version), metadata);
-    Reply reply = backends.change(device, route.to, unlisted(post, read.metadata()));
-    return reply.isSuccess() || reply.status() == 409;
-  }
-
-  /// The checksums with which the body was read, so that the server refuses another body.
-  private static Transfer checksums(ObjectHead read, RingDevice from) throws ReplicaFault {
-    try {
-      return read.crc32c()
-          .map(
-              crc ->
-                  Transfer.known(new Transfer.Checksums(read.etag(), HexFormat.fromHexDigits(crc))))
-          .orElseGet(() -> Transfer.plain(read.etag()));
-    } catch (IllegalArgumentException e) {
-      throw new ReplicaFault(
-          ReplicaFault.Kind.PROTOCOL, Backends.name(from) + ": " + e.getMessage(), e);
-    }
+        original.attributes().copy().removeIf(name -> !Attributes.kind(name).isReplacedByPost());
+    hasMajority(
+        route.to,
+        new DeviceCommand.Post(Optional.of(route.version), metadata),
+        original.metadata());
   }
 
   /// Whether the wrong policy still has only the data that was copied.
-  private boolean isUnchanged(ReplicaState copy, Place from) throws ReplicaFault {
+  private boolean isUnchanged(ObjectHead copy, Place from) throws ReplicaFault {
     ObjectView now = reader.readAll(from).view();
     return now.known() >= from.majority()
         && now.live()
-            .filter(head -> head.data().equals(copy.head().data()))
-            .filter(head -> !head.metadata().isAfter(copy.head().metadata()))
+            .filter(head -> head.data().equals(copy.data()))
+            .filter(head -> !head.metadata().isAfter(copy.metadata()))
             .isPresent();
   }
 }

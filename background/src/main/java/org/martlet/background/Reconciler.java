@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Reply;
 import org.martlet.background.backend.Workers;
@@ -20,6 +20,8 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.PolicyCopier;
 
 /// Moves objects that are in another storage policy than their container. This happens if a
 /// container was created twice, with different policies, on two sides of a broken network.
@@ -37,16 +39,17 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
   private final ObjectMove move;
   private final Workers workers;
 
+  /// @param copier is asked for only when there is something to move
   /// @param devices of this node with containers
   public Reconciler(
       ReconcilerConfig config,
       Backends backends,
-      CodedBodies coded,
+      Supplier<PolicyCopier> copier,
       Iterable<LocalDevice<MisplacedSource>> devices,
       InstantSource clock) {
     super("reconciler", config.interval(), devices, clock);
     this.backends = backends;
-    this.move = new ObjectMove(backends, coded, backends.ledgers(clock));
+    this.move = new ObjectMove(backends, copier, backends.ledgers(clock));
     this.workers = new Workers(config.concurrency());
   }
 
@@ -150,6 +153,8 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
       }
     } catch (ReplicaFault e) {
       progress().failed(path.toString(), e);
+    } catch (Failure failure) {
+      progress().failed(path.toString(), failure);
     }
   }
 

@@ -72,8 +72,8 @@ public final class ServiceProgress {
   }
 
   /// Notes a failure, after which some work is left. If this side is stopping, it does not count.
-  public synchronized void failed(String what, ReplicaFault fault) {
-    if (fault.kind() == ReplicaFault.Kind.STOPPED) {
+  public synchronized void failed(String what, Exception fault) {
+    if (fault instanceof ReplicaFault e && e.kind() == ReplicaFault.Kind.STOPPED) {
       return;
     }
     errors++;

@@ -35,6 +35,8 @@ import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -47,6 +49,7 @@ import org.martlet.common.ring.RingHolder;
 public final class FakeCluster implements Transport {
   static final int DEVICES = 5;
   private static final int PART_POWER = 10;
+  private static final Duration RECLAIM_AGE = Duration.ofDays(7);
 
   /// Something that happens before a request is carried out.
   public interface Before {
@@ -89,14 +92,14 @@ public final class FakeCluster implements Transport {
 
   public Backends backends(Transport transport) {
     RingHolder here = new RingHolder(ring);
-    InstantSource clock = InstantSource.fixed(Instant.EPOCH);
+    InstantSource clock = InstantSource.fixed(Instant.EPOCH.plus(RECLAIM_AGE));
     StorageCluster cluster =
         new ClusterView(
                 new ClusterRings(here, here, Map.of(0, here, 1, here)),
                 StoragePolicies.single(Consistency.AVAILABLE),
                 hasher,
                 BackendSignature.none(clock),
-                Duration.ofDays(7))
+                RECLAIM_AGE)
             .client(
                 new AnsweringClient((to, request) -> answer(transport, to, request)),
                 BackendConfig.defaults(),
@@ -250,7 +253,7 @@ public final class FakeCluster implements Transport {
       }
       return read ? object.answer(method.equals("GET"), headers) : post(object, headers);
     }
-    Timestamp at = Timestamp.parse(headers.getOr("X-Timestamp", ""));
+    Timestamp at = Timestamp.parse(clock(headers));
     String condition = headers.get("X-If-Delete-At");
     if (condition != null && object == null) {
       return Response.empty(404);
@@ -282,6 +285,13 @@ public final class FakeCluster implements Transport {
     return Response.empty(change.deleted ? (wasLive ? 204 : 404) : 201, stored(here.newest()));
   }
 
+  /// Some changes hide it from older servers.
+  private static String clock(Headers change) {
+    return change.getOr(
+        BackendHeaders.ENCRYPTED_CLOCK,
+        change.getOr(BackendHeaders.CLOCK, change.getOr("X-Timestamp", "")));
+  }
+
   private static Response post(FakeObject object, Headers headers) {
     FakeObject change = new FakeObject();
     change.metadata = Timestamp.parse(headers.getOr("X-Timestamp", ""));
@@ -299,6 +309,7 @@ public final class FakeCluster implements Transport {
         (name, value) -> {
           if (name.startsWith("X-Object-")
               || name.startsWith("X-Backend-Register-")
+              || name.equalsIgnoreCase(Attributes.CRYPTO)
               || name.equals("X-Delete-At")
               || name.equals("X-Static-Large-Object")) {
             kept.put(name, value);

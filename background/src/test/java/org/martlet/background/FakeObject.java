@@ -1,8 +1,10 @@
 package org.martlet.background;
 
+import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import java.util.TreeMap;
 import org.martlet.common.http.Body;
@@ -85,7 +87,8 @@ public final class FakeObject {
         .set("X-Backend-Timestamp", newest().internal())
         .set("X-Backend-Data-Timestamp", data.internal());
     if (withBody) {
-      told.set("X-Backend-Crc32c", "00000000");
+      String crc = HexFormat.of().toHexDigits(Hashing.crc32c().hashBytes(body).asInt());
+      told.set(BackendHeaders.CRC32C, headers.getOrDefault(BackendHeaders.CRC32C, crc));
     } else {
       told.set("Content-Length", body.length);
     }

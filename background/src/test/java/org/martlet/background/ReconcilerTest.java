@@ -2,30 +2,48 @@ package org.martlet.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.martlet.background.backend.CodedBodies;
+import org.martlet.background.backend.Backends;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.LockableVersion;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.object.PolicyCopier;
+import org.martlet.storageservice.scope.ScopeKeys;
 
 class ReconcilerTest {
   private static final List<Integer> PRIMARIES = List.of(0, 1, 2);
@@ -39,10 +57,8 @@ class ReconcilerTest {
   private FakeCluster cluster;
   private FakeListings listings;
   private int settled;
-  private CodedBodies fragments =
-      (owner, body) -> {
-        throw new HttpFault(HttpFault.Kind.CONNECT, "too few fragments");
-      };
+  /// What devices have of a body that lies apart from its record.
+  private Optional<byte[]> fragment = Optional.empty();
 
   /// The policy of the container.
   private int own = RIGHT;
@@ -59,12 +75,55 @@ class ReconcilerTest {
   }
 
   private Reconciler on(int device) {
+    Backends backends = cluster.backends(this::send);
+    PolicyCopier copier = copier(backends.cluster());
     return new Reconciler(
         new ReconcilerConfig(Duration.ofMinutes(1), 1),
-        cluster.backends(listings),
-        fragments,
+        backends,
+        () -> copier,
         List.of(cluster.local(device, new Source())),
         new FakeClock(9_000));
+  }
+
+  private Response send(RingDevice device, Request request) throws ReplicaFault {
+    String[] path = request.rawPath().split("/");
+    String kind = path.length > 3 ? path[3] : "";
+    if (!kind.equals("fragment") && !kind.equals("body")) {
+      return listings.send(device, request);
+    }
+    return fragment
+        .filter(bytes -> kind.equals("fragment"))
+        .map(
+            bytes ->
+                new Response(
+                    206,
+                    Headers.of(
+                        "Content-Range",
+                        new ByteRange(0, bytes.length).contentRange(bytes.length),
+                        BackendHeaders.BLOCK_SUMS,
+                        BlockSums.encode(List.of(crc(bytes)))),
+                    Body.of(bytes)))
+        .orElseGet(() -> Response.empty(404));
+  }
+
+  private static int crc(byte[] bytes) {
+    return Hashing.crc32c().hashBytes(bytes).asInt();
+  }
+
+  private PolicyCopier copier(StorageCluster storage) {
+    ObjectAccess access =
+        new ObjectAccess(new FixedInfo().account("AUTH_a").container("AUTH_a", "c"));
+    return ObjectLayers.over(
+            storage,
+            new MajorityPages(storage),
+            access,
+            new TimestampSource(new FakeClock(9_000)),
+            ObjectConfig.defaults(),
+            ByteSize.ofMiB(1),
+            100,
+            SharedMemory.ofHeap(64 << 20),
+            ScopeKeys.NONE)
+        .copier();
   }
 
   private final class Source implements MisplacedSource {
@@ -520,22 +579,51 @@ class ReconcilerTest {
             new BodyId(MOVED),
             WRONG,
             WRONG,
-            new Scheme(2, 1),
+            Scheme.copies(3),
             content.length,
-            0,
-            List.of(1, 2, 3),
+            crc(content),
+            Collections.nCopies(3, crc(content)),
             Instant.EPOCH);
     for (int device : PRIMARIES) {
+      cluster
+          .on(device, WRONG, OBJECT)
+          .headers
+          .put(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(crc(content)));
       cluster.on(device, WRONG, OBJECT).headers.put(Attributes.CODED, coded.text());
       cluster.on(device, WRONG, OBJECT).body = new byte[0];
     }
     on(0).pass();
     assertThat(changes()).isZero();
 
-    fragments = (owner, body) -> Body.of(content);
+    fragment = Optional.of(content);
     on(0).pass();
 
     assertMoved();
     assertThat(right(0).headers).doesNotContainKey(Attributes.CODED);
+  }
+
+  @Test
+  void bytesThatLackTheirChecksumAreNotCopied() {
+    cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
+    PRIMARIES.forEach(
+        device -> cluster.on(device, WRONG, OBJECT).headers.put(BackendHeaders.CRC32C, "00000001"));
+    on(0).pass();
+    assertThat(changes()).isZero();
+    assertThat(cluster.rows.get(OBJECT).policy()).isEqualTo(WRONG);
+  }
+
+  @Test
+  void anEncryptedObjectMovesAsItIsWithoutAKey() throws Exception {
+    cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
+    for (int device : PRIMARIES) {
+      cluster.on(device, WRONG, OBJECT).encrypt();
+    }
+    byte[] stored = cluster.on(0, WRONG, OBJECT).body;
+    on(0).pass();
+    assertOnlyInTheRightPolicy(OBJECT);
+    assertThat(right(0).body).isEqualTo(stored);
+    assertThat(right(0).data).isEqualTo(MOVED);
+    assertThat(right(0).etag).isEqualTo(FakeCluster.etagOf(WRITTEN));
+    assertThat(right(0).headers).containsEntry(Attributes.CRYPTO, "opaque");
   }
 }

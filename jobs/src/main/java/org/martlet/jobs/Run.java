@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
-import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
@@ -122,7 +121,7 @@ final class Run implements Runnable {
 
   private void visit(List<Catalog.Entry> page) throws InterruptedException {
     checkTurn();
-    pay();
+    budget.pay(1, 0);
     if (progress().pass() == 0) {
       page.forEach(entry -> advance(entry, Progress.Tally.of(entry, Progress.Amount.ZERO)));
       return;
@@ -156,7 +155,7 @@ final class Run implements Runnable {
     checkTurn();
     ObjectPath bucket = UploadNames.bucketOf(entry.path());
     for (int attempt = 1; ; attempt++) {
-      pay();
+      budget.pay(1, 0);
       try {
         return Progress.Tally.of(entry, tools.task().rewrite(entry, order, pass, budget));
       } catch (Pause pause) {
@@ -199,14 +198,6 @@ final class Run implements Runnable {
   private void checkTurn() {
     if (isTurnOver) {
       throw new Pause("");
-    }
-  }
-
-  private void pay() throws InterruptedException {
-    try {
-      budget.takeRequest();
-    } catch (ReplicaFault stopped) {
-      throw new InterruptedException();
     }
   }
 

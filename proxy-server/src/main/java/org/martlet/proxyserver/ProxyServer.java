@@ -28,6 +28,7 @@ import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.Jobs;
+import org.martlet.jobs.inventory.CoverageNote;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
@@ -146,10 +147,7 @@ public final class ProxyServer implements AutoCloseable {
           ports,
           requests,
           List.of(
-              jobs::close,
-              InventoryReports.publishCoverage(services),
-              services::close,
-              previousRings::close),
+              jobs::close, CoverageNote.publish(services), services::close, previousRings::close),
           jobs,
           handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
           access,

@@ -43,6 +43,7 @@ import org.martlet.storageservice.object.ObjectVersions;
 import org.martlet.storageservice.object.ObjectWriter;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.PlainObjects;
+import org.martlet.storageservice.object.PolicyCopier;
 import org.martlet.storageservice.object.RacingWrites;
 import org.martlet.storageservice.object.ReplicatedStore;
 import org.martlet.storageservice.object.RetentionAndLegalHold;
@@ -66,6 +67,7 @@ import org.martlet.storageservice.usage.OpenPartsCache;
 /// @param locks the locks of versions
 /// @param encrypter encrypts what is stored
 /// @param mover moves what is stored between policies
+/// @param copier copies records between policies
 /// @param coding keeps large bodies as fragments
 /// @param holds keeps the parts of uploads that requests use
 /// @param hedging decides when reads ask one more device
@@ -82,6 +84,7 @@ public record ObjectLayers(
     RetentionAndLegalHold locks,
     Encrypter encrypter,
     Mover mover,
+    PolicyCopier copier,
     Coding coding,
     PartHolds holds,
     Hedging hedging,
@@ -175,6 +178,7 @@ public record ObjectLayers(
             dynamic,
             timestamps),
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
+        new PolicyCopier(replicated, coded, coding, timestamps),
         coding,
         holds,
         hedging,
@@ -210,6 +214,7 @@ public record ObjectLayers(
         locks,
         encrypter,
         mover,
+        copier,
         coding,
         holds,
         hedging,

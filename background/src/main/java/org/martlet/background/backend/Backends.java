@@ -12,15 +12,12 @@ import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.MissedCopies;
 import org.martlet.clusterclient.backend.StorageCluster;
-import org.martlet.clusterclient.fragment.FragmentReader;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.parts.ClusterLedgers;
 import org.martlet.clusterclient.parts.Ledgers;
-import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
@@ -34,7 +31,6 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
-import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
@@ -72,15 +68,14 @@ public final class Backends {
         wire.budget());
   }
 
-  /// Reads them from this cluster. Whoever sends them on pays for their bytes.
-  public CodedBodies codedBodies(Codecs codecs, ErasureTimes times) {
-    FragmentReader reader = new FragmentReader(cluster, codecs, times);
-    return (owner, body) -> reader.open(owner, body, new ByteRange(0, body.size()), "service-read");
-  }
-
   /// The indexes of all storage policies.
   public Set<Integer> policies() {
     return cluster.policies();
+  }
+
+  /// The budget of background work.
+  public Budget budget() {
+    return budget;
   }
 
   /// The cluster, for those who pay for each request with [#paid].

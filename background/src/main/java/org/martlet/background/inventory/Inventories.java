@@ -16,6 +16,9 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.jobs.inventory.Inventory;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
 
 /// Has reports written about what containers hold, each on its day.
 ///
@@ -129,9 +132,27 @@ public final class Inventories extends DeviceService<InventorySource> {
   private void report(ObjectPath container, String inventory, long today) throws ReplicaFault {
     try {
       isAnyOpen |= !reports.write(container, inventory, today, progress()::done);
-    } catch (ReplicaFault e) {
-      leave(container, e);
+    } catch (Failure failure) {
+      hasFailed |=
+          failure.kind() == Failure.Kind.UNAVAILABLE || failure.kind() == Failure.Kind.RIVAL;
+      progress().left();
+      progress()
+          .failed(
+              container + ": its inventory " + Inventory.parse(inventory).id(), explained(failure));
+    } catch (IllegalArgumentException unknown) {
+      progress().left();
+      progress().failed(container.toString(), unknown);
+    } catch (InterruptedException e) {
+      throw ReplicaFault.stopped(e);
     }
+  }
+
+  private static Exception explained(Failure failure) {
+    return failure instanceof KeyFailure key && key.reason() == KeyFailure.Reason.NOT_CONFIGURED
+        ? new IllegalStateException(
+            "the report must be encrypted, but this node has no key manager: set from in [encryption] of replicator.toml",
+            failure)
+        : failure;
   }
 
   private void leave(ObjectPath container, ReplicaFault fault) throws ReplicaFault {

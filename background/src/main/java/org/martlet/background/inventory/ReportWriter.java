@@ -2,7 +2,6 @@ package org.martlet.background.inventory;
 
 import java.util.function.LongConsumer;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.peer.ReplicaFault;
 
 /// Writes the reports of inventories.
 ///
@@ -15,7 +14,8 @@ public interface ReportWriter {
   /// @param today the present day
   /// @param listed hears how many more objects the report lists
   /// @return false if the report needs another turn
-  /// @throws ReplicaFault if it cannot be written now
+  /// @throws org.martlet.storageservice.container.Failure if it cannot be written now
+  /// @throws IllegalArgumentException if this release does not understand it
   boolean write(ObjectPath container, String inventory, long today, LongConsumer listed)
-      throws ReplicaFault;
+      throws InterruptedException;
 }

@@ -1,8 +1,8 @@
 package org.martlet.background.lifecycle;
 
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.storageservice.object.Mover;
 
 /// Gives a stored version another storage class, and brings its body there.
 ///
@@ -11,6 +11,7 @@ import org.martlet.common.protocol.ObjectHead;
 public interface ClassMover {
 
   /// @param head the version that is due; one that has replaced it stays as it is
-  /// @throws ReplicaFault if the class cannot take it now
-  Outcome move(ObjectPath path, ObjectHead head, String storageClass) throws ReplicaFault;
+  /// @throws org.martlet.storageservice.container.Failure if the class cannot take it now
+  Mover.Result transition(ObjectPath path, ObjectHead head, String storageClass)
+      throws InterruptedException;
 }

@@ -9,11 +9,13 @@ import org.martlet.background.backend.Place;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Move;
 import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.container.Failure;
 
 /// Moves single versions to another storage class, if they have not changed since they were listed,
 /// and a rule still selects them. What rules are about to remove for good does not move.
@@ -94,9 +96,30 @@ final class DueMoves {
     String present = Attributes.storageClass(head.attributes());
     for (Move move : due) {
       if (move.takes(listed.name(), listed.size(), view.tags(), present)) {
-        return mover.move(container.object(listed.name()), head, move.storageClass());
+        return transition(container.object(listed.name()), head, move.storageClass());
       }
     }
     return Outcome.STAYS;
+  }
+
+  private Outcome transition(ObjectPath path, ObjectHead head, String storageClass)
+      throws ReplicaFault {
+    try {
+      return switch (mover.transition(path, head, storageClass)) {
+        case MOVED -> Outcome.DONE;
+        case IN_PLACE, MISSING -> Outcome.STAYS;
+        case DEVICES_AWAY -> Outcome.LEFT;
+      };
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.RIVAL) {
+        return Outcome.LEFT;
+      }
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE,
+          "its transition to " + storageClass + ": " + failure.getMessage(),
+          failure);
+    } catch (InterruptedException e) {
+      throw ReplicaFault.stopped(e);
+    }
   }
 }

@@ -1,7 +1,7 @@
 package org.martlet.background.lifecycle;
 
 /// What came of a rule for one object.
-public enum Outcome {
+enum Outcome {
   /// It was removed, or moved.
   DONE,
   /// It is not due, or no longer exists.

@@ -24,8 +24,9 @@ import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Response;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.InventoryAttributes;
+import org.martlet.jobs.inventory.Inventory;
+import org.martlet.storageservice.container.Failure;
 
 class InventoriesTest {
   private static final Duration HOUR = Duration.ofHours(1);
@@ -47,7 +48,7 @@ class InventoriesTest {
     listings.containers.put("AUTH_a", new HashSet<>(Set.of("c")));
     listings.attributes.put("c", attributes);
     for (int i = 0; i < 12; i++) {
-      attributes.set(InventoryAttributes.of("i" + i), "id=i" + i);
+      attributes.set(InventoryAttributes.of("i" + i), inventory(i));
     }
   }
 
@@ -67,10 +68,10 @@ class InventoriesTest {
           assertThat(container).isEqualTo(CONTAINER);
           assertThat(today).isEqualTo(Days.of(NOW));
           if (refused.contains(inventory)) {
-            throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, "denied");
+            throw new Failure(Failure.Kind.DENIED, "denied");
           }
           if (failing.contains(inventory)) {
-            throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "no answer");
+            throw new Failure(Failure.Kind.UNAVAILABLE, "no answer");
           }
           written.add(inventory);
           listed.accept(10);
@@ -80,8 +81,12 @@ class InventoriesTest {
         () -> NOW);
   }
 
+  private static String inventory(int number) {
+    return "id=i" + number + "&on=true&bucket=b&weekly=false&versions=false&fields=&by=a";
+  }
+
   private static List<String> all() {
-    return IntStream.range(0, 12).mapToObj(i -> "id=i" + i).toList();
+    return IntStream.range(0, 12).mapToObj(i -> inventory(i)).toList();
   }
 
   @Test
@@ -105,7 +110,7 @@ class InventoriesTest {
 
   @Test
   void aReportThatIsRefusedDoesNotHoldUpTheOthers() {
-    refused.add("id=i3");
+    refused.add(inventory(3));
     long left = 0;
     for (int machine = 0; machine < 3; machine++) {
       Inventories service = service(machine);
@@ -156,7 +161,7 @@ class InventoriesTest {
 
   @Test
   void aContainerWithoutInventoriesCostsNoReport() {
-    all().forEach(text -> attributes.set(InventoryAttributes.of(text.substring(3)), ""));
+    all().forEach(text -> attributes.set(InventoryAttributes.of(Inventory.parse(text).id()), ""));
     service(0).pass();
     assertThat(written).isEmpty();
   }

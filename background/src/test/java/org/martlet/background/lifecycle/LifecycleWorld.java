@@ -31,6 +31,8 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Mover;
 
 /// A cluster of machines with clocks of their own, one container with rules, and time that a test
 /// moves.
@@ -127,9 +129,9 @@ final class LifecycleWorld implements Transport {
         () -> now);
   }
 
-  private Outcome move(ObjectPath path, ObjectHead head, String to) throws ReplicaFault {
+  private Mover.Result move(ObjectPath path, ObjectHead head, String to) {
     if (refusesMoves) {
-      throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "devices are away");
+      throw new Failure(Failure.Kind.UNAVAILABLE, "devices are away");
     }
     ObjectPath stored =
         versions.all.stream()
@@ -140,7 +142,7 @@ final class LifecycleWorld implements Transport {
     PRIMARIES.forEach(
         device -> cluster.on(device, 0, stored).headers.put(Attributes.STORAGE_CLASS, to));
     moved.add(stored.object() + " " + to);
-    return Outcome.DONE;
+    return Mover.Result.MOVED;
   }
 
   void keepVersions() {

@@ -83,6 +83,20 @@ public final class Budget {
     }
   }
 
+  /// Waits for requests and bytes, for callers that stop by interruption.
+  ///
+  /// @throws InterruptedException also after [#stop]
+  public void pay(int requestCount, long byteCount) throws InterruptedException {
+    try {
+      if (requestCount > 0) {
+        take(requests, requestCount, Waiting.FOR_REQUESTS);
+      }
+      takeBytes(byteCount);
+    } catch (ReplicaFault e) {
+      throw new InterruptedException(e.getMessage());
+    }
+  }
+
   /// Counts bytes that have arrived, without waiting. The next caller waits for them.
   public void owe(long count) {
     bytes.owe(count);
@@ -141,7 +155,7 @@ public final class Budget {
     try {
       bucket.turn.lockInterruptibly();
     } catch (InterruptedException e) {
-      throw interrupted(e);
+      throw ReplicaFault.stopped(e);
     }
     try {
       takeInTurn(bucket, amount, reason);
@@ -171,13 +185,8 @@ public final class Budget {
     try {
       sleeper.sleep(duration);
     } catch (InterruptedException e) {
-      throw interrupted(e);
+      throw ReplicaFault.stopped(e);
     }
-  }
-
-  private static ReplicaFault interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new ReplicaFault(ReplicaFault.Kind.STOPPED, "interrupted while waiting", e);
   }
 
   /// Tokens that arrive at a rate.

@@ -32,6 +32,12 @@ public final class ReplicaFault extends Exception {
     this.kind = kind;
   }
 
+  /// Keeps the thread interrupted.
+  public static ReplicaFault stopped(InterruptedException e) {
+    Thread.currentThread().interrupt();
+    return new ReplicaFault(Kind.STOPPED, "interrupted while waiting", e);
+  }
+
   public Kind kind() {
     return kind;
   }

@@ -12,6 +12,7 @@ final class MovedLoggers {
           Move.of("launcher", "cli"),
           Move.of("proxyserver.service", "storageservice"),
           Move.of("proxyserver.rights", "storageservice.rights"),
+          Move.of("proxyserver.s3.inventory.report", "jobs.inventory"),
           Move.of("proxyserver.backfill", "jobs"),
           Move.of("proxyserver.backfill", "proxyserver.jobs"));
 

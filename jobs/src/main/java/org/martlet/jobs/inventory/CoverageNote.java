@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.wiring.StorageService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,12 +22,23 @@ public record CoverageNote(SmallObjects states) {
 
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
+  /// Has a proxy with keys keep the note right.
+  ///
+  /// @return stops the attempts
+  public static Runnable publish(StorageService proxy) {
+    if (!proxy.keys().isConfigured()) {
+      return () -> {};
+    }
+    CoverageNote note = new CoverageNote(Reports.states(proxy));
+    return Thread.startVirtualThread(() -> note.publish(proxy.keys().encryptsAll()))::interrupt;
+  }
+
   boolean encryptsAll() throws InterruptedException {
     return states.read(NAME).isPresent();
   }
 
   /// Tries until the note is right, or the thread is interrupted.
-  public void publish(boolean encryptsAll) {
+  private void publish(boolean encryptsAll) {
     try {
       Thread.sleep(FIRST_PAUSE);
       while (!trySet(encryptsAll)) {

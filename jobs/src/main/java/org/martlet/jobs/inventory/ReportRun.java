@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Days;
@@ -117,7 +118,7 @@ final class ReportRun {
   /// Writes the files that are missing, as many as one turn allows.
   ///
   /// @return the state with these files; empty if the owner no longer wants them
-  Optional<ReportState> list(ReportState begun, Reports.Pace pace) throws InterruptedException {
+  Optional<ReportState> list(ReportState begun, LongConsumer counter) throws InterruptedException {
     Instant end = services.clock().instant().plus(TURN);
     ReportState state = begun;
     do {
@@ -129,7 +130,7 @@ final class ReportRun {
         return Optional.empty();
       }
       boolean hasLocks = columns.haveLocks() && ObjectLockConfiguration.of(present).isPresent();
-      state = register.save(withAnother(state, hasLocks, pace));
+      state = register.save(withAnother(state, hasLocks, counter));
     } while (state.stage() == Stage.LISTING && services.clock().instant().isBefore(end));
     return Optional.of(state);
   }
@@ -141,14 +142,13 @@ final class ReportRun {
   }
 
   /// Looks at a version, or at the current object where versions are not listed. It needs no key.
-  private Columns.Details details(
-      S3Row row, boolean hasLocks, boolean mayBeEncrypted, Reports.Pace pace)
+  private Columns.Details details(S3Row row, boolean hasLocks, boolean mayBeEncrypted)
       throws InterruptedException {
     boolean isLockable = hasLocks && !row.version().equals(ObjectVersions.UNVERSIONED);
     if (row.isDeletion() || !(isLockable || mayBeEncrypted)) {
       return Columns.Details.PLAIN;
     }
-    pace.take(ROW_BYTES);
+    services.budget().pay(1, ROW_BYTES);
     Optional<String> version = Optional.of(row.version()).filter(name -> !name.isEmpty());
     ObjectPath path =
         ObjectPath.object(bucket.account(), String.valueOf(bucket.container()), row.name());
@@ -173,7 +173,7 @@ final class ReportRun {
   }
 
   /// @param hasLocks whether each row takes a request
-  private ReportState withAnother(ReportState state, boolean hasLocks, Reports.Pace pace)
+  private ReportState withAnother(ReportState state, boolean hasLocks, LongConsumer counter)
       throws InterruptedException {
     // The files grow with their number: the state that names them has a limit.
     long lookups = MOST_LOOKUPS * (1L + state.files().size() / 100);
@@ -184,13 +184,13 @@ final class ReportRun {
     WholeListing.Position place = state.after();
     boolean isLast;
     do {
-      pace.take((long) PAGE * ROW_BYTES);
+      services.budget().pay(1, (long) PAGE * ROW_BYTES);
       WholeListing.Rows page = listing.after(caller, place, PAGE);
       List<S3Row> rows = page.all();
       isLast = rows.isEmpty();
       if (!isLast) {
         boolean mayBeEncrypted = columns.haveEncryption() && page.hasEncrypted();
-        file.add(rows, row -> details(row, hasLocks, mayBeEncrypted, pace));
+        file.add(rows, row -> details(row, hasLocks, mayBeEncrypted));
         lookups -= hasLocks || mayBeEncrypted ? rows.size() : 0;
         place = WholeListing.Position.after(rows.getLast());
       }
@@ -198,9 +198,9 @@ final class ReportRun {
     ReportState after = state;
     if (file.rows() > 0) {
       byte[] content = file.content();
-      pace.take(content.length);
+      services.budget().pay(1, content.length);
       store(keys.data(state.next()), "application/gzip", content);
-      pace.listed(file.rows());
+      counter.accept(file.rows());
       after =
           state.with(
               new ReportState.File(state.next(), content.length, Md5.hex(content)), place, name());

@@ -4,12 +4,15 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
 import org.martlet.jobs.inventory.ReportState.Stage;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Writes the reports of inventories that are due.
 ///
@@ -18,6 +21,8 @@ import org.martlet.storageservice.object.Objects;
 ///   that this program does not know. Either way, the next call continues the report.
 /// - Threads: any; blocks for a turn, which is a minute or one file, whichever takes longer.
 public final class Reports {
+  private static final int FILE_BYTES = 8 << 20;
+
   private final Services services;
 
   /// When this process last worked on each report that it has not completed: the day.
@@ -28,46 +33,56 @@ public final class Reports {
   /// @param objects with all rules for clients' objects: quotas, locks, versions, events
   /// @param states the cluster's own objects, which note how far reports are
   /// @param fileBytes the size from which a file is ended
-  public record Services(
+  /// @param budget pays for requests and bytes
+  record Services(
       Containers containers,
       Objects objects,
       SmallObjects states,
       InstantSource clock,
-      int fileBytes) {}
+      int fileBytes,
+      Budget budget) {}
 
-  /// Slows the work down, and hears how far it is.
-  public interface Pace {
-    /// Waits until another request may transfer about so many bytes.
-    void take(long bytes) throws InterruptedException;
-
-    /// @param objects that the report lists in addition
-    void listed(long objects);
+  Reports(Services services) {
+    this.services = services;
   }
 
-  public Reports(Services services) {
-    this.services = services;
+  public static Reports over(StorageService service, Budget budget) {
+    return new Reports(
+        new Services(
+            service.containers(),
+            service.layers().objects(),
+            states(service),
+            service.own().clock(),
+            FILE_BYTES,
+            budget));
+  }
+
+  static SmallObjects states(StorageService service) {
+    return service.own().in(".inventories", "reports");
   }
 
   /// Writes the report of an inventory if it is due, or continues one that was broken off.
   ///
   /// @param stored the inventory as the bucket's attribute has it
   /// @param today the present day
+  /// @param counter hears how many more objects the report lists
   /// @return false if the report needs another turn
-  public boolean write(ObjectPath bucket, String stored, long today, Pace pace)
+  public boolean write(ObjectPath bucket, String stored, long today, LongConsumer counter)
       throws InterruptedException {
     Inventory inventory = Inventory.parse(stored);
     if (!inventory.enabled()) {
       return true;
     }
     String name = bucket + " " + inventory.id();
-    boolean isDone = write(bucket, inventory, name, today, pace);
+    boolean isDone = write(bucket, inventory, name, today, counter);
     if (isDone) {
       worked.remove(name);
     }
     return isDone;
   }
 
-  private boolean write(ObjectPath bucket, Inventory inventory, String name, long today, Pace pace)
+  private boolean write(
+      ObjectPath bucket, Inventory inventory, String name, long today, LongConsumer counter)
       throws InterruptedException {
     ReportRegister register =
         new ReportRegister(services.states(), bucket, inventory.id(), services.clock());
@@ -85,7 +100,7 @@ public final class Reports {
     Optional<ReportState> open = last.filter(state -> state.stage() == Stage.LISTING);
     ReportState begun = run.begin(open, worked.getOrDefault(name, 0L), today);
     worked.put(name, today);
-    Optional<ReportState> listed = run.list(begun, pace);
+    Optional<ReportState> listed = run.list(begun, counter);
     if (listed.filter(state -> state.stage() == Stage.LISTING).isPresent()) {
       return false;
     }

@@ -25,6 +25,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.StoragePolicies;
@@ -114,23 +115,12 @@ final class ReportWorld {
         new Accounts(servers, cache, new TimestampSource(() -> now), policies, false);
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     return new Reports(
-        new Reports.Services(containers, new Watched(step), states(step), () -> now, 1));
+        new Reports.Services(
+            containers, new Watched(step), states(step), () -> now, 1, Budget.unlimited()));
   }
 
   boolean write(String stored, Reports machine) throws InterruptedException {
-    return machine.write(
-        BUCKET,
-        stored,
-        today(),
-        new Reports.Pace() {
-          @Override
-          public void take(long bytes) {}
-
-          @Override
-          public void listed(long objects) {
-            listed += objects;
-          }
-        });
+    return machine.write(BUCKET, stored, today(), objects -> listed += objects);
   }
 
   private SmallObjects states(Step step) {

@@ -19,12 +19,12 @@ import org.martlet.background.HttpExpiringSource;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.MisplacedSource;
+import org.martlet.background.NodeStorage;
 import org.martlet.background.Reconciler;
 import org.martlet.background.Service;
 import org.martlet.background.ServiceLoops;
 import org.martlet.background.ServiceStatus;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.CodedBodies;
 import org.martlet.background.backend.ContainerEventNotes;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.event.EventServices;
@@ -59,7 +59,6 @@ import org.martlet.common.tls.Trust;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.RingMoves;
 import org.martlet.launcher.device.DeviceWork;
-import org.martlet.launcher.report.ReportService;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;
@@ -85,7 +84,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final Map<Space, RingHolder> rings;
   private final PolicyWork policies;
   private final Budget budget;
-  private final ReportService reports;
+  private final NodeStorage storage;
   private final String address;
 
   private BackgroundService(
@@ -94,7 +93,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       Map<Space, RingHolder> rings,
       PolicyWork policies,
       Budget budget,
-      ReportService reports,
+      NodeStorage storage,
       String address) {
     this.address = address;
     this.replicator = replicator;
@@ -102,7 +101,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     this.rings = rings;
     this.policies = policies;
     this.budget = budget;
-    this.reports = reports;
+    this.storage = storage;
   }
 
   /// The services of this process; null for one that does not run here.
@@ -142,10 +141,10 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     Replicator replicator =
         new Replicator(replication, budget, runtime.clock(), runtime.metrics().registry());
     Wiring wiring = new Wiring(cluster, wire, replicator);
-    ReportService reports =
-        new ReportService(() -> ProxyService.reports(encryption, cluster, runtime), budget);
-    SealedEtags etags = encryption.isPresent() ? reports::etag : (object, etag) -> Optional.empty();
-    List<Service> made = wiring.services(config, services, runtime, reports, etags);
+    NodeStorage storage =
+        new NodeStorage(() -> ProxyService.storageOfNode(encryption, cluster, runtime), budget);
+    SealedEtags etags = encryption.isPresent() ? storage::etag : (object, etag) -> Optional.empty();
+    List<Service> made = wiring.services(config, services, runtime, storage, etags);
     if (services.objects() != null) {
       var sweeper = new SweepService(cluster, wire, replication.reclaimAge(), runtime.clock());
       made.add(sweeper);
@@ -160,7 +159,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         wiring.rings,
         wiring.policies,
         budget,
-        reports,
+        storage,
         services.address());
   }
 
@@ -276,7 +275,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         BackgroundConfig config,
         Services services,
         SharedRuntime runtime,
-        ReportService reports,
+        NodeStorage storage,
         SealedEtags etags) {
       Backends backends = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
       EventNotes notes =
@@ -314,8 +313,10 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       if (containers != null) {
         Iterable<LocalDevice<MisplacedSource>> devices =
             devices(containers, HttpMisplacedSource::new);
-        CodedBodies coded = backends.codedBodies(runtime.codecs(), cluster.erasureTimes());
-        made.add(new Reconciler(config.reconciler(), backends, coded, devices, runtime.clock()));
+
+        made.add(
+            new Reconciler(
+                config.reconciler(), backends, storage::copier, devices, runtime.clock()));
         Iterable<LocalDevice<ClearedContainers>> cleared =
             devices(containers, HttpClearedContainers::new);
         PartScans parts = PartScans.over(backends, holds, runtime.clock());
@@ -323,13 +324,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
         made.add(
             new LifecycleExpirer(
-                config.lifecycle(), backends, notes, reports, aged, runtime.clock()));
+                config.lifecycle(), backends, notes, storage::transition, aged, runtime.clock()));
         made.add(
-            new LifecycleTransitions(config.lifecycle(), backends, reports, aged, runtime.clock()));
+            new LifecycleTransitions(
+                config.lifecycle(), backends, storage::transition, aged, runtime.clock()));
         Iterable<LocalDevice<InventorySource>> inventories =
             devices(containers, InventorySource::over);
         made.add(
-            new Inventories(config.inventory(), backends, reports, inventories, runtime.clock()));
+            new Inventories(
+                config.inventory(), backends, storage::report, inventories, runtime.clock()));
       }
       return made;
     }
@@ -452,6 +455,6 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   public void close() {
     replicator.close();
     services.close();
-    reports.close();
+    storage.close();
   }
 }

@@ -28,7 +28,6 @@ import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.jobs.ApplyJob;
 import org.martlet.control.recon.ProxyPage;
-import org.martlet.proxyserver.InventoryReports;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
 import org.martlet.proxyserver.ProxyEnvironment;
@@ -39,6 +38,8 @@ import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.wiring.ClusterSettings;
 import org.martlet.storageservice.wiring.ServiceEnvironment;
+import org.martlet.storageservice.wiring.ServiceSettings;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Wires the proxy.
 public final class ProxyService {
@@ -112,11 +113,14 @@ public final class ProxyService {
     return proxy;
   }
 
-  /// Creates the proxy's services for reports, in a process that need not have a proxy.
-  static InventoryReports reports(
+  /// Opens the storage service for background work, in a process that need not have a proxy. It has
+  /// the default settings: those for clients' requests do not matter here.
+  static StorageService storageOfNode(
       Optional<EncryptionConfig> encryption, Cluster cluster, SharedRuntime runtime) {
-    return InventoryReports.start(
+    return StorageService.open(
+        ServiceSettings.DEFAULT,
         encryption,
+        "a storage node",
         view(cluster, runtime),
         new ServiceEnvironment(
             runtime.client(),

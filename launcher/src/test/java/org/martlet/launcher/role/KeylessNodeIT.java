@@ -191,7 +191,9 @@ class KeylessNodeIT extends NodeCase {
     Timestamp written = misplace(object, wrong.primaries().getFirst(), wrong);
 
     Waiting.await("the later copy in its place", () -> !written.isAfter(head(object).data()));
-    assertThat(head(object).attributes().get(Attributes.CODED)).isNull();
+    assertThat(get(object.path())).isEqualTo(large);
+    Waiting.await(
+        "its body in its class", () -> head(object).attributes().contains(Attributes.CODED));
     assertThat(get(object.path())).isEqualTo(large);
   }
 

@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.peer.Budget;
-import org.martlet.common.peer.ReplicaFault;
 
 /// Content whose bytes a budget pays for.
 record PacedContent(Content content, Budget budget) implements Content {
@@ -15,7 +14,7 @@ record PacedContent(Content content, Budget budget) implements Content {
 
   @Override
   public Optional<byte[]> whole(ByteSize enough) throws InterruptedException {
-    awaitTurn();
+    budget.pay(0, 1);
     Optional<byte[]> whole = content.whole(enough);
     whole.ifPresent(bytes -> budget.owe(bytes.length));
     return whole;
@@ -23,18 +22,10 @@ record PacedContent(Content content, Budget budget) implements Content {
 
   @Override
   public Chunk read() throws InterruptedException {
-    awaitTurn();
+    budget.pay(0, 1);
     Chunk chunk = content.read();
     budget.owe(chunk.size());
     return chunk;
-  }
-
-  private void awaitTurn() throws InterruptedException {
-    try {
-      budget.takeBytes(1);
-    } catch (ReplicaFault stopped) {
-      throw new InterruptedException();
-    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
@@ -14,6 +15,9 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.Failure;
 
 /// Sends a body as the next form of a version that was read, and not as a new write. It is the only
@@ -22,7 +26,11 @@ import org.martlet.storageservice.container.Failure;
 /// - Errors: a [Failure]; `RIVAL` if the version has changed. Some replicas may have the new form.
 /// - Source: `docs/adr/0035-rewrites.md`.
 record RewriteRound(
-    StorageCluster cluster, Placement placement, BackendRequest request, Timestamp at)
+    StorageCluster cluster,
+    Placement placement,
+    BackendRequest request,
+    Timestamp at,
+    WriteRules.Conflicts conflicts)
     implements Round {
   /// @param read the response of one device to a read that has named the version
   static ReplicatedStore.Rounds of(StorageCluster cluster, ObjectHead read) {
@@ -38,8 +46,32 @@ record RewriteRound(
               cluster,
               cluster.place(target.path(), target.policy()),
               target.request(rewrite.at(read.data())),
-              read.data()));
+              read.data(),
+              WriteRules.Conflicts.ANSWER));
       return read.data();
+    };
+  }
+
+  /// Sends the first form of a version that another policy has, with a given clock and without a
+  /// row for its container. A device that has it already, or something newer, counts.
+  static ReplicatedStore.Rounds copying(StorageCluster cluster, VersionId version, Timestamp at) {
+    return (target, put, condition, delivery) -> {
+      DeviceCommand copy =
+          new DeviceCommand.Put(
+              Versioning.NEVER,
+              Optional.of(version),
+              put.attributes(),
+              Register.in(put.attributes()),
+              put.transfer(),
+              Optional.empty());
+      delivery.in(
+          new RewriteRound(
+              cluster,
+              cluster.place(target.path(), target.policy()),
+              target.request(copy.at(at).withoutListingUpdate()),
+              at,
+              WriteRules.Conflicts.OVERTAKEN));
+      return at;
     };
   }
 
@@ -56,9 +88,13 @@ record RewriteRound(
   }
 
   private WriteRules rules() {
-    return WriteRules.plain(
+    return new WriteRules(
         cluster.durability(placement),
-        new MajorityRule(placement.electorate(), Consistency.STRONG));
+        new MajorityRule(placement.electorate(), Consistency.STRONG),
+        conflicts,
+        WriteRules.Missing.ANSWER,
+        201,
+        1);
   }
 
   @Override

@@ -18,12 +18,18 @@ final class StoredContent implements Content {
   private final String etag;
   private final CRC32C crc = new CRC32C();
 
-  /// @param found with all its stored bytes
+  /// For a next form: its ETag is random, to tell rival forms apart. Devices keep the one that
+  /// clients see.
   StoredContent(Found found, RandomGenerator random) {
+    this(found, HexFormat.of().toHexDigits(random.nextLong()).repeat(2));
+  }
+
+  /// @param found with all its stored bytes
+  StoredContent(Found found, String etag) {
     this.source = new BlockingBody(found.body());
     this.length = found.body().length();
     this.expected = found.head().crc32c().orElse("");
-    this.etag = HexFormat.of().toHexDigits(random.nextLong()).repeat(2);
+    this.etag = etag;
     if (length < 0) {
       throw new Failure(Failure.Kind.UNAVAILABLE, "Its device has not told its length.");
     }
@@ -65,7 +71,6 @@ final class StoredContent implements Content {
     }
   }
 
-  /// Random, to tell rival forms apart. Devices keep the ETag that clients see.
   @Override
   public String etag() {
     return etag;
