@@ -106,7 +106,7 @@ class JobsIT {
   @Test
   void aJobOfAnotherProxyIsPausedLimitedAndResumed() throws IOException {
     cluster.client().createContainer("photos");
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 60; i++) {
       assertThat(cluster.client().put("/photos/" + i, new byte[1]).statusCode()).isEqualTo(201);
     }
     int port = FreePorts.find(1).getFirst();

@@ -69,7 +69,7 @@ public final class JobList {
         count(kind, state, () -> sum(kind, job -> job.state() == state ? 1 : 0));
       }
       gauge("left", "what the present passes of the jobs have left", kind, JobList::left);
-      gauge("errors", "objects that have failed in them", kind, job -> job.progress().errors());
+      gauge("errors", "objects that have failed in the jobs", kind, job -> job.progress().errors());
     }
   }
 

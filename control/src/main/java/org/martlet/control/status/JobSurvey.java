@@ -83,11 +83,14 @@ public final class JobSurvey {
   ///
   /// @throws UserMistake if none answers
   public static JobSurvey take(StorageNodes nodes) {
-    JobSurvey survey = new JobSurvey(nodes, nodes.services().keySet(), nodes.cluster().proxies());
-    if (!survey.isAnswered) {
-      throw new UserMistake("no server answers; 'martlet status' says why");
+    // On a busy machine, a new JVM can use up the first wait for its own first connection.
+    for (int attempt = 0; attempt < 2; attempt++) {
+      JobSurvey survey = new JobSurvey(nodes, nodes.services().keySet(), nodes.cluster().proxies());
+      if (survey.isAnswered) {
+        return survey;
+      }
     }
-    return survey;
+    throw new UserMistake("no server answers; 'martlet status' says why");
   }
 
   /// The jobs that are not complete, and paused services, from servers that have just answered.
