@@ -2,21 +2,23 @@ package org.martlet.cli.encryption;
 
 import com.google.common.primitives.Booleans;
 import java.io.PrintWriter;
-import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.move.JobReport;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
+import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.jobs.BackfillRequests;
+import org.martlet.proxyserver.jobs.JobView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `martlet encryption encrypt`.
 @Command(
@@ -71,25 +73,23 @@ final class EncryptCommand extends ApiCommand {
 
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
-    Optional<ObjectNode> order = order();
+    OptionalLong bytes = bytesPerSecond();
     try (UserApi proxy = login.open()) {
-      if (order.isPresent()) {
-        order.get().put("account", account == null ? null : StorageAccounts.named(proxy, account));
-      }
       JobReport job =
-          order.isPresent()
-              ? EncryptJob.ask(proxy, "PUT", order.get().toString())
+          bytes.isPresent()
+              ? EncryptJob.ask(proxy, "PUT", Json.text(start(proxy, bytes.getAsLong())))
               : EncryptJob.ask(proxy, stops ? "DELETE" : "GET", "");
-      if (order.isPresent() && !job.fields().path("encrypts_new_objects").asBoolean(true)) {
+      if (bytes.isPresent() && !job.job().map(JobView::encryptsNewObjects).orElse(true)) {
         err()
             .println(
                 "warning: new objects need a bucket's default, or objects = \"all\" in [encryption]");
         err().flush();
       }
+      AccountNames accounts = StorageAccounts.ifTold(proxy);
       if (waits) {
-        job = job.awaitEnd(proxy, BackfillRequests.PATH, out);
+        job = job.awaitEnd(proxy, BackfillRequests.PATH, accounts, out);
       }
-      out.print(job.addTo(new Sheet()));
+      out.print(job.addTo(new Sheet(), accounts));
       out.flush();
       conclude(job, out);
     }
@@ -108,8 +108,16 @@ final class EncryptCommand extends ApiCommand {
     }
   }
 
-  /// The request that starts a job, without the account; empty if none is to start.
-  private Optional<ObjectNode> order() {
+  private BackfillRequests.Start start(UserApi proxy, long bytes) throws UserApi.Refused {
+    return new BackfillRequests.Start(
+        bucket,
+        bytes,
+        objects == null ? OBJECTS : objects,
+        account == null ? null : StorageAccounts.named(proxy, account));
+  }
+
+  /// Checks the options; empty if no job is to start.
+  private OptionalLong bytesPerSecond() {
     if (Booleans.countTrue(all, account != null, stops) > 1) {
       throw new UserMistake("give only one of --all, --account and --stop");
     }
@@ -120,14 +128,10 @@ final class EncryptCommand extends ApiCommand {
       if (rate != null || objects != null) {
         throw new UserMistake("a budget needs --all or --account, also for a job that is running");
       }
-      return Optional.empty();
+      return OptionalLong.empty();
     }
     try {
-      return Optional.of(
-          UserApi.object()
-              .put("bucket", bucket)
-              .put("bytes_per_second", ByteSize.parse(rate == null ? RATE : rate).bytes())
-              .put("objects_per_second", objects == null ? OBJECTS : objects));
+      return OptionalLong.of(ByteSize.parse(rate == null ? RATE : rate).bytes());
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
     }

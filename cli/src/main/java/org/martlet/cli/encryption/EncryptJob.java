@@ -10,7 +10,6 @@ final class EncryptJob {
       new JobReport.Kind(
           "Encryption of stored objects",
           "encrypting",
-          "encrypted",
           "no job: 'martlet encryption encrypt --all' starts one");
 
   private EncryptJob() {}
@@ -24,8 +23,7 @@ final class EncryptJob {
     try {
       return ask(proxy, "GET", "");
     } catch (UserApi.Refused e) {
-      return new JobReport(
-          KIND, UserApi.object().put("state", "unknown").put("waiting", e.getMessage()));
+      return KIND.unknown(String.valueOf(e.getMessage()));
     }
   }
 }

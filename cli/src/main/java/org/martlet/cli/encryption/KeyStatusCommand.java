@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.cli.move.JobReport;
+import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
@@ -39,7 +40,7 @@ final class KeyStatusCommand extends ScopeKeyCommand {
       all.set("stored_objects", job.fields());
       out.println(all.toPrettyString());
     } else {
-      out.print(job.addTo(sheet(overview, keys)));
+      out.print(job.addTo(sheet(overview, keys), StorageAccounts.ifTold(api.proxy())));
     }
     out.flush();
     requireNoProblem(keys, overview.problems(), "'martlet encryption check' tries every scope key");

@@ -2,6 +2,7 @@ package org.martlet.cli.move;
 
 import com.google.common.primitives.Booleans;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.ApiCommand;
@@ -9,14 +10,16 @@ import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
+import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.jobs.JobView;
 import org.martlet.proxyserver.jobs.MoveRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /// `martlet storage-policy`.
 @Command(
@@ -32,7 +35,7 @@ import tools.jackson.databind.JsonNode;
     })
 public final class StoragePolicyCommand extends ApiCommand {
   private static final JobReport.Kind KIND =
-      new JobReport.Kind("Bodies that move", "moving", "moved", "nothing is left to move");
+      new JobReport.Kind("Bodies that move", "moving", "nothing is left to move");
 
   @Mixin private NamedLogin login = new NamedLogin();
 
@@ -75,8 +78,9 @@ public final class StoragePolicyCommand extends ApiCommand {
   protected void run(PrintWriter out) throws UserApi.Refused {
     Optional<String> order = order();
     try (UserApi proxy = login.open()) {
+      AccountNames accounts = StorageAccounts.ifTold(proxy);
       if (account == null || bucket == null) {
-        list(proxy, out);
+        list(proxy, accounts, out);
         return;
       }
       String target =
@@ -92,9 +96,10 @@ public final class StoragePolicyCommand extends ApiCommand {
               target,
               order.orElse(""));
       if (waits) {
-        job = job.awaitEnd(proxy, target, out);
+        job = job.awaitEnd(proxy, target, accounts, out);
       }
-      out.print(job.addTo(new Sheet().section("Storage policy").line(job.text("policy"))));
+      String present = Objects.requireNonNullElse(job.head().policy(), "");
+      out.print(job.addTo(new Sheet().section("Storage policy").line(present), accounts));
       if (job.is("done") && job.failed() > 0) {
         throw new UserApi.Refused(
             409,
@@ -106,19 +111,20 @@ public final class StoragePolicyCommand extends ApiCommand {
     }
   }
 
-  private static void list(UserApi proxy, PrintWriter out) throws UserApi.Refused {
+  private static void list(UserApi proxy, AccountNames accounts, PrintWriter out) throws UserApi.Refused {
     boolean isEmpty = true;
     String marker = "";
     do {
-      JsonNode page =
-          proxy.json(
-              proxy.ask("GET", MoveRequests.PATH + "?marker=" + PercentCoding.encode(marker), ""));
-      for (JsonNode fields : page.path("jobs")) {
-        JobReport job = new JobReport(KIND, fields);
-        out.println(Sheet.shown(job.text("scope")) + ": " + job.summary());
+      MoveRequests.Page page =
+          proxy.get(
+              MoveRequests.PATH + "?marker=" + PercentCoding.encode(marker),
+              MoveRequests.Page.class);
+      for (JobView job : page.jobs()) {
+        out.println(
+            Sheet.shown(accounts.shownIn(job.scope())) + ": " + KIND.summary(job, accounts));
         isEmpty = false;
       }
-      marker = page.path("next_marker").asString("");
+      marker = page.nextMarker();
     } while (!marker.isEmpty());
     if (isEmpty) {
       out.println(KIND.none());
@@ -141,14 +147,8 @@ public final class StoragePolicyCommand extends ApiCommand {
       return Optional.empty();
     }
     try {
-      return Optional.of(
-          UserApi.object()
-              .put("policy", policy)
-              .put(
-                  "bytes_per_second",
-                  rate == null ? null : Long.valueOf(ByteSize.parse(rate).bytes()))
-              .put("objects_per_second", objects)
-              .toString());
+      Long bytes = rate == null ? null : Long.valueOf(ByteSize.parse(rate).bytes());
+      return Optional.of(Json.text(new MoveRequests.Start(policy, bytes, objects)));
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
     }

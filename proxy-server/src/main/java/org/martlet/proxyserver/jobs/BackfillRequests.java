@@ -1,8 +1,8 @@
 package org.martlet.proxyserver.jobs;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Response;
 import org.martlet.jobs.Backfill;
 import org.martlet.jobs.Job;
@@ -20,6 +20,13 @@ public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cach
     implements Filter.Next {
   public static final String PATH = "/api/v1/encrypt-stored";
 
+  /// The body of a PUT. Without an account or a bucket, it means all.
+  public record Start(
+      @Nullable String bucket,
+      long bytesPerSecond,
+      long objectsPerSecond,
+      @Nullable String account) {}
+
   @Override
   public Response handle(RequestContext request) throws IOException, InterruptedException {
     Principal sender = request.manager("encrypt-stored");
@@ -36,19 +43,32 @@ public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cach
       Optional<Job> job =
           switch (request.method()) {
             case "GET" -> backfill.show();
-            case "PUT" -> backfill.start(JobJson.existing(JobJson.order(request), cache));
+            case "PUT" -> backfill.start(JobJson.existing(order(request), cache));
             case "DELETE" -> backfill.stop();
             default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
           };
-      return JsonApi.answer(200, job.map(this::shown).orElse(Map.of("state", "none")));
+      return JsonApi.answer(200, job.<Record>map(one -> JobView.encrypting(one, keys.encryptsAll())).orElse(new JobView.Head(JobView.Head.NO_JOB, null)));
     } catch (Failure failure) {
       throw JobJson.refusal(failure);
     }
   }
 
-  private Map<String, Object> shown(Job job) {
-    Map<String, Object> shown = JobJson.shown(job, "encrypted");
-    shown.put("encrypts_new_objects", keys.encryptsAll());
-    return shown;
+  private static Job.Order order(RequestContext request) throws IOException {
+    Start given =
+        JobJson.order(
+            request, Start.class, "account, bucket, bytes_per_second, objects_per_second", true);
+    return JobJson.checked(
+        name("account", given.account),
+        name("bucket", given.bucket),
+        given.bytesPerSecond,
+        given.objectsPerSecond);
+  }
+
+  /// An empty name, as from a variable that is not set, must not mean all.
+  private static String name(String field, @Nullable String name) {
+    if (name != null && name.isEmpty()) {
+      throw ApiException.badRequest(field + " is empty.");
+    }
+    return name == null ? "" : name;
   }
 }

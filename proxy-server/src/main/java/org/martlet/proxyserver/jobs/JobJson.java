@@ -1,15 +1,10 @@
 package org.martlet.proxyserver.jobs;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
+import org.martlet.common.json.Shape;
 import org.martlet.jobs.Job;
-import org.martlet.jobs.Progress;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
@@ -19,39 +14,32 @@ import tools.jackson.databind.JsonNode;
 
 /// What the JSON APIs of all jobs share.
 final class JobJson {
-  private static final List<String> FIELDS =
-      List.of("account", "bucket", "bytes_per_second", "objects_per_second");
-
   private JobJson() {}
 
-  static Job.Order order(RequestContext request) throws IOException {
-    JsonNode body = JsonApi.body(request, Set.copyOf(FIELDS), String.join(", ", FIELDS));
+  /// Reads a request's message, whose rates are whole numbers.
+  ///
+  /// @param allowed tells the client the names of its fields
+  /// @param needsRates whether they must be there
+  static <T extends Record> T order(
+      RequestContext request, Class<T> type, String allowed, boolean needsRates)
+      throws IOException {
+    JsonNode body = JsonApi.body(request, Shape.names(type), allowed);
+    for (String field : List.of("bytes_per_second", "objects_per_second")) {
+      JsonNode value = body.path(field);
+      if ((needsRates || body.hasNonNull(field))
+          && !(value.isIntegralNumber() && value.canConvertToLong())) {
+        throw ApiException.badRequest(field + " must be a whole number.");
+      }
+    }
+    return JsonApi.read(body, type, JsonApi::notTexts);
+  }
+
+  static Job.Order checked(String account, String bucket, long bytes, long objects) {
     try {
-      return new Job.Order(
-          name(body, "account"),
-          name(body, "bucket"),
-          number(body, "bytes_per_second"),
-          number(body, "objects_per_second"));
+      return new Job.Order(account, bucket, bytes, objects);
     } catch (IllegalArgumentException e) {
       throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
-  }
-
-  /// An empty name, as from a variable that is not set, must not mean all.
-  private static String name(JsonNode body, String field) {
-    Optional<String> name = JsonApi.text(body, field);
-    if (name.filter(String::isEmpty).isPresent()) {
-      throw ApiException.badRequest(field + " is empty.");
-    }
-    return name.orElse("");
-  }
-
-  static long number(JsonNode body, String field) {
-    JsonNode value = body.path(field);
-    if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-      throw ApiException.badRequest(field + " must be a whole number.");
-    }
-    return value.asLong();
   }
 
   static Job.Order existing(Job.Order order, InfoCache cache) {
@@ -64,26 +52,6 @@ final class JobJson {
           "There is no " + order.scope() + ". 'martlet accounts' lists the accounts.");
     }
     return order;
-  }
-
-  /// @param rewritten the name of the field for what the job has rewritten
-  static Map<String, Object> shown(Job job, String rewritten) {
-    Progress progress = job.progress();
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("state", job.state().name().toLowerCase(Locale.ROOT));
-    shown.put("complete", job.isComplete());
-    shown.put("scope", job.order().scope());
-    shown.put("pass", progress.pass());
-    shown.put("done", progress.tally().seen());
-    shown.put("left", job.state() == Job.State.DONE ? Progress.Amount.ZERO : progress.left());
-    shown.put(rewritten, progress.allRewritten());
-    if (job.isRunning() && progress.waiting().isEmpty()) {
-      progress.secondsLeft().ifPresent(seconds -> shown.put("seconds_left", seconds));
-    }
-    shown.put("waiting", progress.waiting());
-    shown.put("failed", progress.tally().failed());
-    shown.put("failures", progress.tally().failures());
-    return shown;
   }
 
   static ApiException refusal(Failure failure) {

@@ -2,11 +2,11 @@ package org.martlet.proxyserver.jobs;
 
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -23,7 +23,6 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.InfoCache;
 import org.martlet.storageservice.policy.Principal;
-import tools.jackson.databind.JsonNode;
 
 /// Lets operators list the jobs that move bodies, and show (GET), start (PUT) and stop (DELETE)
 /// that of one bucket. The sender is known.
@@ -31,8 +30,13 @@ public record MoveRequests(
     BucketMoves moves, BucketStorage storage, InfoCache cache, InstantSource clock)
     implements Filter.Next {
   public static final String PATH = "/api/v1/moves";
-  private static final List<String> FIELDS =
-      List.of("policy", "bytes_per_second", "objects_per_second");
+
+  /// The body of a PUT. What it lacks stays as it is.
+  public record Start(
+      @Nullable String policy, @Nullable Long bytesPerSecond, @Nullable Long objectsPerSecond) {}
+
+  /// @param nextMarker empty after the last page
+  public record Page(List<JobView> jobs, String nextMarker) {}
 
   @Override
   public Response handle(RequestContext request) throws IOException, InterruptedException {
@@ -54,17 +58,15 @@ public record MoveRequests(
     }
   }
 
-  private Map<String, Object> page(String marker) throws InterruptedException {
+  private Page page(String marker) throws InterruptedException {
     List<JobStore> page = moves.after(marker);
     List<Job> jobs = FewAtOnce.found(page, 8, JobStore::read);
-    return Map.of(
-        "jobs",
-        jobs.stream().map(MoveRequests::shown).toList(),
-        "next_marker",
+    return new Page(
+        jobs.stream().map(job -> JobView.moving(job, null)).toList(),
         page.isEmpty() ? "" : page.getLast().name());
   }
 
-  private Map<String, Object> ofBucket(ObjectPath bucket, RequestContext request)
+  private Record ofBucket(ObjectPath bucket, RequestContext request)
       throws IOException, InterruptedException {
     Optional<Job> job =
         switch (request.method()) {
@@ -73,10 +75,9 @@ public record MoveRequests(
           case "DELETE" -> moves.of(bucket).stop();
           default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
         };
-    Map<String, Object> shown =
-        new LinkedHashMap<>(job.map(MoveRequests::shown).orElse(Map.of("state", "none")));
-    shown.put("policy", moves.policyName(cache.containerOf(bucket)));
-    return shown;
+    String policy = moves.policyName(cache.containerOf(bucket));
+    return job.<Record>map(one -> JobView.moving(one, policy))
+        .orElse(new JobView.Head(JobView.Head.NO_JOB, policy));
   }
 
   /// A job may outlive its bucket, and must then still be within reach.
@@ -100,11 +101,16 @@ public record MoveRequests(
 
   private Optional<Job> start(ObjectPath bucket, RequestContext request)
       throws IOException, InterruptedException {
-    JsonNode body = JsonApi.body(request, Set.copyOf(FIELDS), String.join(", ", FIELDS));
+    Start given =
+        JobJson.order(request, Start.class, "policy, bytes_per_second, objects_per_second", false);
+    Job.Order old = moves.of(bucket).read().map(Job::order).orElse(BucketMoves.usualOrder(bucket));
     Job.Order order =
-        budgeted(
-            moves.of(bucket).read().map(Job::order).orElse(BucketMoves.usualOrder(bucket)), body);
-    Optional<String> policy = JsonApi.text(body, "policy");
+        JobJson.checked(
+            old.account(),
+            old.bucket(),
+            Objects.requireNonNullElse(given.bytesPerSecond, old.bytesPerSecond()),
+            Objects.requireNonNullElse(given.objectsPerSecond, old.objectsPerSecond()));
+    Optional<String> policy = Optional.ofNullable(given.policy);
     if (policy.isPresent()) {
       JobJson.existing(order, cache);
       storage.change(
@@ -119,25 +125,5 @@ public record MoveRequests(
       }
     }
     return moves.proceed(bucket, order);
-  }
-
-  private static Job.Order budgeted(Job.Order old, JsonNode body) {
-    try {
-      return new Job.Order(
-          old.account(),
-          old.bucket(),
-          rate(body, "bytes_per_second", old.bytesPerSecond()),
-          rate(body, "objects_per_second", old.objectsPerSecond()));
-    } catch (IllegalArgumentException e) {
-      throw ApiException.badRequest(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static long rate(JsonNode body, String field, long otherwise) {
-    return body.hasNonNull(field) ? JobJson.number(body, field) : otherwise;
-  }
-
-  private static Map<String, Object> shown(Job job) {
-    return JobJson.shown(job, "moved");
   }
 }
