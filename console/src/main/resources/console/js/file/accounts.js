@@ -15,7 +15,8 @@ export function OtherAccounts({ account }) {
   const report = useLoaded(() => action('GET', 'cluster/some-accounts')).value;
   const others = report?.accounts.filter(one => one.account !== account && one.containers > 0) ?? [];
   const hasMore = others.length > SHOWN || report?.complete === false;
-  return (others.length > 0 || hasMore) && html`<nav class="others" aria-label="Other accounts"><h2>Other accounts</h2><ul>
+  return (others.length > 0 || hasMore) && html`<nav class="others" aria-label="Other accounts">
+    <h2>Other accounts</h2><ul>
     ${others.slice(0, SHOWN).map(one => html`<li key=${one.account}><a class="button"
       href=${link({ account: one.account })}>${accountName(one.account)}
       <small>${count(one.containers, 'bucket')}</small></a></li>`)}
