@@ -52,6 +52,8 @@ export const logLevels = server => action('GET', 'cluster/levels?' + new URLSear
 export const setLogLevel = order => action('POST', 'cluster/levels', order);
 export const ring = (name, weights) => action('GET', 'cluster/ring?' + new URLSearchParams([['ring', name], ...weights.map(weight => ['w', weight])]));
 export const resumeReplication = () => action('POST', 'cluster/resume');
+export const listJobs = () => action('GET', 'cluster/jobs');
+export const steerJob = (act, order) => action('POST', 'cluster/jobs/' + act, order);
 export const pushRings = () => action('POST', 'cluster/push');
 export const changeRing = order => action('POST', 'cluster/ring', order);
 export const where = path => action('GET', 'cluster/where?p=' + encodeURIComponent(path));

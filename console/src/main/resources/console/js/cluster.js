@@ -12,6 +12,7 @@ const PAGES = [
   ['charts', 'Charts', lazy(async () => (await import('./charts/charts.js')).Charts, 'charts')],
   ['machines', 'Machines', lazy(async () => (await import('./machines/machines.js')).Machines, 'machines')],
   ['rings', 'Rings', lazy(async () => (await import('./machines/rings.js')).Rings, 'machines')],
+  ['jobs', 'Jobs', lazy(async () => (await import('./jobs/jobs.js')).Jobs)],
   ['where', 'Find an object', Where],
   ['log', 'Log', Log],
 ];

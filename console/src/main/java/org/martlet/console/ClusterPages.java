@@ -8,10 +8,12 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.StrictJson;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import tools.jackson.databind.ObjectWriter;
 
@@ -31,6 +33,7 @@ final class ClusterPages {
     return switch (request.rawPath()) {
       case "/api/cluster/status" -> made(facts::status);
       case "/api/cluster/ring" -> made(() -> facts.ring(query.getOr("ring", ""), query.all("w")));
+      case "/api/cluster/jobs" -> made(facts::jobs);
       case "/api/cluster/lately" -> made(facts::lately);
       case "/api/cluster/log" -> made(() -> facts.log(query.getOr("text", "")));
       case "/api/cluster/levels" -> made(() -> facts.logLevels(query.getOr("server", "")));
@@ -69,6 +72,10 @@ final class ClusterPages {
   private record LevelRequest(
       Optional<String> server, Optional<String> logger, Optional<String> level) {}
 
+  private record JobRequest(Optional<String> name, Optional<Rate> rate) {}
+
+  private record Steered(String told) {}
+
   private record Confirmation(
       long revision,
       List<String> changes,
@@ -87,6 +94,9 @@ final class ClusterPages {
       case "/api/cluster/levels" -> made(() -> setLevel(given.as(LevelRequest.class), user));
       case "/api/cluster/push" -> made(() -> facts.pushRings(user));
       case "/api/cluster/resume" -> done(() -> facts.resumeReplication(user));
+      case "/api/cluster/jobs/pause" -> made(() -> steer(Steering.Act.PAUSE, given));
+      case "/api/cluster/jobs/resume" -> made(() -> steer(Steering.Act.RESUME, given));
+      case "/api/cluster/jobs/rate" -> made(() -> steer(Steering.Act.RATE, given));
       case "/api/cluster/mark" -> done(() -> facts.changes().mark(confirmed(given)));
       case "/api/cluster/apply" -> done(() -> facts.changes().apply(confirmed(given), user));
       default -> unknown();
@@ -95,6 +105,12 @@ final class ClusterPages {
 
   private static Response unknown() {
     return Actions.told(404, "There is no such request.");
+  }
+
+  private Steered steer(Steering.Act act, Given given) throws IOException {
+    JobRequest job = given.as(JobRequest.class);
+    return new Steered(
+        facts.steer(new Steering(act, job.name.orElse(""), job.rate.orElse(Rate.NONE))));
   }
 
   private LogPage.Levels setLevel(LevelRequest given, String user) throws IOException {

@@ -33,7 +33,13 @@ final class ConsoleAudit {
           "/api/cluster/levels",
           "log:SetLevel",
           "/api/cluster/resume",
-          "replication:Resume");
+          "replication:Resume",
+          "/api/cluster/jobs/pause",
+          "job:Pause",
+          "/api/cluster/jobs/resume",
+          "job:Resume",
+          "/api/cluster/jobs/rate",
+          "job:SetRate");
 
   private final AuditLog log;
 
@@ -63,12 +69,12 @@ final class ConsoleAudit {
     return new Response(response.status(), response.headers(), Body.of(error));
   }
 
-  /// Adds what a change of the cluster asks for, as it was sent: also if it is refused as
-  // malformed.
+  /// Adds what a change of the cluster asks for, as it was sent: also if it is malformed.
   static void describe(JsonNode given, AuditEntry entry) {
-    entry.set(Field.RESOURCE, given.path("ring").asString(""));
+    entry.set(Field.RESOURCE, given.path("ring").asString(given.path("name").asString("")));
     for (String name :
-        List.of("weights", "server", "logger", "level", "act", "machine", "disk", "changes")) {
+        List.of(
+            "weights", "server", "logger", "level", "act", "machine", "disk", "changes", "rate")) {
       JsonNode value = given.path(name);
       if (!value.isMissingNode()) {
         entry.detail(name, value.isString() ? value.stringValue() : value);

@@ -280,6 +280,20 @@ class ConsoleTest {
   }
 
   @Test
+  void operatorsSeeJobsAndOnlyAdministratorsSteerThem() {
+    String path = "/api/cluster/jobs";
+    assertThat(ask("GET", path, "").status()).isEqualTo(403);
+    assertThat(ask("GET", path, "", "X-Auth-Token", "token of op:s").status()).isEqualTo(503);
+    String order = "{\"name\":\"expirer\"}";
+    assertThat(ask("POST", path + "/pause", order, "X-Auth-Token", "token of op:s").status())
+        .isEqualTo(403);
+    Response silent = ask("POST", path + "/pause", order, "X-Auth-Token", "token of op:a");
+    assertThat(json(silent).path("error").asString("")).isEqualTo("no server answers for expirer");
+    assertThat(ask("POST", path + "/rate", order, "X-Auth-Token", "token of op:a").status())
+        .isEqualTo(400);
+  }
+
+  @Test
   void operatorsSeeLogLevelsAndOnlyAdministratorsSetThem() {
     String path = "/api/cluster/levels";
     String reader = "token of op:s";

@@ -7,11 +7,13 @@ import java.util.Optional;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.api.RingPlan;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogLevel;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.History;
+import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
 
@@ -90,6 +92,16 @@ final class SilentCluster implements ClusterFacts {
   @Override
   public RingPlan ring(String name, List<String> weights) {
     throw new IllegalArgumentException("it has no ring " + name);
+  }
+
+  @Override
+  public JobSurvey.Listing jobs() throws IOException {
+    throw new IOException("no server answers");
+  }
+
+  @Override
+  public String steer(Steering steering) throws IOException {
+    throw new IOException("no server answers for " + steering.name());
   }
 
   @Override

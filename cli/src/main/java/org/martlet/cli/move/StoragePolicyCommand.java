@@ -111,7 +111,8 @@ public final class StoragePolicyCommand extends ApiCommand {
     }
   }
 
-  private static void list(UserApi proxy, AccountNames accounts, PrintWriter out) throws UserApi.Refused {
+  private static void list(UserApi proxy, AccountNames accounts, PrintWriter out)
+      throws UserApi.Refused {
     boolean isEmpty = true;
     String marker = "";
     do {

@@ -2,10 +2,12 @@ package org.martlet.control.api;
 
 import java.io.IOException;
 import java.util.List;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.History;
+import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
 
@@ -61,6 +63,14 @@ public interface ClusterFacts {
   /// @throws IllegalArgumentException with the reason as a text, if the ring cannot be like that
   /// @throws IOException with the reason as a text, if somebody else is trying a change
   RingPlan ring(String name, List<String> weights) throws IOException;
+
+  /// The output of `martlet jobs --json`.
+  ///
+  /// @throws IOException with the reason as a text, if no server answers
+  JobSurvey.Listing jobs() throws IOException;
+
+  /// See [JobSurvey#steer].
+  String steer(Steering steering) throws IOException;
 
   /// Lets paused replication go on everywhere.
   ///

@@ -1,26 +1,23 @@
 package org.martlet.control.status;
 
-import static org.martlet.control.status.StorageNodes.Reader.lenient;
-
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Endpoint;
+import org.martlet.common.job.JobStatus;
+import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
-import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
@@ -167,24 +164,25 @@ public final class Surveys implements AutoCloseable {
   /// @throws IOException if a server does not do so
   public void resumeReplication(String user) throws IOException {
     LOG.info("{} resumes replication in the web console", user);
-    try (StorageNodes asked = new StorageNodes(cluster)) {
-      Map<Endpoint, StorageNodes.Reply<ReplicationReport>> answers =
-          asked.ask(
-              asked.objectServers(),
-              "POST",
-              "/replication/resume",
-              lenient(ReplicationReport.class));
-      String silent =
-          answers.entrySet().stream()
-              .filter(answer -> answer.getValue().fault() != null)
-              .map(answer -> answer.getKey() + ": " + answer.getValue().fault())
-              .collect(Collectors.joining("; "));
-      if (!silent.isEmpty()) {
-        throw new IOException("It did not work everywhere. " + silent);
-      }
-    }
-    synchronized (this) {
-      taken = Instant.EPOCH;
+    steer(new Steering(Steering.Act.RESUME, JobStatus.REPLICATION, Rate.NONE));
+  }
+
+  /// The output of `martlet jobs --json`.
+  public synchronized JobSurvey.Listing jobs() throws IOException {
+    return jobSurvey().list();
+  }
+
+  /// See [JobSurvey#steer].
+  public synchronized String steer(Steering steering) throws IOException {
+    taken = Instant.EPOCH;
+    return jobSurvey().steer(steering);
+  }
+
+  private JobSurvey jobSurvey() throws IOException {
+    try {
+      return JobSurvey.take(nodes());
+    } catch (UserMistake e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

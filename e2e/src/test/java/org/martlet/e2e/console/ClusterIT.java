@@ -36,6 +36,23 @@ class ClusterIT extends ConsoleCase {
     assertThat(browser.barriers()).isEmpty();
   }
 
+  @Test
+  void operatorsPauseAServiceAndSetARate() {
+    browser.press("Sign out");
+    browser.press("Open as admin:admin");
+    browser.press("Cluster");
+    browser.press("Jobs");
+    browser.press("Pause lifecycle");
+    browser.awaitText("Paused until you resume it or the server restarts.");
+    browser.press("Rate scrubbing");
+    browser.type("dialog input", Keys.chord(Keys.CONTROL, "a"), "160", Keys.ENTER);
+    browser.awaitText("160 MiB");
+    browser.picture("jobs");
+    assertThat(browser.barriers()).isEmpty();
+    browser.press("Resume lifecycle");
+    browser.awaitNoText("Paused until");
+  }
+
   /// The last test, because the disk loses its data.
   @Test
   @Order(Integer.MAX_VALUE)

@@ -24,11 +24,13 @@ import org.martlet.control.change.ConsoleChanges;
 import org.martlet.control.change.Installation;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.ring.RingPlans;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.History;
+import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogLevels;
 import org.martlet.control.status.LogSurvey;
 import org.martlet.control.status.Surveys;
@@ -202,6 +204,16 @@ public final class ConsoleService {
     @Override
     public RingPlan ring(String name, List<String> weights) throws IOException {
       return plans.plan(name, weights);
+    }
+
+    @Override
+    public JobSurvey.Listing jobs() throws IOException {
+      return surveys.jobs();
+    }
+
+    @Override
+    public String steer(Steering steering) throws IOException {
+      return surveys.steer(steering);
     }
 
     @Override

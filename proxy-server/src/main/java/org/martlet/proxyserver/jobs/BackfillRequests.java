@@ -47,7 +47,10 @@ public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cach
             case "DELETE" -> backfill.stop();
             default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
           };
-      return JsonApi.answer(200, job.<Record>map(one -> JobView.encrypting(one, keys.encryptsAll())).orElse(new JobView.Head(JobView.Head.NO_JOB, null)));
+      return JsonApi.answer(
+          200,
+          job.<Record>map(one -> JobView.encrypting(one, keys.encryptsAll()))
+              .orElse(new JobView.Head(JobView.Head.NO_JOB, null)));
     } catch (Failure failure) {
       throw JobJson.refusal(failure);
     }

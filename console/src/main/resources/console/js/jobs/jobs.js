@@ -1,0 +1,99 @@
+// @ts-check
+// The page of jobs and services: their progress, pause and rate.
+import { useState } from 'preact/hooks';
+import { listJobs, steerJob } from '../api.js';
+import { Change, note, question } from '../dialogs.js';
+import { html } from '../html.js';
+import { usePolled } from '../machines/status.js';
+import { Field } from '../page/controls.js';
+import { Loaded, messageOf } from '../page/loaded.js';
+import { Table } from '../page/table.js';
+import { count, lasting, shown, sizeText } from '../words.js';
+
+/**
+ * @typedef {{possible: boolean, text: string}} Control
+ * @typedef {{unit: string, done: number, left: number | null, errors: number, seconds_left: number | null}} Progress
+ * @typedef {{name: string, state: string, note: string, progress: Progress, rate: Record<string, number>,
+ *   controls: {pause: Control, rate: Control}, servers: string[]}} Job
+ * @typedef {{jobs: Job[], missing: string[]}} Listing
+ */
+
+const MIB = 2 ** 20;
+/** @type {Record<string, [unit: string, factor: number]>} */
+const LIMITS = {
+  bytes_per_second: ['MiB', MIB],
+  objects_per_second: ['objects', 1],
+  requests_per_second: ['requests', 1],
+};
+const COLUMNS = [['Name'], ['State', ''], ['Progress'], ['Limit a second'], ['Actions', '']];
+
+/** @param {Progress} progress */
+function progressText({ unit, done, left, errors, seconds_left: seconds }) {
+  /** @param {number} number */
+  const amount = number => (unit === 'bytes' ? sizeText(number) : count(number, unit, unit));
+  return [`${amount(done)} done`, left && `${amount(left)} left`, seconds && lasting(seconds),
+    errors && count(errors, 'error')].filter(Boolean).join(', ');
+}
+
+/** @param {Job} job */
+const rateText = ({ rate }) => Object.entries(rate).filter(([, most]) => most > 0)
+  .map(([name, most]) => `${(most / LIMITS[name][1]).toLocaleString()} ${LIMITS[name][0]}`).join(', ');
+
+/** @param {{job: Job, close: Function}} props */
+function NewRate({ job, close }) {
+  const [typed, type] = useState(/** @type {Record<string, string>} */ ({}));
+  const changed = Object.entries(typed).map(([name, text]) => [name, Math.round(Number(text) * LIMITS[name][1])]);
+  const send = () => steerJob('rate', { name: job.name, rate: Object.fromEntries(changed) });
+  return html`<${Change} close=${close} title=${`Rate of ${shown(job.name)}`} act="Set the rate" send=${send}>
+    ${Object.entries(job.rate).map(([name, most]) => html`<${Field} label=${`${LIMITS[name][0]} a second`}
+      type="number" step="any" min="1" value=${typed[name] ?? String(most ? most / LIMITS[name][1] : '')}
+      set=${(/** @type {string} */ text) => type({ ...typed, [name]: text })} />`)}
+    <p class="soft">It holds ${job.controls.rate.text}.</p><//>`;
+}
+
+/** @param {{job: Job, reload: () => unknown}} props */
+function Actions({ job, reload }) {
+  const { name, state, controls } = job;
+  /** @param {() => Promise<{told?: string} | undefined>} act */
+  const press = act => async () => {
+    const told = await act().then(done => done?.told, messageOf);
+    if (told) note(shown(told), { seconds: 12 });
+    reload();
+  };
+  /** @param {string} words @param {() => Promise<any>} act */
+  const button = (words, act) =>
+    html`<button type="button" aria-label=${`${words} ${shown(name)}`} onClick=${press(act)}>${words}</button>`;
+  const resume = { paused: 'Resume', failed: 'Try again' }[state];
+  return html`${resume ? button(resume, () => steerJob('resume', { name }))
+    : controls.pause.possible && button('Pause', () => steerJob('pause', { name }))}
+    ${' '}${controls.rate.possible
+      && button('Rate', () => question((/** @type {object} */ props) => html`<${NewRate} job=${job} ...${props} />`))}`;
+}
+
+/** @param {Job} job */
+function remark({ state, note: text, controls: { pause } }) {
+  if (state === 'paused') return `Paused ${pause.text}.`;
+  return text || (pause.possible || state === 'done' ? '' : `No pause: ${pause.text}.`);
+}
+
+export function Jobs() {
+  const state = usePolled(listJobs, 5);
+  /** @param {Job} job */
+  const row = job => [
+    html`<b>${shown(job.name)}</b>${' '}
+      ${job.servers.length > 1 && html`<span class="soft">on ${job.servers.length} servers</span>`}
+      <div class="soft">${shown(remark(job))}</div>`,
+    html`<span class=${['paused', 'failed'].includes(job.state) ? 'wrong' : ''}>${job.state}</span>`,
+    progressText(job.progress),
+    rateText(job),
+    html`<${Actions} job=${job} reload=${state.reload} />`];
+  /** @param {string} label @param {Job[]} jobs */
+  const table = (label, jobs) => html`<section><h2>${label}</h2>${jobs.length === 0 && html`<p class="soft">None.</p>`}
+    <${Table} label=${label} columns=${COLUMNS} rows=${jobs.map(row)} /></section>`;
+  return html`<div class="say"><h1>Jobs and services</h1>
+      <p>A job has an end. Services run on every server, and most share the limits of replication.</p></div>
+    <${Loaded} state=${state} what="jobs and services">${(/** @type {Listing} */ { jobs, missing }) => html`
+      ${missing.map(what => html`<p class="wrong">Missing: ${shown(what)}</p>`)}
+      ${table('Jobs', jobs.filter(job => job.servers.length === 0))}
+      ${table('Services', jobs.filter(job => job.servers.length > 0))}`}<//>`;
+}
