@@ -2,7 +2,6 @@ package org.martlet.background;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Deletion;
@@ -19,6 +18,8 @@ import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.Page;
+import org.martlet.common.work.ReapableAccounts.Deleted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,21 +60,18 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
 
   @Override
   protected void pass(LocalDevice<DeletedAccounts> device) throws ReplicaFault {
-    Optional<String> from = Optional.empty();
-    do {
-      DeletedAccounts.Page page = device.source().deleted(from, PAGE);
-      for (DeletedAccounts.Deleted account : page.accounts()) {
-        try {
-          reap(device, account);
-        } catch (ReplicaFault e) {
-          progress().failed(account.account(), e);
-        }
-      }
-      from = page.next();
-    } while (from.isPresent());
+    Page.each(
+        from -> device.source().deleted(from, PAGE),
+        account -> {
+          try {
+            reap(device, account);
+          } catch (ReplicaFault e) {
+            progress().failed(account.account(), e);
+          }
+        });
   }
 
-  private void reap(LocalDevice<?> device, DeletedAccounts.Deleted account) throws ReplicaFault {
+  private void reap(LocalDevice<?> device, Deleted account) throws ReplicaFault {
     Instant due = account.deleted().toInstant().plus(config.delayReaping());
     if (clock().instant().isBefore(due)) {
       progress().left();

@@ -21,6 +21,8 @@ import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.ExpiringObjects.Expiring;
+import org.martlet.common.work.Page;
 
 /// Deletes objects whose `X-Delete-At` has passed.
 ///
@@ -67,15 +69,12 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   @Override
   protected void pass(LocalDevice<ExpiringSource> device) throws ReplicaFault {
     long due = clock().instant().minus(config.grace()).getEpochSecond();
-    Optional<String> after = Optional.empty();
-    do {
-      ExpiringSource.Page page = device.source().expiring(due, after, PAGE);
-      workers.each(page.objects(), object -> expire(device, object, due));
-      after = page.next();
-    } while (after.isPresent());
+    Page.eachPage(
+        after -> device.source().expiring(due, after, PAGE),
+        objects -> workers.each(objects, object -> expire(device, object, due)));
   }
 
-  private void expire(LocalDevice<?> device, ExpiringSource.Expiring object, long due) {
+  private void expire(LocalDevice<?> device, Expiring object, long due) {
     try {
       Place place = backends.place(object.path(), object.policy()).of(object.version());
       int self = place.indexOf(device.isIt());

@@ -3,16 +3,14 @@ package org.martlet.background;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.martlet.background.backend.JsonPage;
-import org.martlet.common.model.ObjectHash;
-import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
-import tools.jackson.databind.JsonNode;
+import org.martlet.common.work.MisplacedContainers;
+import org.martlet.common.work.MisplacedContainers.Marked;
+import org.martlet.common.work.Page;
 
 /// A device's rows in a wrong policy, over HTTP.
 ///
@@ -26,22 +24,14 @@ public final class HttpMisplacedSource implements MisplacedSource {
   }
 
   @Override
-  public Containers containers(Optional<String> from, int limit) throws ReplicaFault {
+  public Page<Marked> containers(Optional<String> from, int limit) throws ReplicaFault {
     String path = "/replication/misplaced?limit=" + limit;
-    JsonPage.Asked asked = new JsonPage.Asked(path, "from", "containers", UpdateBatch.MAX_BYTES);
-    JsonPage<Marked> page = JsonPage.get(calls, asked, from, HttpMisplacedSource::container);
-    return new Containers(page.items(), page.next());
-  }
-
-  private static Marked container(JsonNode json) {
-    return new Marked(
-        ObjectPath.container(json.path("account").asString(), json.path("container").asString()),
-        ObjectHash.parse(json.path("hash").asString()),
-        Timestamp.parse(json.path("changed").asString()));
+    return Page.get(calls, path, "from", from, UpdateBatch.MAX_BYTES, MisplacedContainers.class);
   }
 
   @Override
-  public Rows rows(Marked container, Optional<String> from, int limit) throws ReplicaFault {
+  public Page<ListingRow> rows(Marked container, Optional<String> from, int limit)
+      throws ReplicaFault {
     String path =
         "/replication/misplaced-rows?hash="
             + container.hash()
@@ -53,8 +43,8 @@ public final class HttpMisplacedSource implements MisplacedSource {
         UpdateBatch.MAX_BYTES,
         answer ->
             answer.body().length == 0
-                ? new Rows(List.of(), Optional.empty())
-                : new Rows(
+                ? Page.of(List.of(), Optional.empty())
+                : Page.of(
                     rowsOf(answer.body()),
                     Optional.ofNullable(answer.headers().get(BackendHeaders.NEXT_ROW))));
   }

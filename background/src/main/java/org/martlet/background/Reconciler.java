@@ -20,6 +20,8 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.MisplacedContainers.Marked;
+import org.martlet.common.work.Page;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.PolicyCopier;
 
@@ -55,36 +57,33 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
 
   @Override
   protected void pass(LocalDevice<MisplacedSource> device) throws ReplicaFault {
-    Optional<String> from = Optional.empty();
-    do {
-      MisplacedSource.Containers page = device.source().containers(from, PAGE);
-      for (MisplacedSource.Marked container : page.containers()) {
-        try {
-          reconcile(device, container);
-        } catch (ReplicaFault e) {
-          progress().failed(container.container().toString(), e);
-        }
-      }
-      from = page.next();
-    } while (from.isPresent());
+    Page.each(
+        from -> device.source().containers(from, PAGE),
+        container -> {
+          try {
+            reconcile(device, container);
+          } catch (ReplicaFault e) {
+            progress().failed(container.path().toString(), e);
+          }
+        });
   }
 
-  private void reconcile(LocalDevice<MisplacedSource> device, MisplacedSource.Marked container)
+  private void reconcile(LocalDevice<MisplacedSource> device, Marked container)
       throws ReplicaFault {
     boolean found = false;
-    Place place = backends.place(container.container());
+    Place place = backends.place(container.path());
     Optional<String> from = Optional.empty();
     OptionalInt right = OptionalInt.empty();
     do {
-      MisplacedSource.Rows page = device.source().rows(container, from, PAGE);
-      if (!page.rows().isEmpty()) {
+      Page<ListingRow> page = device.source().rows(container, from, PAGE);
+      if (!page.items().isEmpty()) {
         right = found ? right : policy(place, place.indexOf(device.isIt()));
         found = true;
         if (right.isEmpty()) {
           return;
         }
         int policy = right.getAsInt();
-        workers.each(page.rows(), row -> reconcile(place, row, policy));
+        workers.each(page.items(), row -> reconcile(place, row, policy));
       }
       from = page.next();
     } while (from.isPresent());

@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.work.Page;
+import org.martlet.common.work.ReapableAccounts;
 
 class AccountReaperTest {
   private static final String ACCOUNT = "AUTH_gone";
@@ -44,8 +47,11 @@ class AccountReaperTest {
     DeletedAccounts source =
         (from, limit) -> {
           boolean there = !listings.containers.getOrDefault(ACCOUNT, new TreeSet<>()).isEmpty();
-          return new DeletedAccounts.Page(
-              there ? List.of(new DeletedAccounts.Deleted(ACCOUNT, seconds(DELETED))) : List.of(),
+          return Page.of(
+              there
+                  ? List.of(
+                      new ReapableAccounts.Deleted(ObjectHash.MIN, ACCOUNT, seconds(DELETED), 1))
+                  : List.of(),
               Optional.empty());
         };
     return new AccountReaper(

@@ -13,6 +13,8 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.work.ExpiringObjects.Expiring;
+import org.martlet.common.work.Page;
 
 /// The fake devices keep a version beside its name, and show the name's own record as current.
 class ExpiredVersionsTest {
@@ -50,8 +52,9 @@ class ExpiredVersionsTest {
   private void pass() {
     ExpiringSource source =
         (before, after, limit) ->
-            new ExpiringSource.Page(
-                List.of(new ExpiringSource.Expiring(NAME, 0, END, ID, true)), Optional.empty());
+            Page.of(
+                List.of(Expiring.of(NAME, 0, END, Optional.of(ID.moment()), true)),
+                Optional.empty());
     new Expirer(
             new ExpirerConfig(Duration.ofMinutes(1), Duration.ofSeconds(30), 1),
             cluster.backends(),

@@ -43,6 +43,8 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.work.ExpiringObjects.Expiring;
+import org.martlet.common.work.Page;
 
 /// Devices in memory that follow the object server's rules, and the container row that their
 /// changes lead to. Services ask them from several threads at once.
@@ -331,7 +333,7 @@ public final class FakeCluster implements Transport {
   /// What a device's index of ends says.
   ExpiringSource expiring(int device) {
     return (before, after, limit) -> {
-      List<ExpiringSource.Expiring> found = new ArrayList<>();
+      List<Expiring> found = new ArrayList<>();
       objects.forEach(
           (key, object) -> {
             if (key.startsWith("d" + device + "/")
@@ -340,13 +342,15 @@ public final class FakeCluster implements Transport {
                 && object.deleteAt() <= before) {
               String[] parts = key.split("/", 5);
               found.add(
-                  new ExpiringSource.Expiring(
+                  Expiring.of(
                       ObjectPath.object(parts[2], parts[3], parts[4]),
                       Integer.parseInt(parts[1]),
-                      object.deleteAt()));
+                      object.deleteAt(),
+                      Optional.empty(),
+                      false));
             }
           });
-      return new ExpiringSource.Page(found, Optional.empty());
+      return Page.of(found, Optional.empty());
     };
   }
 }

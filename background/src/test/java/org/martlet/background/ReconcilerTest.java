@@ -37,6 +37,8 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.work.MisplacedContainers.Marked;
+import org.martlet.common.work.Page;
 import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.container.SharedMemory;
@@ -128,18 +130,16 @@ class ReconcilerTest {
 
   private final class Source implements MisplacedSource {
     @Override
-    public Containers containers(Optional<String> from, int limit) {
+    public Page<Marked> containers(Optional<String> from, int limit) {
       ObjectHash hash = new ObjectHash(1, 1);
-      return new Containers(
-          List.of(new Marked(ObjectPath.container("AUTH_a", "c"), hash, WRITTEN)),
-          Optional.empty());
+      return Page.of(List.of(new Marked(hash, "AUTH_a", "c", WRITTEN)), Optional.empty());
     }
 
     @Override
-    public Rows rows(Marked container, Optional<String> from, int limit) {
+    public Page<ListingRow> rows(Marked container, Optional<String> from, int limit) {
       List<ListingRow> rows = new ArrayList<>();
       cluster.rows.values().stream().filter(row -> row.policy() != own).forEach(rows::add);
-      return new Rows(rows, Optional.empty());
+      return Page.of(rows, Optional.empty());
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.background.segments.SegmentRemoverConfig;
@@ -26,6 +25,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.work.Page;
 
 /// What becomes of the parts of uploads.
 class UploadedPartsTest {
@@ -60,10 +60,7 @@ class UploadedPartsTest {
           SegmentRemoverConfig.DEFAULT,
           cluster.backends(listings),
           scans,
-          List.of(
-              cluster.local(
-                  0,
-                  (from, limit) -> new ClearedContainers.Page(List.of(PARTS), Optional.empty()))),
+          List.of(cluster.local(0, (from, limit) -> Page.of(List.of(PARTS), Optional.empty()))),
           clock);
 
   @BeforeEach

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
+import org.martlet.background.backend.DeviceQueue;
 import org.martlet.background.backend.Workers;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.event.Webhook;
@@ -90,11 +91,11 @@ public final class EventSender extends DeviceService<EventSource> {
     tellProblem();
     progress().left(backlog.waiting);
     long seen = 0;
-    EventSource.Page page;
+    DeviceQueue.Page<QueuedEvent> page;
     do {
       page = device.source().waiting(after, PAGE);
-      seen += page.events().size();
-      work(device, backlog, page.events(), left);
+      seen += page.entries().size();
+      work(device, backlog, page.entries(), left);
       after = page.last();
     } while (!page.isLast());
     progress().left(left.count - backlog.waiting);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
+import org.martlet.background.backend.DeviceQueue;
 import org.martlet.common.peer.ReplicaFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +38,11 @@ public final class UnclaimedEvents extends DeviceService<EventSource> {
     Instant oldest = clock().instant().minus(KEPT);
     long after = 0;
     int kept = 0;
-    EventSource.Page page;
+    DeviceQueue.Page<QueuedEvent> page;
     do {
       page = device.source().waiting(after, PAGE);
       List<String> old = new ArrayList<>();
-      for (QueuedEvent event : page.events()) {
+      for (QueuedEvent event : page.entries()) {
         if (receivers.contains(event.receiver())) {
           continue;
         }

@@ -3,19 +3,19 @@ package org.martlet.background.inventory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ContainerReplicas;
-import org.martlet.background.backend.JsonPage;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.work.Page;
 import org.martlet.jobs.inventory.Inventory;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
@@ -32,7 +32,7 @@ import org.martlet.storageservice.container.KeyFailure;
 /// - Cost: for each pass, one search through the settings of the device's containers, and what the
 ///   reports list.
 /// - Threads: [#pass] one at a time; it blocks.
-public final class Inventories extends DeviceService<InventorySource> {
+public final class Inventories extends DeviceService<ContainerSource> {
   private static final int PAGE = 100;
 
   /// So soon, the next turns begin, counted from the last ones. Only after a fault of a server does
@@ -63,7 +63,7 @@ public final class Inventories extends DeviceService<InventorySource> {
       InventoryConfig config,
       Backends backends,
       ReportWriter reports,
-      Iterable<LocalDevice<InventorySource>> devices,
+      Iterable<LocalDevice<ContainerSource>> devices,
       InstantSource clock) {
     super("inventory", config.interval(), devices, clock);
     this.backends = backends;
@@ -71,17 +71,14 @@ public final class Inventories extends DeviceService<InventorySource> {
   }
 
   @Override
-  protected void pass(LocalDevice<InventorySource> device) throws ReplicaFault {
-    Optional<String> from = Optional.empty();
-    do {
-      JsonPage<ObjectPath> page = device.source().containers(from, PAGE);
-      for (ObjectPath container : page.items()) {
-        if (backends.place(container).indexOf(device.isIt()) >= 0) {
-          report(device, container);
-        }
-      }
-      from = page.next();
-    } while (from.isPresent());
+  protected void pass(LocalDevice<ContainerSource> device) throws ReplicaFault {
+    Page.each(
+        from -> device.source().containers(from, PAGE),
+        container -> {
+          if (backends.place(container).indexOf(device.isIt()) >= 0) {
+            report(device, container);
+          }
+        });
   }
 
   @Override
@@ -97,7 +94,7 @@ public final class Inventories extends DeviceService<InventorySource> {
     return hasMore ? SOON : interval();
   }
 
-  private void report(LocalDevice<InventorySource> device, ObjectPath container)
+  private void report(LocalDevice<ContainerSource> device, ObjectPath container)
       throws ReplicaFault {
     try {
       ContainerReplicas replicas = ContainerReplicas.ask(backends, container);

@@ -1,26 +1,14 @@
 package org.martlet.background.lifecycle;
 
-import java.util.List;
 import java.util.Optional;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.Page;
 
-/// Lists the objects of a device's containers with rules, by age.
-public interface AgedSource {
-  /// @param next where the next page begins; empty after the last
-  record Page<T>(List<T> found, Optional<String> next) {
-    public Page {
-      found = List.copyOf(found);
-    }
-  }
-
-  /// An object in a container's listing.
-  ///
-  /// @param version of an old version, or a delete marker; else empty
-  /// @param day from which its age counts
-  /// @param size of the content
-  record Aged(String name, String version, long day, long size) {}
-
+/// Finds a device's containers with rules, and lists their objects by age.
+public interface AgedSource extends ContainerSource {
   /// Which part of what a container lists.
   enum Part {
     /// What names stand for. The age counts from when the body came.
@@ -48,11 +36,6 @@ public interface AgedSource {
       long most,
       boolean isKnown,
       Optional<String> warmerThan) {}
-
-  /// Containers with rules.
-  ///
-  /// @param from the `next` of the previous page; empty for the first
-  Page<ObjectPath> containers(Optional<String> from, int limit) throws ReplicaFault;
 
   /// Continues to make a container's index by age.
   ///

@@ -15,6 +15,7 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.work.AgedObjects.Aged;
 import org.martlet.storageservice.container.Failure;
 
 /// Moves single versions to another storage class, if they have not changed since they were listed,
@@ -31,8 +32,7 @@ final class DueMoves {
   }
 
   /// Moves a current object to the coldest class that is due.
-  Outcome moveCurrent(RuledContainer container, Rules rules, AgedSource.Aged listed)
-      throws ReplicaFault {
+  Outcome moveCurrent(RuledContainer container, Rules rules, Aged listed) throws ReplicaFault {
     List<Move> due =
         rules.moves().stream()
             .filter(move -> move.transition().isOfCurrent())
@@ -61,7 +61,7 @@ final class DueMoves {
   }
 
   /// Moves an old version that a device has listed for this transition.
-  Outcome moveNoncurrent(RuledContainer container, Rules rules, Move move, AgedSource.Aged listed)
+  Outcome moveNoncurrent(RuledContainer container, Rules rules, Move move, Aged listed)
       throws ReplicaFault {
     Place place = backends.place(container.object(listed.name()), container.policy());
     VersionId version = VersionId.parse(listed.version());
@@ -81,7 +81,7 @@ final class DueMoves {
   }
 
   /// Whether a rule removes an old version, however many newer ones there are.
-  private static boolean expires(Rules rules, AgedSource.Aged listed, ObjectView view, long today) {
+  private static boolean expires(Rules rules, Aged listed, ObjectView view, long today) {
     return rules.all().stream()
         .filter(rule -> rule.enabled() && rule.filter().takes(listed.name(), listed.size()))
         .filter(rule -> rule.filter().takes(view.tags()))
@@ -89,8 +89,7 @@ final class DueMoves {
         .anyMatch(old -> old.newer() == 0 && Days.due(listed.day(), old.days()) <= today);
   }
 
-  private Outcome move(
-      RuledContainer container, List<Move> due, AgedSource.Aged listed, ObjectView view)
+  private Outcome move(RuledContainer container, List<Move> due, Aged listed, ObjectView view)
       throws ReplicaFault {
     ObjectHead head = view.live().orElseThrow();
     String present = Attributes.storageClass(head.attributes());

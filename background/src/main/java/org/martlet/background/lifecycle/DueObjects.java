@@ -17,6 +17,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.work.AgedObjects.Aged;
 
 /// Removes single objects, if they have not changed since they were listed, and a rule still
 /// selects them.
@@ -39,8 +40,7 @@ final class DueObjects {
   }
 
   /// Removes an object that a rule selects, if it is still the listed one.
-  Outcome remove(RuledContainer container, Rules rules, AgedSource.Aged listed)
-      throws ReplicaFault {
+  Outcome remove(RuledContainer container, Rules rules, Aged listed) throws ReplicaFault {
     return remove(
         container,
         listed.name(),

@@ -16,6 +16,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.AgedObjects.Aged;
 
 /// Removes old versions for good, and delete markers that hide nothing any more.
 ///
@@ -49,8 +50,7 @@ final class DueVersions {
   ///
   /// @param filter of the rule
   /// @param wanted what the device was asked for
-  Outcome remove(
-      RuledContainer container, RuleFilter filter, AgedSource.Wanted wanted, AgedSource.Aged listed)
+  Outcome remove(RuledContainer container, RuleFilter filter, AgedSource.Wanted wanted, Aged listed)
       throws ReplicaFault {
     for (RingDevice device : container.answering()) {
       if (!HttpAgedSource.isDue(backends, device, container.path(), wanted, listed)) {

@@ -2,18 +2,18 @@ package org.martlet.background.lifecycle;
 
 import java.util.Optional;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerPages;
-import org.martlet.background.backend.JsonPage;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.http.QueryString;
+import org.martlet.common.json.StrictJson;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.ring.RingDevice;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.martlet.common.work.AgedObjects;
+import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.Page;
 
 /// A device's objects by age, over HTTP.
 ///
@@ -21,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class HttpAgedSource implements AgedSource {
   private static final int MAX_ANSWER = 16 << 20;
   private static final String AGED = "/replication/aged?";
-  private static final byte[] NOTHING = {'{', '}'};
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final DeviceCalls calls;
 
@@ -33,24 +31,16 @@ public final class HttpAgedSource implements AgedSource {
 
   @Override
   public Page<ObjectPath> containers(Optional<String> from, int limit) throws ReplicaFault {
-    JsonPage<ObjectPath> page =
-        ContainerPages.having(calls, ListingAttributes.LIFECYCLE, from, limit);
-    return new Page<>(page.items(), page.next());
+    return ContainerSource.having(calls, ListingAttributes.LIFECYCLE).containers(from, limit);
   }
 
   @Override
   public boolean index(ObjectPath container) throws ReplicaFault {
     return calls.post(
-        "/replication/aged?" + name(container),
+        AGED + name(container),
         new byte[0],
         MAX_ANSWER,
-        answer -> {
-          try {
-            return JSON.readTree(answer.body()).path("whole").asBoolean();
-          } catch (JacksonException e) {
-            throw new IllegalArgumentException("not JSON that says whether it is whole", e);
-          }
-        });
+        answer -> answer.json(AgedObjects.Index.class).whole());
   }
 
   @Override
@@ -62,9 +52,14 @@ public final class HttpAgedSource implements AgedSource {
             .add("known", Boolean.toString(wanted.isKnown()))
             .add("limit", Integer.toString(limit));
     wanted.warmerThan().ifPresent(name -> query.add("warmer_than", name));
-    JsonPage.Asked asked = new JsonPage.Asked(AGED + query, "after", "rows", MAX_ANSWER);
-    JsonPage<Aged> page = JsonPage.get(calls, asked, from, json -> row(wanted.part(), json));
-    return new Page<>(page.items(), page.next());
+    Page<Aged> page = Page.get(calls, AGED + query, "after", from, MAX_ANSWER, AgedObjects.class);
+    if (wanted.part() != Part.OBJECTS
+        && page.items().stream().anyMatch(row -> row.version().isEmpty())) {
+      throw calls.fault(
+          ReplicaFault.Kind.PROTOCOL,
+          "the answer is none: it tells of objects, but old versions were asked for");
+    }
+    return page;
   }
 
   /// Whether another replica of a container also says that an old version, or a delete marker, is
@@ -76,7 +71,7 @@ public final class HttpAgedSource implements AgedSource {
       throws ReplicaFault {
     QueryString query =
         query(container, wanted).add("prefix", listed.name()).add("version", listed.version());
-    return tells(backends, device, "GET", query, "due");
+    return tells(backends, device, "GET", query, AgedObjects.Due.class).due();
   }
 
   /// Goes on making the index of another replica.
@@ -84,19 +79,18 @@ public final class HttpAgedSource implements AgedSource {
   /// @return whether it is whole
   static boolean index(Backends backends, RingDevice device, ObjectPath container)
       throws ReplicaFault {
-    return tells(backends, device, "POST", name(container), "whole");
+    return tells(backends, device, "POST", name(container), AgedObjects.Index.class).whole();
   }
 
-  private static boolean tells(
-      Backends backends, RingDevice device, String method, QueryString query, String what)
+  private static <T> T tells(
+      Backends backends, RingDevice device, String method, QueryString query, Class<T> type)
       throws ReplicaFault {
     Reply reply = backends.askDevice(device, method, AGED + query);
     try {
-      JsonNode told = JSON.readTree(reply.isSuccess() ? reply.body() : NOTHING).path(what);
-      if (told.isBoolean()) {
-        return told.asBoolean();
+      if (reply.isSuccess()) {
+        return StrictJson.read(reply.body(), type);
       }
-    } catch (JacksonException e) {
+    } catch (IllegalArgumentException e) {
       // The exception below reports it.
     }
     throw new ReplicaFault(
@@ -121,17 +115,5 @@ public final class HttpAgedSource implements AgedSource {
     return QueryString.empty()
         .add("account", container.account())
         .add("container", String.valueOf(container.container()));
-  }
-
-  private static Aged row(Part part, JsonNode json) {
-    JsonNode version = json.path("version");
-    if (part != Part.OBJECTS && !version.isString()) {
-      throw new IllegalArgumentException("it tells of objects, but old versions were asked for");
-    }
-    return new Aged(
-        json.path("name").asString(),
-        version.asString(""),
-        json.path("day").asLong(),
-        json.path("size").asLong());
   }
 }

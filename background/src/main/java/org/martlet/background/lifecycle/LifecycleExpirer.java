@@ -14,6 +14,7 @@ import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.AgedObjects.Aged;
 
 /// Applies lifecycle rules: removes the objects that are due by the rules of their containers.
 public final class LifecycleExpirer extends RuleService {
@@ -52,8 +53,7 @@ public final class LifecycleExpirer extends RuleService {
     }
   }
 
-  private Step<AgedSource.Aged> removal(Share share, Rule rule, AgedSource.Wanted wanted)
-      throws ReplicaFault {
+  private Step<Aged> removal(Share share, Rule rule, AgedSource.Wanted wanted) throws ReplicaFault {
     if (wanted.part() == AgedSource.Part.OBJECTS) {
       return object -> expire(share, object);
     }
@@ -63,7 +63,7 @@ public final class LifecycleExpirer extends RuleService {
 
   /// As at Amazon, a transition that is due comes before a delete marker. One that fails does not
   /// keep the object visible.
-  private Outcome expire(Share share, AgedSource.Aged object) throws ReplicaFault {
+  private Outcome expire(Share share, Aged object) throws ReplicaFault {
     if (share.container.versioning() != Versioning.NEVER) {
       try {
         moves.moveCurrent(share.container, share.rules, object);

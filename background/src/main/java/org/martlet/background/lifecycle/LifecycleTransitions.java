@@ -6,6 +6,7 @@ import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.common.lifecycle.Move;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.work.AgedObjects.Aged;
 
 /// Applies the transitions of lifecycle rules. It is a service of its own, so that days of moving
 /// hold up no expiration.
@@ -36,7 +37,7 @@ public final class LifecycleTransitions extends RuleService {
   @Override
   void work(Share share) throws ReplicaFault {
     for (Move move : share.rules.moves()) {
-      Step<AgedSource.Aged> step =
+      Step<Aged> step =
           move.transition().isOfCurrent()
               ? object -> moves.moveCurrent(share.container, share.rules, object)
               : version -> moves.moveNoncurrent(share.container, share.rules, move, version);

@@ -18,6 +18,8 @@ import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Sha256;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.Page;
 
 /// A service that does once a day what the lifecycle rules of each container ask for.
 ///
@@ -85,18 +87,15 @@ abstract class RuleService extends DeviceService<AgedSource> {
   @Override
   protected void pass(LocalDevice<AgedSource> device) throws ReplicaFault {
     Set<Task> seen = new HashSet<>();
-    Optional<String> from = Optional.empty();
-    do {
-      AgedSource.Page<ObjectPath> page = device.source().containers(from, PAGE);
-      for (ObjectPath container : page.found()) {
-        Task task = new Task(device.name(), container);
-        if (backends.place(container).indexOf(device.isIt()) >= 0) {
-          seen.add(task);
-          apply(device, task);
-        }
-      }
-      from = page.next();
-    } while (from.isPresent());
+    Page.each(
+        from -> device.source().containers(from, PAGE),
+        container -> {
+          Task task = new Task(device.name(), container);
+          if (backends.place(container).indexOf(device.isIt()) >= 0) {
+            seen.add(task);
+            apply(device, task);
+          }
+        });
     rounds.keySet().removeIf(task -> task.device.equals(device.name()) && !seen.contains(task));
   }
 
@@ -157,16 +156,16 @@ abstract class RuleService extends DeviceService<AgedSource> {
     /// Handles what the device lists.
     ///
     /// @return whether the rules are still the same
-    boolean eachListed(AgedSource.Wanted wanted, Step<AgedSource.Aged> step) throws ReplicaFault {
+    boolean eachListed(AgedSource.Wanted wanted, Step<Aged> step) throws ReplicaFault {
       Optional<String> from = Optional.empty();
       do {
-        AgedSource.Page<AgedSource.Aged> page = source.aged(container.path(), wanted, from, PAGE);
+        Page<Aged> page = source.aged(container.path(), wanted, from, PAGE);
         // A pass may take hours. An owner who removes the rules wants to keep what remains.
         if (!RuledContainer.of(backends, container.path()).isRuledAs(container)) {
           isDone = false;
           return false;
         }
-        each(page.found(), AgedSource.Aged::name, step);
+        each(page.items(), Aged::name, step);
         from = page.next();
       } while (from.isPresent());
       return true;

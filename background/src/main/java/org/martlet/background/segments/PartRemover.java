@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.DeviceQueue;
 import org.martlet.background.backend.Workers;
-import org.martlet.background.segments.PartNotes.Note;
 import org.martlet.background.segments.PartRelease.Verdict;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
@@ -37,7 +37,7 @@ import org.martlet.common.runtime.TimestampSource;
 /// - Cost: one request to each local device for a pass; all else follows the notes.
 /// - Memory: [#MAX_NOTES] for each device. Notes that are stuck make room for others.
 /// - Threads: [#pass] one at a time; it blocks.
-public final class PartRemover extends DeviceService<PartNotes> {
+public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   public static final String NAME = "part-remover";
 
   private static final int PAGE = 500;
@@ -65,7 +65,7 @@ public final class PartRemover extends DeviceService<PartNotes> {
       PartRelease release,
       Ranks ranks,
       Pace pace,
-      Iterable<LocalDevice<PartNotes>> devices,
+      Iterable<LocalDevice<DeviceQueue<PartNote>>> devices,
       InstantSource clock) {
     super(
         NAME, Collections.min(List.of(LONGEST_INTERVAL, pace.grace.dividedBy(4))), devices, clock);
@@ -81,7 +81,7 @@ public final class PartRemover extends DeviceService<PartNotes> {
       SegmentRemoverConfig config,
       Backends backends,
       PartHolds holds,
-      Iterable<LocalDevice<PartNotes>> devices,
+      Iterable<LocalDevice<DeviceQueue<PartNote>>> devices,
       InstantSource clock) {
     Workers workers = new Workers(config.concurrency());
     PartStore store = new ClusterParts(backends, holds, new TimestampSource(clock), workers);
@@ -101,14 +101,14 @@ public final class PartRemover extends DeviceService<PartNotes> {
 
   /// The work for one note.
   private static final class Job {
-    private final Note note;
+    private final PartNote note;
     private final boolean isFirst;
     private long due;
     private Verdict verdict = Verdict.NOTHING;
     private boolean isStuck;
     private boolean isDone;
 
-    Job(Note note, boolean isFirst, long due) {
+    Job(PartNote note, boolean isFirst, long due) {
       this.isFirst = isFirst;
       this.note = note;
       this.due = due;
@@ -118,25 +118,25 @@ public final class PartRemover extends DeviceService<PartNotes> {
 
   /// What is known of the notes of one device.
   private static final class Queue {
-    private final LocalDevice<PartNotes> device;
+    private final LocalDevice<DeviceQueue<PartNote>> device;
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private long position;
     private boolean hasSkipped;
 
-    Queue(LocalDevice<PartNotes> device) {
+    Queue(LocalDevice<DeviceQueue<PartNote>> device) {
       this.device = device;
     }
   }
 
   @Override
-  protected void pass(LocalDevice<PartNotes> device) throws ReplicaFault {
+  protected void pass(LocalDevice<DeviceQueue<PartNote>> device) throws ReplicaFault {
     Queue queue = queues.computeIfAbsent(device.name(), name -> new Queue(device));
     if (queue.jobs.size() >= MAX_NOTES) {
       queue.hasSkipped |= queue.jobs.values().removeIf(job -> job.isStuck);
     }
     while (queue.jobs.size() < MAX_NOTES) {
-      PartNotes.Page page = device.source().waiting(queue.position, PAGE);
-      for (Note note : page.notes()) {
+      DeviceQueue.Page<PartNote> page = device.source().waiting(queue.position, PAGE);
+      for (PartNote note : page.entries()) {
         if (!queue.jobs.containsKey(note.id())) {
           Duration turn = turn(device, note);
           queue.jobs.put(note.id(), new Job(note, turn.isZero(), after(turn)));
@@ -151,7 +151,7 @@ public final class PartRemover extends DeviceService<PartNotes> {
   }
 
   /// How long a device leaves a note to those before it: long enough for both steps.
-  private Duration turn(LocalDevice<?> device, Note note) throws ReplicaFault {
+  private Duration turn(LocalDevice<?> device, PartNote note) throws ReplicaFault {
     int rank = ranks.of(device, note.record());
     return pace.grace
         .plus(interval().multipliedBy(2))

@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.work.Page;
 
 /// Removes unreferenced segments of large objects from containers whose owners want this.
 ///
@@ -36,7 +38,7 @@ import org.martlet.common.protocol.UploadNames;
 ///   left); 8 bytes for each unreferenced segment, which are lost with the process, so that the day
 ///   begins again; and one [SegmentScan].
 /// - Threads: [#pass] one at a time; it blocks.
-public final class SegmentRemover extends DeviceService<ClearedContainers> {
+public final class SegmentRemover extends DeviceService<ContainerSource> {
   private static final int PAGE = 1000;
   private static final int MAX_CONTAINERS = 10_000;
   private static final int PASSES_FOR_A_CHECK = 60;
@@ -59,7 +61,7 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
       SegmentRemoverConfig config,
       Backends backends,
       PartScans parts,
-      Iterable<LocalDevice<ClearedContainers>> devices,
+      Iterable<LocalDevice<ContainerSource>> devices,
       InstantSource clock) {
     super("segment-remover", config.interval(), devices, clock);
     this.config = config;
@@ -68,22 +70,19 @@ public final class SegmentRemover extends DeviceService<ClearedContainers> {
   }
 
   @Override
-  protected void pass(LocalDevice<ClearedContainers> device) throws ReplicaFault {
+  protected void pass(LocalDevice<ContainerSource> device) throws ReplicaFault {
     Set<ObjectPath> containers = new LinkedHashSet<>();
-    Optional<String> from = Optional.empty();
-    do {
-      ClearedContainers.Page page = device.source().containers(from, PAGE);
-      for (ObjectPath container : page.containers()) {
-        if (backends.place(container).indexOf(device.isIt()) == 0) {
-          if (containers.size() < MAX_CONTAINERS) {
-            containers.add(container);
-          } else {
-            progress().left();
+    Page.each(
+        from -> device.source().containers(from, PAGE),
+        container -> {
+          if (backends.place(container).indexOf(device.isIt()) == 0) {
+            if (containers.size() < MAX_CONTAINERS) {
+              containers.add(container);
+            } else {
+              progress().left();
+            }
           }
-        }
-      }
-      from = page.next();
-    } while (from.isPresent());
+        });
     byDevice.put(device.name(), containers);
     for (ObjectPath container : containers) {
       due.computeIfAbsent(container.account(), account -> new ArrayList<>()).add(container);

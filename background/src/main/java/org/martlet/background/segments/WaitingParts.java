@@ -7,14 +7,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerPages;
-import org.martlet.background.backend.JsonPage;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.background.backend.Workers;
 import org.martlet.background.segments.SegmentScan.Removed;
 import org.martlet.background.segments.SegmentScan.Segment;
@@ -24,6 +22,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.work.Page;
 
 /// Scans all containers of parts now, for an operator who cannot wait for the [SegmentRemover].
 ///
@@ -81,13 +80,8 @@ public final class WaitingParts {
   /// The containers of parts on a device.
   public static List<ObjectPath> containers(DeviceCalls device) throws ReplicaFault {
     List<ObjectPath> found = new ArrayList<>();
-    Optional<String> from = Optional.empty();
-    do {
-      JsonPage<ObjectPath> page =
-          ContainerPages.with(device, ListingAttributes.REMOVE_PARTS, from, PAGE);
-      found.addAll(page.items());
-      from = page.next();
-    } while (from.isPresent());
+    ContainerSource source = ContainerSource.with(device, ListingAttributes.REMOVE_PARTS);
+    Page.eachPage(from -> source.containers(from, PAGE), found::addAll);
     found.removeIf(path -> UploadNames.containerOfParts(path).isEmpty());
     return found;
   }

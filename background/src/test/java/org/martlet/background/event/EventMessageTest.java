@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
+import org.martlet.common.json.Golden;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 
@@ -29,7 +30,7 @@ class EventMessageTest {
   void aSealedEtagIsOpenedOrLeftOut() {
     String row = "sealed:k:own; slo_etag=sealed:k:whole";
     assertThat(message(row, (object, etag) -> Optional.of(object + " " + etag)))
-        .contains("\"size\":5,\"eTag\":\"/a/c/o sealed:k:whole-N\"");
+        .isEqualTo(Golden.text("event"));
     SealedEtags keyless = (object, etag) -> Optional.empty();
     assertThat(message(row, keyless)).contains("\"size\":5").doesNotContain("eTag", "sealed");
     assertThat(message("plain", keyless)).contains("\"eTag\":\"plain\"");

@@ -53,11 +53,11 @@ class EventSenderSimTest {
     }
 
     @Override
-    public Page waiting(long after, int limit) throws ReplicaFault {
+    public Page<QueuedEvent> waiting(long after, int limit) throws ReplicaFault {
       mustBeUp();
       List<Map.Entry<Long, QueuedEvent>> page =
           waiting.tailMap(after, false).entrySet().stream().limit(limit).toList();
-      return new Page(
+      return new Page<>(
           page.stream().map(Map.Entry::getValue).toList(),
           page.isEmpty() ? after : page.getLast().getKey(),
           page.size() < limit);

@@ -18,13 +18,14 @@ import org.martlet.background.FakeCluster;
 import org.martlet.background.FakeListings;
 import org.martlet.background.ServiceStatus;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.JsonPage;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Response;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
+import org.martlet.common.work.Page;
 import org.martlet.jobs.inventory.Inventory;
 import org.martlet.storageservice.container.Failure;
 
@@ -60,7 +61,7 @@ class InventoriesTest {
               response.headers().set("Date", HttpDate.format(NOW.getEpochSecond()));
               return response;
             });
-    InventorySource source = (from, limit) -> new JsonPage<>(List.of(CONTAINER), Optional.empty());
+    ContainerSource source = (from, limit) -> Page.of(List.of(CONTAINER), Optional.empty());
     return new Inventories(
         new InventoryConfig(HOUR),
         backends,

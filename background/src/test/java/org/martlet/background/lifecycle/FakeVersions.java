@@ -20,6 +20,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.AgedObjects.Aged;
 
 /// Versions of objects in a [FakeCluster], and what each replica of their container has heard.
 final class FakeVersions {
@@ -121,8 +122,8 @@ final class FakeVersions {
         .toList();
   }
 
-  List<AgedSource.Aged> aged(int machine, AgedSource.Wanted wanted) {
-    List<AgedSource.Aged> found = new ArrayList<>();
+  List<Aged> aged(int machine, AgedSource.Wanted wanted) {
+    List<Aged> found = new ArrayList<>();
     for (String name : new HashSet<>(all.stream().map(version -> version.name).toList())) {
       List<Version> listed = listed(machine, name);
       if (wanted.part() == AgedSource.Part.MARKERS) {
@@ -143,10 +144,10 @@ final class FakeVersions {
   }
 
   private static void add(
-      Version version, Timestamp since, AgedSource.Wanted wanted, List<AgedSource.Aged> to) {
+      Version version, Timestamp since, AgedSource.Wanted wanted, List<Aged> to) {
     long day = Days.of(since);
     if (day <= wanted.last()) {
-      to.add(new AgedSource.Aged(version.name, version.id, day, 10));
+      to.add(new Aged(version.name, version.id, day, 10));
     }
   }
 

@@ -31,6 +31,8 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.Page;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Mover;
 
@@ -206,7 +208,7 @@ final class LifecycleWorld implements Transport {
 
     @Override
     public Page<ObjectPath> containers(Optional<String> from, int limit) {
-      return new Page<>(List.of(CONTAINER), Optional.empty());
+      return Page.of(List.of(CONTAINER), Optional.empty());
     }
 
     @Override
@@ -218,19 +220,19 @@ final class LifecycleWorld implements Transport {
     public Page<Aged> aged(ObjectPath container, Wanted wanted, Optional<String> from, int limit) {
       asked.add(wanted);
       if (wanted.part() != Part.OBJECTS) {
-        return new Page<>(versions.aged(machine, wanted), Optional.empty());
+        return Page.of(versions.aged(machine, wanted), Optional.empty());
       }
       List<Aged> found = new ArrayList<>();
       for (String name : names.tailSet(from.orElse(""), false)) {
         if (found.size() == limit) {
-          return new Page<>(found, Optional.of(found.getLast().name()));
+          return Page.of(found, Optional.of(found.getLast().name()));
         }
         long day = newest(name).map(object -> Days.of(object.data)).orElse(0L);
         if (isThere(name) && day <= wanted.last() && name.startsWith(wanted.prefix())) {
           found.add(new Aged(name, "", day, 10));
         }
       }
-      return new Page<>(found, Optional.empty());
+      return Page.of(found, Optional.empty());
     }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
+import org.martlet.background.backend.DeviceQueue;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledger.Name;
@@ -61,7 +62,7 @@ final class PartsWorld implements Ledgers, PartStore {
   final NavigableMap<String, Part> parts = new TreeMap<>();
   final Map<String, Ledger> ledgers = new HashMap<>();
   final List<Read> reads = new ArrayList<>();
-  final List<NavigableMap<Long, PartNotes.Note>> notes = new ArrayList<>();
+  final List<NavigableMap<Long, PartNote>> notes = new ArrayList<>();
   Instant now = Instant.ofEpochSecond(1_800_000_000);
   final TimestampSource timestamps = new TimestampSource(() -> now);
 
@@ -185,20 +186,21 @@ final class PartsWorld implements Ledgers, PartStore {
     }
     records.put(key, state);
     if (old != null && old.mark != null) {
-      for (NavigableMap<Long, PartNotes.Note> queue : notes) {
+      for (NavigableMap<Long, PartNote> queue : notes) {
         sequence++;
-        queue.put(sequence, new PartNotes.Note("" + sequence, key.name, Optional.of(old.mark)));
+        queue.put(sequence, new PartNote("" + sequence, key.name, Optional.of(old.mark)));
       }
     }
   }
 
-  PartNotes notesOf(int device) {
-    return new PartNotes() {
+  DeviceQueue<PartNote> notesOf(int device) {
+    return new DeviceQueue<>() {
       @Override
-      public Page waiting(long after, int limit) throws ReplicaFault {
+      public Page<PartNote> waiting(long after, int limit) throws ReplicaFault {
         request();
         var rest = notes.get(device).tailMap(after, false);
-        return new Page(List.copyOf(rest.values()), rest.isEmpty() ? after : rest.lastKey(), true);
+        return new Page<>(
+            List.copyOf(rest.values()), rest.isEmpty() ? after : rest.lastKey(), true);
       }
 
       @Override

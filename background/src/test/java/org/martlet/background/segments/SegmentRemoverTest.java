@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.martlet.background.FakeClock;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.FakeListings;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.work.Page;
 
 class SegmentRemoverTest {
   private static final PartScans NO_PARTS =
@@ -71,11 +73,10 @@ class SegmentRemoverTest {
   }
 
   private SegmentRemover on(int device) {
-    return on(
-        device, (from, limit) -> new ClearedContainers.Page(List.of(PARTS), Optional.empty()));
+    return on(device, (from, limit) -> Page.of(List.of(PARTS), Optional.empty()));
   }
 
-  private SegmentRemover on(int device, ClearedContainers source) {
+  private SegmentRemover on(int device, ContainerSource source) {
     return new SegmentRemover(
         SegmentRemoverConfig.DEFAULT,
         cluster.backends(listings),
@@ -110,13 +111,13 @@ class SegmentRemoverTest {
 
   @Test
   void aPassMayTakeLongerThanManyIntervals() {
-    ClearedContainers slow =
+    ContainerSource slow =
         (from, limit) -> {
           if (from.isEmpty()) {
-            return new ClearedContainers.Page(List.of(PARTS), Optional.of("parts"));
+            return Page.of(List.of(PARTS), Optional.of("parts"));
           }
           clock.advance(Duration.ofDays(10));
-          return new ClearedContainers.Page(List.of(), Optional.empty());
+          return Page.of(List.of(), Optional.empty());
         };
     passes(on(0, slow), 2);
     assertThat(there()).containsExactly("a");
@@ -185,8 +186,8 @@ class SegmentRemoverTest {
     return containers;
   }
 
-  private static ClearedContainers source(List<ObjectPath> containers) {
-    return (from, limit) -> new ClearedContainers.Page(containers, Optional.empty());
+  private static ContainerSource source(List<ObjectPath> containers) {
+    return (from, limit) -> Page.of(containers, Optional.empty());
   }
 
   private List<String> asked(String what) {

@@ -1,5 +1,6 @@
 package org.martlet.common.device;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -7,15 +8,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `device.json`: the identity of a device. It is the first file on a device, and is written again
 /// when the format is raised.
@@ -23,7 +24,10 @@ import tools.jackson.databind.json.JsonMapper;
 /// - Shape: `docs/internals/disk-format.md`, "device.json".
 ///
 /// @param formatVersion the format of everything below the device's directory
-public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
+public record DeviceIdentity(
+    UUID device,
+    @JsonProperty("cluster") String clusterId,
+    @JsonProperty("format") int formatVersion) {
   /// The newest format that this program reads and writes.
   public static final int FORMAT_VERSION = 4;
 
@@ -116,13 +120,9 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
     }
     try {
       // Parsed from bytes, because an editor may have added a byte-order mark.
-      JsonNode json = JsonMapper.shared().readTree(bytes.array(), 0, bytes.limit());
-      return new DeviceIdentity(
-          UUID.fromString(json.required("device").asString()),
-          json.required("cluster").asString(),
-          json.required("format").asInt());
-    } catch (JacksonException | IllegalArgumentException e) {
-      throw new DeviceRefused(root.resolve(FILE) + " cannot be read: " + e.getMessage());
+      return Json.read(Arrays.copyOf(bytes.array(), bytes.limit()), DeviceIdentity.class);
+    } catch (JacksonException e) {
+      throw new DeviceRefused(root.resolve(FILE) + " cannot be read: " + e.getOriginalMessage());
     }
   }
 
@@ -184,22 +184,12 @@ public record DeviceIdentity(UUID device, String clusterId, int formatVersion) {
     Path fresh = root.resolve(NEW_FILE);
     disk.delete(fresh);
     try (DiskFile file = disk.create(fresh)) {
-      file.write(ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8)), 0);
+      file.write(ByteBuffer.wrap((Json.indented(this) + "\n").getBytes(StandardCharsets.UTF_8)), 0);
       file.force(true);
     } catch (FileAlreadyExistsException e) {
       throw new DeviceRefused(root + " is being set up by another process");
     }
     disk.rename(fresh, root.resolve(FILE));
     disk.syncDirectory(root);
-  }
-
-  private String text() {
-    return JsonMapper.shared()
-            .createObjectNode()
-            .put("device", device.toString())
-            .put("cluster", clusterId)
-            .put("format", formatVersion)
-            .toPrettyString()
-        + "\n";
   }
 }

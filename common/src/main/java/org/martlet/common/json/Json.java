@@ -1,7 +1,6 @@
 package org.martlet.common.json;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.exc.MismatchedInputException;
@@ -14,6 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///   `@Nullable`, `Optional` or [OrEmpty]. So a reader must say what an older writer's silence
 ///   means.
 /// - Unknown fields: they are skipped, since the writer may be newer.
+/// - Timestamps, hashes and names of records are texts.
 /// - Bounds: callers limit the bytes.
 /// - Threads: any.
 public final class Json {
@@ -22,6 +22,7 @@ public final class Json {
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .annotationIntrospector(new RequiredComponents())
+          .addModule(Scalars.module())
           .build();
 
   private Json() {}

@@ -56,6 +56,17 @@ public final class StrictJson {
     }
   }
 
+  /// The same from bytes.
+  ///
+  /// @throws IllegalArgumentException also if they are not JSON
+  public static <T> T read(byte[] json, Class<T> type) {
+    try {
+      return read(MAPPER.readTree(json), type);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException("it is not JSON", e);
+    }
+  }
+
   /// A field is missing, or has a value of another type.
   public static final class WrongField extends IllegalArgumentException {
     private static final long serialVersionUID = 1;

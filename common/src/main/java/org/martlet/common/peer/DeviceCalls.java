@@ -11,6 +11,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.StrictJson;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackgroundIds;
 import org.martlet.common.protocol.Reserves;
@@ -59,6 +60,11 @@ public final class DeviceCalls {
 
     public byte[] body() {
       return body;
+    }
+
+    /// @throws IllegalArgumentException if the body is no such message
+    public <T> T json(Class<T> type) {
+      return StrictJson.read(body, type);
     }
 
     /// Whether the device says that it is a primary for the request.

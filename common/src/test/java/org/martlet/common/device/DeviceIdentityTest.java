@@ -16,6 +16,7 @@ import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.PowerSwitch;
+import org.martlet.common.json.Golden;
 
 class DeviceIdentityTest {
   private static final Path ROOT = Path.of("/srv/d1");
@@ -82,6 +83,29 @@ class DeviceIdentityTest {
     assertThatThrownBy(() -> DeviceIdentity.read(disk, ROOT, "c1"))
         .isInstanceOf(DeviceRefused.class)
         .hasMessageContaining("format 99");
+  }
+
+  @Test
+  void theFileKeepsItsBytesAndIsReadWithAByteOrderMark() throws IOException {
+    write("device.json", "\uFEFF" + Golden.text("device"));
+    DeviceIdentity read = DeviceIdentity.read(disk, ROOT, "65267055f9b001e2c783e2515b5755c0");
+    read.upgrade(disk, ROOT, 3);
+
+    ByteBuffer bytes = ByteBuffer.allocate(1024);
+    try (DiskFile file = disk.openForRead(ROOT.resolve("device.json"))) {
+      file.read(bytes, 0);
+    }
+    assertThat(StandardCharsets.UTF_8.decode(bytes.flip()).toString())
+        .isEqualTo(Golden.text("device") + "\n");
+  }
+
+  @Test
+  void refusesAnIdentityWithoutAFormat() throws IOException {
+    write("device.json", "{\"device\":\"" + DEVICE + "\",\"cluster\":\"c1\"}");
+
+    assertThatThrownBy(() -> DeviceIdentity.read(disk, ROOT, "c1"))
+        .isInstanceOf(DeviceRefused.class)
+        .hasMessageContainingAll("device.json cannot be read", "format");
   }
 
   @Test

@@ -14,8 +14,6 @@ import org.martlet.background.AccountReaper;
 import org.martlet.background.DeletedAccounts;
 import org.martlet.background.Expirer;
 import org.martlet.background.ExpiringSource;
-import org.martlet.background.HttpDeletedAccounts;
-import org.martlet.background.HttpExpiringSource;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.MisplacedSource;
@@ -26,20 +24,19 @@ import org.martlet.background.ServiceLoops;
 import org.martlet.background.ServiceStatus;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ContainerEventNotes;
+import org.martlet.background.backend.ContainerSource;
+import org.martlet.background.backend.DeviceQueue;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.event.EventServices;
 import org.martlet.background.event.HttpEventSource;
 import org.martlet.background.event.SealedEtags;
 import org.martlet.background.inventory.Inventories;
-import org.martlet.background.inventory.InventorySource;
 import org.martlet.background.lifecycle.AgedSource;
 import org.martlet.background.lifecycle.HttpAgedSource;
 import org.martlet.background.lifecycle.LifecycleExpirer;
 import org.martlet.background.lifecycle.LifecycleTransitions;
-import org.martlet.background.segments.ClearedContainers;
 import org.martlet.background.segments.HttpClearedContainers;
-import org.martlet.background.segments.HttpPartNotes;
-import org.martlet.background.segments.PartNotes;
+import org.martlet.background.segments.PartNote;
 import org.martlet.background.segments.PartRemover;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
@@ -51,6 +48,7 @@ import org.martlet.common.job.ListedJob;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.RingDevice;
@@ -72,7 +70,6 @@ import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
 import org.martlet.replicator.run.http.HttpObjectReplica;
-import org.martlet.replicator.run.http.HttpRepairSource;
 import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The background work of a storage process, for the services that run in it: all of a node's, or
@@ -200,7 +197,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                       cluster.policies().all().stream()
                           .map(policy -> objects(policy, server, device))
                           .toList(),
-                      Optional.of(new HttpRepairSource(local(server, device))),
+                      Optional.of(RepairSource.over(local(server, device))),
                       fragments.repair(device, server.named(device), local(server, device))));
       server.devices().follow(policies.around(work));
     }
@@ -287,9 +284,9 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       List<Service> made = new ArrayList<>();
       LocalServer objects = services.objects();
       if (objects != null) {
-        Iterable<LocalDevice<ExpiringSource>> devices = devices(objects, HttpExpiringSource::new);
+        Iterable<LocalDevice<ExpiringSource>> devices = devices(objects, ExpiringSource::over);
         made.add(new Expirer(config.expirer(), backends, notes, devices, runtime.clock()));
-        Iterable<LocalDevice<PartNotes>> ended = devices(objects, HttpPartNotes::new);
+        Iterable<LocalDevice<DeviceQueue<PartNote>>> ended = devices(objects, PartNote::queue);
         made.add(PartRemover.over(config.segments(), backends, holds, ended, runtime.clock()));
         made.addAll(
             EventServices.of(
@@ -305,8 +302,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       }
       LocalServer accounts = services.accounts();
       if (accounts != null) {
-        Iterable<LocalDevice<DeletedAccounts>> devices =
-            devices(accounts, HttpDeletedAccounts::new);
+        Iterable<LocalDevice<DeletedAccounts>> devices = devices(accounts, DeletedAccounts::over);
         made.add(new AccountReaper(config.reaper(), backends, devices, runtime.clock()));
       }
       LocalServer containers = services.containers();
@@ -317,7 +313,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         made.add(
             new Reconciler(
                 config.reconciler(), backends, storage::copier, devices, runtime.clock()));
-        Iterable<LocalDevice<ClearedContainers>> cleared =
+        Iterable<LocalDevice<ContainerSource>> cleared =
             devices(containers, HttpClearedContainers::new);
         PartScans parts = PartScans.over(backends, holds, runtime.clock());
         made.add(new SegmentRemover(config.segments(), backends, parts, cleared, runtime.clock()));
@@ -328,8 +324,9 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         made.add(
             new LifecycleTransitions(
                 config.lifecycle(), backends, storage::transition, aged, runtime.clock()));
-        Iterable<LocalDevice<InventorySource>> inventories =
-            devices(containers, InventorySource::over);
+        Iterable<LocalDevice<ContainerSource>> inventories =
+            devices(
+                containers, calls -> ContainerSource.having(calls, ListingAttributes.INVENTORY));
         made.add(
             new Inventories(
                 config.inventory(), backends, storage::report, inventories, runtime.clock()));

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.background.segments.ClearedContainers;
+import org.martlet.background.backend.ContainerSource;
 import org.martlet.background.segments.HttpClearedContainers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.work.Page;
 import org.martlet.containerserver.server.device.ListingRings;
 
 /// What the remover of segments learns from a container server over HTTP, one container a page.
@@ -30,13 +31,13 @@ class ClearedContainersIT {
       put(node, "gone", OPTION, "True");
       put(node, "of uploads", ListingAttributes.REMOVE_PARTS, "True");
       node.send("DELETE", "/d1/0/AUTH_test/gone", new byte[0], "X-Timestamp", "2");
-      ClearedContainers source = new HttpClearedContainers(node.calls());
+      ContainerSource source = new HttpClearedContainers(node.calls());
       List<ObjectPath> found = new ArrayList<>();
       Optional<String> from = Optional.empty();
       do {
-        ClearedContainers.Page page = source.containers(from, 1);
-        assertThat(page.containers()).hasSizeLessThanOrEqualTo(1);
-        found.addAll(page.containers());
+        Page<ObjectPath> page = source.containers(from, 1);
+        assertThat(page.items()).hasSizeLessThanOrEqualTo(1);
+        found.addAll(page.items());
         from = page.next();
       } while (from.isPresent());
       assertThat(found)

@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.MisplacedSource;
-import org.martlet.background.MisplacedSource.Marked;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.work.MisplacedContainers.Marked;
+import org.martlet.common.work.Page;
 import org.martlet.containerserver.server.device.ListingRings;
 
 /// What the reconciler learns from a container server over HTTP, one piece a page.
@@ -63,9 +64,9 @@ class MisplacedSourceIT {
     List<Marked> all = new ArrayList<>();
     Optional<String> from = Optional.empty();
     do {
-      MisplacedSource.Containers page = source.containers(from, 1);
-      assertThat(page.containers()).hasSizeLessThanOrEqualTo(1);
-      all.addAll(page.containers());
+      Page<Marked> page = source.containers(from, 1);
+      assertThat(page.items()).hasSizeLessThanOrEqualTo(1);
+      all.addAll(page.items());
       from = page.next();
     } while (from.isPresent());
     return all;
@@ -75,9 +76,9 @@ class MisplacedSourceIT {
     List<ListingRow> all = new ArrayList<>();
     Optional<String> from = Optional.empty();
     do {
-      MisplacedSource.Rows page = source.rows(container, from, 1);
-      assertThat(page.rows()).hasSizeLessThanOrEqualTo(1);
-      all.addAll(page.rows());
+      Page<ListingRow> page = source.rows(container, from, 1);
+      assertThat(page.items()).hasSizeLessThanOrEqualTo(1);
+      all.addAll(page.items());
       from = page.next();
     } while (from.isPresent());
     return all;
@@ -93,12 +94,12 @@ class MisplacedSourceIT {
     list("worse", row("only", 1_000, false, WRONG));
     List<Marked> containers = marked();
     assertThat(containers)
-        .extracting(Marked::container)
+        .extracting(Marked::path)
         .containsExactlyInAnyOrder(
             ObjectPath.container("AUTH_test", "bad"), ObjectPath.container("AUTH_test", "worse"));
     Marked bad =
         containers.stream()
-            .filter(each -> "bad".equals(each.container().container()))
+            .filter(each -> "bad".equals(each.container()))
             .findFirst()
             .orElseThrow();
     assertThat(rows(bad)).containsExactlyInAnyOrder(live, another, deleted);

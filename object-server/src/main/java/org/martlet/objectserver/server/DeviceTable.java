@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Refused;
 import org.martlet.common.protocol.ErasureTimes;
+import org.martlet.common.replication.Repairs;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
@@ -128,7 +129,7 @@ public final class DeviceTable {
                 .add(key.policy(), FragmentRecords.name(key), FragmentHint.Reason.DAMAGED);
           } else {
             gaps.add(key);
-            repairs.add(key, RepairQueue.Reason.DAMAGED);
+            repairs.add(key, Repairs.Reason.DAMAGED);
           }
           quarantined.add(key.policy());
         });

@@ -13,16 +13,15 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.replication.DropAnswer;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingEntry;
 import org.martlet.common.replication.ListingPart;
+import org.martlet.common.replication.ReclaimAnswer;
 import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.replicator.run.http.HttpReplica;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The listings of a device, over HTTP at the port of their service.
 ///
@@ -33,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class HttpListingReplica extends HttpReplica implements ListingReplica {
   private static final int MAX_JSON_ANSWER = 64 << 10;
 
-  private final JsonMapper json = new JsonMapper();
   private final ListingRows rows;
 
   public HttpListingReplica(DeviceCalls calls) {
@@ -115,12 +113,7 @@ public final class HttpListingReplica extends HttpReplica implements ListingRepl
             path,
             new byte[0],
             MAX_JSON_ANSWER,
-            answer ->
-                switch (json(answer).path("outcome").asString("")) {
-                  case "dropped", "gone" -> true;
-                  case "changed", "primary" -> false;
-                  default -> throw new IllegalArgumentException("no outcome is known");
-                });
+            answer -> answer.json(DropAnswer.class).leavesNothing());
   }
 
   @Override
@@ -149,25 +142,12 @@ public final class HttpListingReplica extends HttpReplica implements ListingRepl
     return calls().post(path, new byte[0], MAX_JSON_ANSWER, answer -> step(answer, range));
   }
 
-  private ReclaimStep step(DeviceCalls.Answer answer, HashRange range) {
-    JsonNode root = json(answer);
-    Optional<ReclaimFrom> next = Optional.empty();
-    if (root.has("next")) {
-      ObjectHash at = ObjectHash.parse(root.path("next").asString(""));
-      if (range.contains(at)) {
-        next =
-            Optional.of(
-                new ReclaimFrom(new HashRange(at, range.last()), root.path("after").asString("")));
-      }
-    }
-    return new ReclaimStep(root.path("rows").asLong(0), root.path("listings").asLong(0), next);
-  }
-
-  private JsonNode json(DeviceCalls.Answer answer) {
-    try {
-      return json.readTree(answer.body());
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException("not the JSON that was asked for", e);
-    }
+  private static ReclaimStep step(DeviceCalls.Answer answer, HashRange range) {
+    ReclaimAnswer told = answer.json(ReclaimAnswer.class);
+    Optional<ReclaimFrom> next =
+        told.next()
+            .filter(range::contains)
+            .map(at -> new ReclaimFrom(new HashRange(at, range.last()), told.after().orElse("")));
+    return new ReclaimStep(told.rows(), told.listings(), next);
   }
 }

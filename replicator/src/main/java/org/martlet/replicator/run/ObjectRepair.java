@@ -14,6 +14,7 @@ import org.martlet.common.replication.DataClock;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLon
 
   /// @param names of one partition
   /// @return the finished records
-  List<RecordName> run(List<RecordName> names, RepairSource.Reason reason) throws LocalFault {
+  List<RecordName> run(List<RecordName> names, Repairs.Reason reason) throws LocalFault {
     Ring ring = pass.ring();
     boolean belongsHere = ring.isPrimary(ring.partition(names.getFirst().hash()), pass.self());
     if (!belongsHere) {

@@ -17,6 +17,7 @@ import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.recon.ReplicationReport.RepairStatus;
+import org.martlet.common.replication.Repairs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,10 +41,10 @@ public final class RepairQueue {
   private record Key(int policy, RecordName name) {}
 
   /// Repairs that are made together.
-  private record Group(int policy, PartitionId partition, RepairSource.Reason reason) {}
+  private record Group(int policy, PartitionId partition, Repairs.Reason reason) {}
 
   /// When to try a repair again.
-  private record Attempt(RepairSource.Reason reason, Duration pause, Instant at) {}
+  private record Attempt(Repairs.Reason reason, Duration pause, Instant at) {}
 
   private final String device;
   private final RepairSource source;
@@ -105,9 +106,9 @@ public final class RepairQueue {
     if (waiting.size() >= ROOM) {
       return false;
     }
-    RepairSource.Repairs page = LocalFault.in(() -> source.repairs(lastRead, PAGE));
+    Repairs page = LocalFault.in(() -> source.repairs(lastRead, PAGE));
     droppedThere = page.dropped();
-    for (RepairSource.Repair repair : page.repairs()) {
+    for (Repairs.Repair repair : page.repairs()) {
       lastRead = Math.max(lastRead, repair.id());
       if (!workers.containsKey(repair.policy()) || waiting.size() >= ROOM) {
         droppedHere.incrementAndGet();
@@ -122,7 +123,7 @@ public final class RepairQueue {
 
   /// A damaged copy must be restored before it can be sent anywhere.
   private static Attempt both(Attempt before, Attempt now) {
-    return before.reason() == RepairSource.Reason.DAMAGED ? before : now;
+    return before.reason() == Repairs.Reason.DAMAGED ? before : now;
   }
 
   private void retryForPeersThatAreBack() {

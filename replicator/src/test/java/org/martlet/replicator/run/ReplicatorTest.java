@@ -20,6 +20,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.recon.ReplicationReport.RepairStatus;
+import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.ModelState;
@@ -89,7 +90,7 @@ class ReplicatorTest {
     put(primary(0));
     pass(1);
     ModelState newer = put(primary(2));
-    primary(1).device.wantRepair(HASH, RepairSource.Reason.DAMAGED);
+    primary(1).device.wantRepair(HASH, Repairs.Reason.DAMAGED);
     pass(3 * SECOND);
     assertThat(primary(1).device.state(HASH)).isEqualTo(newer);
   }
@@ -106,7 +107,7 @@ class ReplicatorTest {
   @Test
   void aWriteThatLeftAPrimaryOutIsBroughtThereAtOnce() {
     ModelState state = put(primary(0), primary(1));
-    primary(0).device.wantRepair(HASH, RepairSource.Reason.MISSED);
+    primary(0).device.wantRepair(HASH, Repairs.Reason.MISSED);
     pass(3 * SECOND);
     assertThat(primary(2).device.state(HASH)).isEqualTo(state);
     assertThat(status(primary(0)).pass().number()).isEqualTo(1);
@@ -473,7 +474,7 @@ class ReplicatorTest {
     step(first, "pass-");
     primary(2).crash();
     put(first, primary(1));
-    first.device.wantRepair(HASH, RepairSource.Reason.MISSED);
+    first.device.wantRepair(HASH, Repairs.Reason.MISSED);
     used.clear();
     step(first, "repair-");
     assertThat(used).containsOnly("repairs");

@@ -12,6 +12,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.BodyEtag;
 import org.martlet.common.replication.DataClock;
+import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.ModelState;
@@ -187,7 +188,7 @@ final class SimClients {
             PROXY,
             one,
             () -> {
-              one.device.wantRepair(hash, RepairSource.Reason.MISSED);
+              one.device.wantRepair(hash, Repairs.Reason.MISSED);
               return true;
             });
       } catch (ReplicaFault e) {

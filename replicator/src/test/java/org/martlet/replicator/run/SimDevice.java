@@ -19,6 +19,7 @@ import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.plan.DigestSet;
 import org.martlet.replicator.plan.Leaf;
@@ -36,7 +37,7 @@ final class SimDevice {
   private final int leafBits;
   private final TreeMap<RecordName, Held> records = new TreeMap<>();
   private final TreeMap<Integer, Digest> leaves = new TreeMap<>();
-  private final List<RepairSource.Repair> repairs = new ArrayList<>();
+  private final List<Repairs.Repair> repairs = new ArrayList<>();
 
   /// How often a record was lost here by a fault, and when last.
   private final Map<RecordName, Integer> losses = new HashMap<>();
@@ -114,12 +115,12 @@ final class SimDevice {
       put(hash, new Held(merged, ++sequence, due));
     }
     if (byClient && !isPrimaryOf(hash)) {
-      wantRepair(hash, RepairSource.Reason.HANDOFF);
+      wantRepair(hash, Repairs.Reason.HANDOFF);
     }
   }
 
-  void wantRepair(RecordName hash, RepairSource.Reason reason) {
-    repairs.add(new RepairSource.Repair(++repairIds, 0, hash, reason));
+  void wantRepair(RecordName hash, Repairs.Reason reason) {
+    repairs.add(new Repairs.Repair(++repairIds, 0, hash, reason));
   }
 
   private void put(RecordName hash, Held held) {
@@ -176,7 +177,7 @@ final class SimDevice {
 
   void quarantine(RecordName hash, long now) {
     lose(hash, now);
-    wantRepair(hash, RepairSource.Reason.DAMAGED);
+    wantRepair(hash, Repairs.Reason.DAMAGED);
   }
 
   private void lose(RecordName hash, long now) {
@@ -295,8 +296,8 @@ final class SimDevice {
     return ForgetItem.Outcome.FORGOTTEN;
   }
 
-  RepairSource.Repairs repairs(long after, int limit) {
-    return new RepairSource.Repairs(
+  Repairs repairs(long after, int limit) {
+    return new Repairs(
         repairs.stream().filter(repair -> repair.id() > after).limit(limit).toList(), 0);
   }
 }

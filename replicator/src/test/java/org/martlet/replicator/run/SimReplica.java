@@ -14,6 +14,7 @@ import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.replication.Repairs;
 import org.martlet.replicator.plan.ModelState;
 
 /// What a node sees of a device over the network of a [SimWorld].

@@ -1,11 +1,14 @@
 package org.martlet.containerserver.server.peer;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.work.AgedObjects;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.replica.AgedRows;
 import org.martlet.containerserver.listing.replica.ListingWork;
@@ -28,7 +31,7 @@ final class AgedAnswers {
   /// Works on the index for at most a second.
   static CompletableFuture<Response> index(ListingWork work, ReplicationQuery query) {
     return work.indexAges(container(query), ReplicationHandler.SCAN)
-        .thenApply(isWhole -> PeerAnswers.json(out -> out.writeBooleanProperty("whole", isWhole)));
+        .thenApply(isWhole -> PeerAnswers.json(new AgedObjects.Index(isWhole)));
   }
 
   static Response page(ListingWork work, ReplicationQuery query) throws ListingFault {
@@ -52,25 +55,14 @@ final class AgedAnswers {
         work.agedRows(
                 container(query), wanted, from, ServiceWork.limit(query), ReplicationHandler.SCAN)
             .orElseThrow(AgedAnswers::notWhole);
+    List<AgedObjects.Aged> rows = new ArrayList<>();
+    for (AgeEntry entry : page.entries()) {
+      String version = wanted.part().kind() == AgeKind.CURRENT ? "" : version(entry.row());
+      rows.add(
+          new AgedObjects.Aged(VersionKey.name(entry.row()), version, entry.day(), entry.size()));
+    }
     return PeerAnswers.json(
-        out -> {
-          out.writeArrayPropertyStart("rows");
-          for (AgeEntry entry : page.entries()) {
-            out.writeStartObject();
-            out.writeStringProperty("name", VersionKey.name(entry.row()));
-            if (wanted.part().kind() != AgeKind.CURRENT) {
-              out.writeStringProperty("version", version(entry.row()));
-            }
-            out.writeNumberProperty("day", entry.day());
-            out.writeNumberProperty("size", entry.size());
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          Optional<AgedRows.Position> next = page.next();
-          if (next.isPresent()) {
-            out.writeStringProperty("next", next.get().day() + "/" + next.get().after());
-          }
-        });
+        new AgedObjects(rows, page.next().map(next -> next.day() + "/" + next.after())));
   }
 
   private static Refused notWhole() {
@@ -102,7 +94,7 @@ final class AgedAnswers {
     boolean isWanted =
         work.isAged(container(query), wanted, VersionKey.of(wanted.prefix(), moment))
             .orElseThrow(AgedAnswers::notWhole);
-    return PeerAnswers.json(out -> out.writeBooleanProperty("due", isWanted));
+    return PeerAnswers.json(new AgedObjects.Due(isWanted));
   }
 
   private static String version(String row) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
 import org.martlet.containerserver.server.device.ListingFormat;
 import org.martlet.containerserver.server.device.ListingMemory;
 import tools.jackson.core.JsonGenerator;
@@ -44,5 +45,12 @@ final class PeerAnswers {
         200,
         Headers.of("Content-Type", ListingFormat.JSON.contentType()),
         Body.of(bytes.toByteArray()));
+  }
+
+  static Response json(Record message) {
+    return new Response(
+        200,
+        Headers.of("Content-Type", ListingFormat.JSON.contentType()),
+        Body.of(Json.bytes(message)));
   }
 }

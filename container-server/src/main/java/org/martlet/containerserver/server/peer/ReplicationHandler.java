@@ -25,9 +25,11 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.replication.DigestTable;
+import org.martlet.common.replication.DropAnswer;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingEntry;
 import org.martlet.common.replication.ListingPart;
+import org.martlet.common.replication.ReclaimAnswer;
 import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowNames;
@@ -318,7 +320,7 @@ public final class ReplicationHandler {
   }
 
   private static Response outcome(String word) {
-    return PeerAnswers.json(out -> out.writeStringProperty("outcome", word));
+    return PeerAnswers.json(new DropAnswer(word));
   }
 
   private CompletableFuture<Response> reclaim(
@@ -336,16 +338,11 @@ public final class ReplicationHandler {
     return reclaimed.thenApply(
         step ->
             PeerAnswers.json(
-                out -> {
-                  out.writeNumberProperty("rows", step.rows());
-                  out.writeNumberProperty("listings", step.listings());
-                  step.next()
-                      .ifPresent(
-                          next -> {
-                            out.writeStringProperty("next", next.hash().toString());
-                            out.writeStringProperty("after", next.after());
-                          });
-                }));
+                new ReclaimAnswer(
+                    step.rows(),
+                    step.listings(),
+                    step.next().map(Reclaim.Position::hash),
+                    step.next().map(Reclaim.Position::after))));
   }
 
   /// A pass over the device has ended, with a ring that contains it. A device that was away for too

@@ -1,5 +1,6 @@
 package org.martlet.containerserver.server.peer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +12,13 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.recon.AccountsPage;
+import org.martlet.common.work.FoundContainers;
+import org.martlet.common.work.MisplacedContainers;
+import org.martlet.common.work.ReapableAccounts;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.replica.ListingWork;
 import org.martlet.containerserver.listing.replica.MisplacedRows;
@@ -90,23 +95,16 @@ final class ServiceWork {
       throws ListingFault {
     int limit = limit(query);
     List<MisplacedMark> found = work(device).misplaced(query.hashOr("from", FIRST), limit + 1);
-    List<MisplacedMark> page = found.subList(0, Math.min(limit, found.size()));
-    return PeerAnswers.json(
-        out -> {
-          out.writeArrayPropertyStart("containers");
-          for (MisplacedMark mark : page) {
-            out.writeStartObject();
-            out.writeStringProperty("hash", mark.hash().toString());
-            out.writeStringProperty("account", mark.container().account());
-            out.writeStringProperty("container", String.valueOf(mark.container().container()));
-            out.writeStringProperty("changed", mark.changed().internal());
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          if (found.size() > limit) {
-            out.writeStringProperty("next", found.get(limit).hash().toString());
-          }
-        });
+    List<MisplacedContainers.Marked> page = new ArrayList<>();
+    for (MisplacedMark mark : found.subList(0, Math.min(limit, found.size()))) {
+      ObjectPath path = mark.container();
+      page.add(
+          new MisplacedContainers.Marked(
+              mark.hash(), path.account(), String.valueOf(path.container()), mark.changed()));
+    }
+    Optional<String> next =
+        found.stream().skip(limit).findFirst().map(mark -> mark.hash().toString());
+    return PeerAnswers.json(new MisplacedContainers(page, next));
   }
 
   /// The answer is one update of [UpdateBatch], so that rows always have the same form in JSON.
@@ -153,18 +151,13 @@ final class ServiceWork {
             ? work(device)
                 .containersHaving(query.text("having"), from, limit, ReplicationHandler.SCAN)
             : work(device).containersWith(query.text("with"), from, limit, ReplicationHandler.SCAN);
-    return PeerAnswers.json(
-        out -> {
-          out.writeArrayPropertyStart("containers");
-          for (ListingId id : found.containers()) {
-            out.writeStartObject();
-            out.writeStringProperty("account", id.path().account());
-            out.writeStringProperty("container", String.valueOf(id.path().container()));
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          found.next().ifPresent(next -> out.writeStringProperty("next", next.toString()));
-        });
+    List<FoundContainers.Found> page =
+        found.containers().stream()
+            .map(ListingId::path)
+            .map(
+                path -> new FoundContainers.Found(path.account(), String.valueOf(path.container())))
+            .toList();
+    return PeerAnswers.json(new FoundContainers(page, found.next().map(ObjectHash::toString)));
   }
 
   private static Response accounts(ListingDevice device, ReplicationQuery query)
@@ -193,19 +186,12 @@ final class ServiceWork {
     ListingWork.DeletedAccounts found =
         work(device)
             .deletedAccounts(query.hashOr("from", FIRST), limit(query), ReplicationHandler.SCAN);
-    return PeerAnswers.json(
-        out -> {
-          out.writeArrayPropertyStart("accounts");
-          for (ListingWork.DeletedAccount account : found.accounts()) {
-            out.writeStartObject();
-            out.writeStringProperty("hash", account.id().hash().toString());
-            out.writeStringProperty("account", account.id().path().account());
-            out.writeStringProperty("deleted", account.deleted().internal());
-            out.writeNumberProperty("containers", account.containers());
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          found.next().ifPresent(next -> out.writeStringProperty("next", next.toString()));
-        });
+    List<ReapableAccounts.Deleted> page = new ArrayList<>();
+    for (ListingWork.DeletedAccount one : found.accounts()) {
+      page.add(
+          new ReapableAccounts.Deleted(
+              one.id().hash(), one.id().path().account(), one.deleted(), one.containers()));
+    }
+    return PeerAnswers.json(new ReapableAccounts(page, found.next().map(ObjectHash::toString)));
   }
 }

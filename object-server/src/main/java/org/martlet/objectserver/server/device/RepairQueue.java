@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.martlet.common.replication.Repairs.Reason;
 import org.martlet.objectserver.state.ObjectKey;
 
 /// Objects of a device that are known to need a repair, so that the replicator repairs them at
@@ -18,26 +19,6 @@ import org.martlet.objectserver.state.ObjectKey;
 /// - Threads: any; does not block.
 public final class RepairQueue {
   static final int LIMIT = 20_000;
-
-  /// Why an object needs a repair; a later reason replaces an earlier one.
-  public enum Reason {
-    /// Some replicas lack what this device has.
-    MISSED("missed"),
-    /// The object was stored here, although this device is not a primary for it.
-    HANDOFF("handoff"),
-    /// The copy here was damaged and is gone.
-    DAMAGED("damaged");
-
-    private final String word;
-
-    Reason(String word) {
-      this.word = word;
-    }
-
-    public String word() {
-      return word;
-    }
-  }
 
   /// @param id grows, even after a restart of the server
   public record Repair(long id, ObjectKey key, Reason reason) {}

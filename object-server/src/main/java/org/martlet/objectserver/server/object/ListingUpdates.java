@@ -9,12 +9,12 @@ import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.RowReport;
+import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ObjectRings;
-import org.martlet.objectserver.server.device.RepairQueue;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueTargets;
@@ -97,7 +97,7 @@ public final class ListingUpdates {
       Device device, MutationOutcome.Stored stored, DueTargets due, String origin) {
     ObjectKey key = stored.now().key();
     if (rings.replica(key.policy(), key.hash(), device.name()).isEmpty()) {
-      device.repairs().add(key, RepairQueue.Reason.HANDOFF);
+      device.repairs().add(key, Repairs.Reason.HANDOFF);
     }
     if (due.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());

@@ -1,29 +1,23 @@
 package org.martlet.objectserver.server.peer;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
+import org.martlet.common.work.ExpiringObjects;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.object.Expiry;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.store.StoredObject;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `GET /<device>/replication/expiring`: live objects that have expired, of all policies, beginning
 /// with the earliest expiry.
@@ -34,7 +28,6 @@ public final class ExpiringHandler {
   private static final Duration TIME = Duration.ofMillis(500);
 
   private final LongSupplier nanos;
-  private final JsonMapper json = JsonMapper.builder().build();
 
   /// @param nanos counts up from an arbitrary number
   public ExpiringHandler(LongSupplier nanos) {
@@ -53,50 +46,30 @@ public final class ExpiringHandler {
       DeviceStore store, long until, Optional<DeviceStore.Expiring> after, int limit)
       throws StoreFault {
     long began = nanos.getAsLong();
-    List<Map<String, Object>> objects = new ArrayList<>();
+    List<ExpiringObjects.Expiring> objects = new ArrayList<>();
     List<DeviceStore.Expiring> page = store.expiring(until, after, limit);
     DeviceStore.@Nullable Expiring last = null;
     for (DeviceStore.Expiring expiring : page) {
       if (last != null && nanos.getAsLong() - began > TIME.toNanos()) {
         break;
       }
-      record(store, expiring.key())
+      QueueHandler.record(store, expiring.key())
           .filter(record -> record.state().dueAt() == expiring.deleteAt())
           .ifPresent(record -> objects.add(told(record)));
       last = expiring;
     }
     boolean isAll = page.size() < limit && (page.isEmpty() || page.getLast().equals(last));
-    Map<String, @Nullable Object> content = new HashMap<>();
-    content.put("objects", objects);
-    content.put("next", isAll || last == null ? null : text(last));
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(json.writeValueAsString(content).getBytes(StandardCharsets.UTF_8)));
+    Optional<String> next = isAll || last == null ? Optional.empty() : Optional.of(text(last));
+    return Response.json(new ExpiringObjects(next, objects));
   }
 
-  private static Optional<ObjectRecord> record(DeviceStore store, ObjectKey key) throws StoreFault {
-    try {
-      return store.read(key).map(StoredObject::record);
-    } catch (StoreFault.Damaged e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Map<String, Object> told(ObjectRecord record) {
-    Map<String, Object> told = new HashMap<>();
-    told.put("policy", record.key().policy());
-    told.put("account", record.path().account());
-    told.put("container", String.valueOf(record.path().container()));
-    told.put("object", String.valueOf(record.path().object()));
-    told.put("delete_at", record.state().dueAt());
-    if (record.state().deleteAt() == 0) {
-      told.put("hides", true);
-    }
-    if (!record.key().isOwn()) {
-      told.put("version", record.key().moment().internal());
-    }
-    return told;
+  private static ExpiringObjects.Expiring told(ObjectRecord record) {
+    return ExpiringObjects.Expiring.of(
+        record.path(),
+        record.key().policy(),
+        record.state().dueAt(),
+        record.key().isOwn() ? Optional.empty() : Optional.of(record.key().moment()),
+        record.state().deleteAt() == 0);
   }
 
   /// A text that only [#read] understands.

@@ -6,27 +6,25 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
+import org.martlet.common.work.QueuePage;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.object.Answers;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `/<device>/replication/queue`: events, and notes about replaced objects. They wait on a device
 /// until a service has taken them.
@@ -47,8 +45,6 @@ public final class QueueHandler {
           .expireAfterWrite(Duration.ofHours(1))
           .build();
 
-  private final JsonMapper json = JsonMapper.builder().build();
-
   public QueueHandler(WholeBody bodies) {
     this.bodies = bodies;
   }
@@ -61,42 +57,32 @@ public final class QueueHandler {
   }
 
   private Response answer(Device device, long after, int limit) throws StoreFault {
-    List<Map<String, Object>> entries = new ArrayList<>();
+    List<QueuePage.Entry> entries = new ArrayList<>();
     List<IndexedObject> page = device.store().queue(after, limit);
     for (IndexedObject waiting : page) {
-      record(device, waiting.key()).ifPresent(record -> entries.add(told(waiting, record)));
+      record(device.store(), waiting.key()).ifPresent(record -> entries.add(told(waiting, record)));
     }
-    Map<String, @Nullable Object> content = new HashMap<>();
-    content.put("entries", entries);
-    content.put("last", page.isEmpty() ? after : page.getLast().sequence());
-    content.put("next", page.size() < limit ? null : page.getLast().sequence());
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/json"),
-        Body.of(json.writeValueAsString(content).getBytes(StandardCharsets.UTF_8)));
+    long last = page.isEmpty() ? after : page.getLast().sequence();
+    return Response.json(
+        new QueuePage(page.size() < limit ? Optional.empty() : Optional.of(last), entries, last));
   }
 
-  private static Optional<ObjectRecord> record(Device device, ObjectKey key) throws StoreFault {
+  /// Empty also if it is damaged.
+  static Optional<ObjectRecord> record(DeviceStore store, ObjectKey key) throws StoreFault {
     try {
-      return device.store().read(key).map(StoredObject::record);
+      return store.read(key).map(StoredObject::record);
     } catch (StoreFault.Damaged e) {
       return Optional.empty();
     }
   }
 
-  private static Map<String, Object> told(IndexedObject waiting, ObjectRecord record) {
-    return Map.of(
-        "id",
+  private static QueuePage.Entry told(IndexedObject waiting, ObjectRecord record) {
+    return new QueuePage.Entry(
         id(waiting),
-        "kind",
-        waiting.key().facet() == Facet.EVENT ? "event" : "replaced",
-        "policy",
+        waiting.key().facet() == Facet.EVENT ? QueuePage.EVENT : QueuePage.REPLACED,
         waiting.key().policy(),
-        "path",
         record.path().toString(),
-        "at",
-        waiting.key().moment().internal(),
-        "headers",
+        waiting.key().moment(),
         record.state().data().headers().entries());
   }
 

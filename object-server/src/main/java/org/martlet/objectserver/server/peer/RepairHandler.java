@@ -1,25 +1,22 @@
 package org.martlet.objectserver.server.peer;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.replication.NameList;
+import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.RepairQueue;
 import org.martlet.objectserver.state.ObjectKey;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `/<device>/replication/repairs`: reads the [RepairQueue], and adds to it.
 public final class RepairHandler {
   private static final int MAX_LIMIT = 1000;
 
   private final WholeBody bodies;
-  private final JsonMapper json = JsonMapper.builder().build();
 
   public RepairHandler(WholeBody bodies) {
     this.bodies = bodies;
@@ -29,26 +26,15 @@ public final class RepairHandler {
   CompletableFuture<Response> list(Device device, ReplicationQuery query) {
     long after = query.number("after", 0, 0, Long.MAX_VALUE);
     int limit = (int) query.number("limit", MAX_LIMIT, 1, MAX_LIMIT);
-    List<Map<String, Object>> repairs =
+    List<Repairs.Repair> repairs =
         device.repairs().after(after, limit).stream().map(RepairHandler::told).toList();
-    Map<String, Object> content = Map.of("repairs", repairs, "dropped", device.repairs().dropped());
     return CompletableFuture.completedFuture(
-        new Response(
-            200,
-            Headers.of("Content-Type", "application/json"),
-            Body.of(json.writeValueAsString(content).getBytes(StandardCharsets.UTF_8))));
+        Response.json(new Repairs(repairs, device.repairs().dropped())));
   }
 
-  private static Map<String, Object> told(RepairQueue.Repair repair) {
-    return Map.of(
-        "id",
-        repair.id(),
-        "policy",
-        repair.key().policy(),
-        "hash",
-        repair.key().name().toString(),
-        "reason",
-        repair.reason().word());
+  private static Repairs.Repair told(RepairQueue.Repair repair) {
+    return new Repairs.Repair(
+        repair.id(), repair.key().policy(), repair.key().name(), repair.reason());
   }
 
   /// Notes records that replicas are said to lack.
@@ -59,7 +45,7 @@ public final class RepairHandler {
         NameList.MAX_BYTES,
         bytes -> {
           for (RecordName name : NameList.decode(bytes)) {
-            device.repairs().add(ObjectKey.whole(policy, name), RepairQueue.Reason.MISSED);
+            device.repairs().add(ObjectKey.whole(policy, name), Repairs.Reason.MISSED);
           }
           return CompletableFuture.completedFuture(Response.empty(202, new Headers()));
         });

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.ObjectHash;
-import org.martlet.objectserver.server.device.RepairQueue.Reason;
+import org.martlet.common.replication.Repairs.Reason;
 import org.martlet.objectserver.server.device.RepairQueue.Repair;
 import org.martlet.objectserver.state.ObjectKey;
 

@@ -58,6 +58,7 @@ import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordList;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.replication.Repairs;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.ModelState;
 import org.martlet.replicator.run.LeafDigests;
@@ -411,10 +412,10 @@ class HttpObjectReplicaIT {
                 + HASH
                 + "\",\"reason\":\"damaged\"}],\"dropped\":3}")
             .getBytes(StandardCharsets.UTF_8));
-    HttpRepairSource source = new HttpRepairSource(replica.calls());
-    RepairSource.Repairs repairs = source.repairs(5, 10);
+    RepairSource source = RepairSource.over(replica.calls());
+    Repairs repairs = source.repairs(5, 10);
     assertThat(repairs.dropped()).isEqualTo(3);
     assertThat(repairs.repairs())
-        .containsExactly(new RepairSource.Repair(6, 1, HASH, RepairSource.Reason.DAMAGED));
+        .containsExactly(new Repairs.Repair(6, 1, HASH, Repairs.Reason.DAMAGED));
   }
 }
