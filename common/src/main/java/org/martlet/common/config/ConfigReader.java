@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -105,8 +106,7 @@ public final class ConfigReader {
   /// @param source its name in messages
   public static <T> LoadedConfig<T> parseJson(
       String source, String text, Function<ConfigTable, T> reader) throws ConfigException {
-    JsonMapper json =
-        JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+    ObjectReader json = Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
     try (JsonParser tokens = json.createParser(text)) {
       refuseDepth(source, json.createParser(text));
       if (json.readTree(text) instanceof ObjectNode root) {

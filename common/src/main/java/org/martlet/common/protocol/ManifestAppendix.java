@@ -4,9 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Builds the clear bytes that follow the encrypted manifest of a static large object. They name
 /// its segments and nothing else, so that finding and deleting segments needs no key.
@@ -25,11 +24,8 @@ public final class ManifestAppendix {
   /// Four times the longest manifest that a client may send.
   private static final int MAX_LIST_BYTES = 64 << 20;
 
-  private static final JsonFactory JSON = new JsonFactory();
-
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final JsonGenerator list =
-      JSON.createGenerator(ObjectWriteContext.empty(), bytes).writeStartArray();
+  private final JsonGenerator list = Json.MAPPER.createGenerator(bytes).writeStartArray();
   private final SegmentNames names = new SegmentNames(this::add);
 
   public ManifestAppendix() {}

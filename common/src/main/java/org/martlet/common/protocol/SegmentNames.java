@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.async.ByteArrayFeeder;
-import tools.jackson.core.json.JsonFactory;
 
 /// Finds the segments that the stored manifest of a static large object names, or the list in its
 /// [ManifestAppendix]. It takes the text piece by piece.
@@ -21,7 +20,6 @@ import tools.jackson.core.json.JsonFactory;
 public final class SegmentNames {
   static final String NAME = "name";
   static final String IS_LARGE = "sub_slo";
-  private static final JsonFactory JSON = new JsonFactory();
   private static final int PIECE = 8 << 10;
 
   /// A segment. The manifest decides its account.
@@ -29,8 +27,7 @@ public final class SegmentNames {
   /// @param isLarge whether it is a static large object itself
   public record Name(String container, String object, boolean isLarge) {}
 
-  private final JsonParser parser =
-      JSON.createNonBlockingByteArrayParser(ObjectReadContext.empty());
+  private final JsonParser parser = Json.MAPPER.createNonBlockingByteArrayParser();
   private final byte[] piece = new byte[PIECE];
   private final Consumer<Name> to;
   private int depth;

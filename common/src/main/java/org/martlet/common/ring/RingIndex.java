@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,8 +23,6 @@ record RingIndex(Map<String, Section> sections) {
 
   /// Bytes of the length before each blob.
   static final int PREFIX = 8;
-
-  private static final JsonMapper MAPPER = new JsonMapper();
 
   /// Swift's names of the checksums, and Java's.
   private static final Map<String, String> CHECKSUMS =
@@ -54,7 +52,7 @@ record RingIndex(Map<String, Section> sections) {
   /// @throws IllegalArgumentException if the content is not an index
   /// @throws tools.jackson.core.JacksonException if the text is not JSON
   static RingIndex parse(byte[] text, long fileSize) {
-    JsonNode root = MAPPER.readTree(text);
+    JsonNode root = Json.MAPPER.readTree(text);
     if (!root.isObject()) {
       throw new IllegalArgumentException("the index is not an object");
     }

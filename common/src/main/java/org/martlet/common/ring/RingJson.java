@@ -3,9 +3,10 @@ package org.martlet.common.ring;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.OptionalInt;
+import org.martlet.common.json.Json;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON part of a ring file of version 1.
@@ -23,8 +24,7 @@ record RingJson(
     OptionalInt nextPartPower,
     List<RingDevice> devices,
     List<Departure> departures) {
-  static final JsonMapper MAPPER =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  static final ObjectWriter WRITER = Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
   static final int MAX_ROWS = 1024;
 
@@ -33,7 +33,7 @@ record RingJson(
   /// @throws IllegalArgumentException if the content is not a ring's
   /// @throws tools.jackson.core.JacksonException if the text is not JSON
   static RingJson parse(byte[] text) {
-    JsonNode root = MAPPER.readTree(text);
+    JsonNode root = Json.MAPPER.readTree(text);
     if (!root.isObject()) {
       throw new IllegalArgumentException("the JSON part is not an object");
     }
@@ -53,7 +53,7 @@ record RingJson(
 
   /// The JSON of a ring: keys sorted, ASCII only, so that equal rings give equal bytes.
   static byte[] print(Ring ring) {
-    ObjectNode root = MAPPER.createObjectNode();
+    ObjectNode root = Json.MAPPER.createObjectNode();
     root.put("byteorder", "little");
     Departure.print(ring, root);
     RingDevicesJson.print(ring, root.putArray("devs"));
@@ -63,7 +63,7 @@ record RingJson(
     if (ring.version() != 0) {
       root.put("version", ring.version());
     }
-    return MAPPER.writeValueAsBytes(root);
+    return WRITER.writeValueAsBytes(root);
   }
 
   private static ByteOrder byteOrder(JsonNode node) {

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -81,7 +82,7 @@ final class SectionedRingReader {
     List<RingDevice> devices =
         json(
             RingIndex.DEVICES,
-            () -> RingDevicesJson.parse(RingJson.MAPPER.readTree(bytes(RingIndex.DEVICES))));
+            () -> RingDevicesJson.parse(Json.MAPPER.readTree(bytes(RingIndex.DEVICES))));
     int power = json(RingIndex.METADATA, () -> RingJson.partPower(metadata));
     int idBytes =
         json(RingIndex.METADATA, () -> RingDevicesJson.integer(metadata, "dev_id_bytes", null));
@@ -162,7 +163,7 @@ final class SectionedRingReader {
 
   private JsonNode jsonSection(String name) throws IOException {
     byte[] text = bytes(name);
-    return json(name, () -> RingJson.MAPPER.readTree(text));
+    return json(name, () -> Json.MAPPER.readTree(text));
   }
 
   private byte[] bytes(String name) throws IOException {

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.Sha256;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +27,7 @@ final class SectionedRingWriter {
   private final Deflater deflater;
   private final CRC32 crc = new CRC32();
   private final byte[] buffer = new byte[CHUNK];
-  private final ObjectNode index = RingJson.MAPPER.createObjectNode();
+  private final ObjectNode index = Json.MAPPER.createObjectNode();
   private long written;
   private long plain;
 
@@ -84,11 +85,11 @@ final class SectionedRingWriter {
   }
 
   private static Bytes json(Object node) {
-    return new Bytes(ByteBuffer.wrap(RingJson.MAPPER.writeValueAsBytes(node)));
+    return new Bytes(ByteBuffer.wrap(RingJson.WRITER.writeValueAsBytes(node)));
   }
 
   private static ObjectNode metadata(Ring ring, int idBytes) {
-    ObjectNode root = RingJson.MAPPER.createObjectNode();
+    ObjectNode root = Json.MAPPER.createObjectNode();
     Departure.print(ring, root);
     root.put("dev_id_bytes", idBytes);
     ring.nextPartPower().ifPresent(power -> root.put("next_part_power", power));
@@ -101,7 +102,7 @@ final class SectionedRingWriter {
   }
 
   private static ArrayNode devices(Ring ring) {
-    ArrayNode devs = RingJson.MAPPER.createArrayNode();
+    ArrayNode devs = Json.MAPPER.createArrayNode();
     RingDevicesJson.print(ring, devs);
     return devs;
   }

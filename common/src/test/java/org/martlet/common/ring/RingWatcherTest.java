@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.DeviceId;
 
 class RingWatcherTest {
@@ -170,7 +171,7 @@ class RingWatcherTest {
       String json =
           "{\"departed\":[{\"ip\":%s,\"port\":%s,\"devices\":%s,\"at\":%s,\"share\":%s}]}"
               .formatted(some);
-      assertThat(catchThrowable(() -> Departure.parse(RingJson.MAPPER.readTree(json))))
+      assertThat(catchThrowable(() -> Departure.parse(Json.MAPPER.readTree(json))))
           .as(json)
           .matches(fault -> fault == null || fault instanceof IllegalArgumentException);
     }

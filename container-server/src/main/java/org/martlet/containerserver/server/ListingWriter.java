@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
@@ -17,15 +18,14 @@ import org.martlet.containerserver.listing.row.ListedSize;
 import org.martlet.containerserver.listing.row.VersionRow;
 import org.martlet.containerserver.server.device.ListingFormat;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.io.SerializedString;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.ObjectWriter;
 
 /// Writes listings in Swift's forms, one page of entries at a time: as text with one name per line,
 /// JSON, or XML. Proxies can ask for [S3Rows] instead.
 final class ListingWriter<R> {
   /// Writes each entry as a value of its own, with commas between them.
-  private static final JsonFactory JSON = JsonFactory.builder().rootValueSeparator(",").build();
+  private static final ObjectWriter JSON = Json.MAPPER.writer().withRootValueSeparator(",");
 
   private static final SerializedString NAME = new SerializedString("name");
   private static final SerializedString BYTES = new SerializedString("bytes");
@@ -177,7 +177,7 @@ final class ListingWriter<R> {
 
   private static <R> byte[] json(List<Listed<R>> entries, EntryWriter<R> writer) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 + 192 * entries.size());
-    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
+    try (JsonGenerator out = JSON.createGenerator(bytes)) {
       for (Listed<R> entry : entries) {
         out.writeStartObject();
         switch (entry) {

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Answers `/info` with the cluster's features and limits, as JSON.
 ///
@@ -73,7 +73,7 @@ public final class InfoPage implements Filter {
     return new Response(
         200,
         Headers.of("Content-Type", "application/json; charset=UTF-8"),
-        Body.of(JsonMapper.shared().writeValueAsBytes(shown)));
+        Body.of(Json.bytes(shown)));
   }
 
   /// @throws ApiException 401 for a wrong or expired signature, 403 if there is no admin key

@@ -1,11 +1,11 @@
 package org.martlet.proxyserver.swift;
 
 import java.util.Optional;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.storageservice.usage.OpenParts;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Writes the rows of a server's listing in one of the formats for clients.
@@ -93,7 +93,7 @@ abstract sealed class ListingRendering {
       row.remove("storage_policy_index");
       row.remove("created");
       policy.ifPresent(name -> row.put("storage_policy", name));
-      out.append(first ? "" : ", ").append(JsonMapper.shared().writeValueAsString(row));
+      out.append(first ? "" : ", ").append(Json.text(row));
     }
 
     @Override

@@ -4,18 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.martlet.common.http.ProducedBody;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.MappingIterator;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads rows from a server's JSON as a stream and renders about [#PIECE_CHARS] at a time, so that
 /// no whole listing is in memory.
 final class ListingSource implements ProducedBody.Source {
   private static final int PIECE_CHARS = 64 << 10;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
+  private static final ObjectReader ROWS =
+      Json.MAPPER.readerFor(ObjectNode.class).without(StreamReadFeature.AUTO_CLOSE_SOURCE);
 
   private final InputStream input;
   private final MappingIterator<ObjectNode> rows;
@@ -29,7 +30,7 @@ final class ListingSource implements ProducedBody.Source {
     this.input = input;
     this.rendering = rendering;
     try {
-      this.rows = JSON.readerFor(ObjectNode.class).readValues(input);
+      this.rows = ROWS.readValues(input);
     } catch (JacksonException e) {
       input.close();
       throw broken(e);

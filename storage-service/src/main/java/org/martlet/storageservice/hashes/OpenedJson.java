@@ -7,18 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ProducedBody;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.SealedHash;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// A page in JSON with its hashes opened, a piece at a time. All other fields are copied.
 final class OpenedJson implements ProducedBody.Source {
-  private static final JsonFactory JSON = new JsonFactory();
   private static final Set<String> HASHES = Set.of("hash", "s3_etag", "slo_etag", "symlink_etag");
   private static final int PIECE_BYTES = 32 << 10;
 
@@ -26,7 +23,7 @@ final class OpenedJson implements ProducedBody.Source {
   private final HashOpener hashes;
   private final boolean namesKeys;
   private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
-  private final JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), piece);
+  private final JsonGenerator out = Json.MAPPER.createGenerator(piece);
   private @Nullable JsonParser parser;
 
   OpenedJson(Body page, HashOpener hashes, boolean namesKeys) {
@@ -40,7 +37,7 @@ final class OpenedJson implements ProducedBody.Source {
     piece.reset();
     try {
       if (parser == null) {
-        parser = JSON.createParser(ObjectReadContext.empty(), page.stream());
+        parser = Json.MAPPER.createParser(page.stream());
       }
       copy(parser);
     } catch (JacksonException e) {

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Writes and reads stored manifests. The JSON is the same as Swift's, byte for byte, since
 /// containers count its length. Only parts of uploads have a `checksum`, which Swift does not know.
 public final class ManifestFormat {
-  private static final ObjectReader ENTRIES = new JsonMapper().readerFor(ObjectNode.class);
+  private static final ObjectReader ENTRIES = Json.MAPPER.readerFor(ObjectNode.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS", Locale.ROOT);
 

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Users who have rights to a whole account besides its owner.
 ///
@@ -62,7 +62,7 @@ public final class AccountAcl {
   private static SortedMap<String, List<String>> groups(String text) {
     JsonNode json;
     try {
-      json = JsonMapper.shared().readTree(text);
+      json = Json.MAPPER.readTree(text);
     } catch (JacksonException e) {
       throw new IllegalArgumentException("Syntax error in input (" + quoted(text) + ")", e);
     }

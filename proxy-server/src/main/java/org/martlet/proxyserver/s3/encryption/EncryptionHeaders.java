@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
+import org.martlet.common.json.Json;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -14,7 +15,6 @@ import org.martlet.storageservice.seal.CustomerKey;
 import org.martlet.storageservice.seal.Encryption;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads which encryption a request asks for, and shows in a response which one an object has.
 ///
@@ -28,8 +28,6 @@ public final class EncryptionHeaders {
 
   /// Characters of Base64. The context is stored with each object and part.
   private static final int MAX_CONTEXT = 2048;
-
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private EncryptionHeaders() {}
 
@@ -108,7 +106,7 @@ public final class EncryptionHeaders {
 
   private static boolean isObjectOfStrings(String base64) {
     try {
-      JsonNode pairs = JSON.readTree(Base64.getDecoder().decode(base64));
+      JsonNode pairs = Json.MAPPER.readTree(Base64.getDecoder().decode(base64));
       return pairs.isObject() && pairs.valueStream().allMatch(JsonNode::isString);
     } catch (IllegalArgumentException | JacksonException e) {
       return false;

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -21,7 +22,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /// Reads a POST policy: JSON in Base64.
 ///
@@ -36,13 +37,12 @@ final class PostPolicyReader {
           .withResolverStyle(ResolverStyle.STRICT);
 
   /// Amazon's own examples have commas before closing brackets, and write `\$` for a dollar sign.
-  private final JsonMapper json =
-      JsonMapper.builder()
-          .enable(
-              JsonReadFeature.ALLOW_TRAILING_COMMA,
-              JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .build();
+  private final ObjectReader json =
+      Json.MAPPER
+          .reader()
+          .with(JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .with(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+          .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   PostPolicy read(String base64) {
     JsonNode policy = parse(base64);

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.martlet.common.json.Json;
 import org.martlet.proxyserver.front.ErrorResponses;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The outcome of a request with many operations. The answer's own status is always a success; the
 /// outcome is in its body, which [#in] writes.
@@ -64,7 +64,7 @@ public record BulkAnswer(
   public String failedIn(BulkForm form) {
     return switch (form) {
       case TEXT -> text(Map.of());
-      case JSON -> JsonMapper.shared().writeValueAsString(Map.of("Errors", errors()));
+      case JSON -> Json.text(Map.of("Errors", errors()));
       case XML, TEXT_XML -> xml(Map.of());
     };
   }
@@ -93,7 +93,7 @@ public record BulkAnswer(
     all.put(BODY, text);
     all.putAll(facts);
     all.put("Errors", errors());
-    return JsonMapper.shared().writeValueAsString(all);
+    return Json.text(all);
   }
 
   private List<List<String>> errors() {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeSelection;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.front.ApiException;
@@ -19,8 +20,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /// Reads a client's manifest, entry by entry: a list of objects with `path` and optionally `etag`,
 /// `size_bytes` and `range`, or with `data`. The errors of all entries are reported together, in
@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class ManifestParser {
   /// Reads single entries from the middle of a document.
   private static final String NOT_JSON = "Manifest must be valid JSON.\n";
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+  private static final ObjectReader JSON =
+      Json.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private static final Set<String> OF_SEGMENT = Set.of("path", "etag", "size_bytes", "range");
   private static final Set<String> OF_DATA = Set.of("data");
@@ -69,7 +69,7 @@ final class ManifestParser {
   /// @throws ApiException 400 or 413 with the errors
   AskedManifest parse(byte[] json) {
     boolean isList = false;
-    try (JsonParser in = MAPPER.createParser(json)) {
+    try (JsonParser in = JSON.createParser(json)) {
       isList = in.nextToken() == JsonToken.START_ARRAY;
       if (!isList && in.currentToken() == null) {
         throw notJson();
@@ -112,7 +112,7 @@ final class ManifestParser {
 
   private void entries(JsonParser in) {
     for (int index = 0; in.nextToken() != JsonToken.END_ARRAY; index++) {
-      JsonNode row = MAPPER.readTree(in);
+      JsonNode row = JSON.readTree(in);
       if (index >= (long) ENTRIES_PER_SEGMENT * maxSegments) {
         throw tooMany();
       }

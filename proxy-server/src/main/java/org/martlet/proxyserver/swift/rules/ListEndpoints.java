@@ -10,6 +10,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.ring.RingDevice;
@@ -19,7 +20,6 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.swift.Router;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.InfoCache;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Swift's `list_endpoints`: shows the devices on which an account, container or object belongs,
 /// for programs that compute close to the data. Everybody who can reach the proxy may ask.
@@ -74,8 +74,7 @@ public final class ListEndpoints implements Filter {
     ObjectPath path = Router.parse("/v1/" + name);
     int policy = path.object() == null ? 0 : policy(path);
     List<String> urls = urls(path, places.of(path, policy));
-    byte[] json =
-        JsonMapper.shared().writeValueAsBytes(isSecond ? second(path, policy, urls) : urls);
+    byte[] json = Json.bytes(isSecond ? second(path, policy, urls) : urls);
     return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(json));
   }
 
