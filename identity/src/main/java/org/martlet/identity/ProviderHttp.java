@@ -4,19 +4,14 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.martlet.common.http.client.ForeignClient;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +28,7 @@ public final class ProviderHttp {
   private final OutgoingProxy.Choice proxies;
 
   /// By their proxies, of which there is one for each scheme at most.
-  private final Map<Optional<OutgoingProxy>, HttpClient> clients = new HashMap<>();
+  private final Map<Optional<OutgoingProxy>, ForeignClient> clients = new HashMap<>();
 
   /// Whether the provider has last been reached without the outgoing proxy that is set for it.
   private volatile boolean prefersDirect;
@@ -104,23 +99,18 @@ public final class ProviderHttp {
 
   private HttpResponse<byte[]> send(HttpRequest request, Optional<OutgoingProxy> proxy)
       throws IOException, InterruptedException {
-    CompletableFuture<HttpResponse<byte[]>> response =
-        client(proxy)
-            .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
+    ForeignClient client = client(proxy);
     String server = request.uri().getRawAuthority();
     try {
-      return response.get(link.timeout().toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
+      return client.start(request, BodyHandlers.ofByteArray(), MAX_BYTES).await(link.timeout());
+    } catch (ForeignClient.Late e) {
       throw new IOException(
           server + " did not respond within " + link.timeout().toMillis() + " ms", e);
-    } catch (ExecutionException e) {
+    } catch (ConnectException e) {
+      throw new IOException("cannot connect to " + server, e);
+    } catch (IOException e) {
       throw new IOException(
-          e.getCause() instanceof ConnectException
-              ? "cannot connect to " + server
-              : "a request to " + server + " failed: " + Throwables.getRootCause(e).getMessage(),
-          e);
-    } finally {
-      response.cancel(true);
+          "a request to " + server + " failed: " + Throwables.getRootCause(e).getMessage(), e);
     }
   }
 
@@ -138,16 +128,14 @@ public final class ProviderHttp {
   }
 
   /// Made late, so that a missing file of authorities stops only this provider.
-  private synchronized HttpClient client(Optional<OutgoingProxy> proxy) throws IOException {
-    HttpClient client = clients.get(proxy);
+  private synchronized ForeignClient client(Optional<OutgoingProxy> proxy) throws IOException {
+    ForeignClient client = clients.get(proxy);
     if (client == null) {
-      HttpClient.Builder builder =
-          HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(link.tls());
-      proxy
-          .map(OutgoingProxy::address)
-          .map(at -> InetSocketAddress.createUnresolved(at.getHost(), at.getPort()))
-          .ifPresent(address -> builder.proxy(ProxySelector.of(address)));
-      client = builder.build();
+      Optional<InetSocketAddress> address =
+          proxy
+              .map(OutgoingProxy::address)
+              .map(at -> InetSocketAddress.createUnresolved(at.getHost(), at.getPort()));
+      client = new ForeignClient(link.tls(), address);
       clients.put(proxy, client);
     }
     return client;

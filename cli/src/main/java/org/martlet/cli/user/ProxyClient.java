@@ -3,7 +3,6 @@ package org.martlet.cli.user;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -11,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.client.ForeignClient;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
 
@@ -24,14 +24,11 @@ public final class ProxyClient implements AutoCloseable {
   private static final int MAX_BYTES = 4 << 20;
 
   private final ProxyAddress address;
-  private final HttpClient client;
+  private final ForeignClient client;
 
   ProxyClient(ProxyAddress address) {
     this.address = address;
-    HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT);
-    address.trust().ifPresent(builder::sslContext);
-    this.client = builder.build();
+    this.client = new ForeignClient(address.trust(), CONNECT);
   }
 
   /// A request.
@@ -71,13 +68,10 @@ public final class ProxyClient implements AutoCloseable {
   public HttpResponse<String> send(Call call) {
     URI url = URI.create(address.url() + call.target());
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(url)
-            .timeout(ANSWER)
-            .method(call.method(), BodyPublishers.ofByteArray(call.bytes()));
+        HttpRequest.newBuilder(url).method(call.method(), BodyPublishers.ofByteArray(call.bytes()));
     call.headers().forEach(request::header);
     try {
-      return client.send(
-          request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
+      return client.start(request.build(), BodyHandlers.ofString(), MAX_BYTES).await(ANSWER);
     } catch (ConnectException e) {
       throw new UserMistake("no server answers at " + url.getAuthority(), e);
     } catch (IOException e) {

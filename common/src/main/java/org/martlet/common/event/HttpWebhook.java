@@ -1,7 +1,7 @@
 package org.martlet.common.event;
 
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -10,14 +10,11 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import org.martlet.common.config.Secret;
+import org.martlet.common.http.client.ForeignClient;
 
 /// Sends messages as POST requests to the URL of a receiver. Does not follow redirects: only the
 /// operator decides which addresses are called.
@@ -40,7 +37,7 @@ public final class HttpWebhook implements Webhook {
       Duration responseTimeout) {}
 
   private final Receiver receiver;
-  private final HttpClient client;
+  private final ForeignClient client;
   private final Duration patience;
 
   /// @param tls the trusted authorities; by default those of Java
@@ -59,13 +56,7 @@ public final class HttpWebhook implements Webhook {
   public HttpWebhook(Receiver receiver, Optional<SSLContext> tls) {
     this.receiver = receiver;
     this.patience = receiver.connectTimeout().plus(receiver.responseTimeout());
-    HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(receiver.connectTimeout());
-    tls.ifPresent(builder::sslContext);
-    this.client = builder.build();
+    this.client = new ForeignClient(tls, receiver.connectTimeout());
   }
 
   /// Whether messages can be sent to a URL.
@@ -96,19 +87,18 @@ public final class HttpWebhook implements Webhook {
 
   /// Waits for the whole answer, whose content does not matter, but not for ever.
   private int status(HttpRequest request) throws Refusal {
-    CompletableFuture<HttpResponse<Void>> answer =
-        client.sendAsync(request, HttpResponse.BodyHandlers.discarding());
     try {
-      return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS).statusCode();
-    } catch (ExecutionException e) {
-      throw new Refusal(false, String.valueOf(e.getCause()));
-    } catch (TimeoutException e) {
+      return client
+          .start(request, HttpResponse.BodyHandlers.discarding(), Long.MAX_VALUE)
+          .await(patience)
+          .statusCode();
+    } catch (ForeignClient.Late e) {
       throw new Refusal(false, "it does not answer within " + patience.toMillis() + " ms");
+    } catch (IOException e) {
+      throw new Refusal(false, e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Refusal(false, "the server is stopping");
-    } finally {
-      answer.cancel(true);
     }
   }
 

@@ -3,7 +3,6 @@ package org.martlet.control.cluster;
 import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.martlet.common.http.client.ForeignClient;
 import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;
+import org.martlet.common.runtime.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +47,7 @@ public final class RingPuller {
   private final Patience patience;
 
   /// Made at its first use: that takes a twentieth of a server's start.
-  private final Supplier<HttpClient> client;
+  private final Supplier<ForeignClient> client;
 
   private final Map<String, String> complaints = new HashMap<>();
 
@@ -103,9 +100,7 @@ public final class RingPuller {
     this.taker = taker;
     this.seal = seal;
     this.patience = patience;
-    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(CONNECT);
-    tls.ifPresent(builder::sslContext);
-    this.client = Suppliers.memoize(builder::build);
+    this.client = Suppliers.memoize(() -> new ForeignClient(tls, CONNECT));
   }
 
   /// For rings that are missing here, or cannot be read.
@@ -200,7 +195,7 @@ public final class RingPuller {
     }
 
     private void askForSeals() throws InterruptedException {
-      Map<URI, CompletableFuture<HttpResponse<byte[]>>> asked = new LinkedHashMap<>();
+      Map<URI, ForeignClient.Call<byte[]>> asked = new LinkedHashMap<>();
       sources.forEach(
           source -> asked.put(source, ask(source.resolve(file + ".seal"), MAX_SEAL_BYTES)));
       for (URI source : asked.keySet()) {
@@ -223,36 +218,26 @@ public final class RingPuller {
     }
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> ask(URI url, int max) {
+  private ForeignClient.Call<byte[]> ask(URI url, int max) {
     return client
         .get()
-        .sendAsync(
-            HttpRequest.newBuilder(url).build(),
-            HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), max));
+        .start(HttpRequest.newBuilder(url).build(), HttpResponse.BodyHandlers.ofByteArray(), max);
   }
 
-  /// Waits for a whole answer, and closes the connection if it takes too long.
-  private static byte[] await(
-      URI url, CompletableFuture<HttpResponse<byte[]>> asked, Duration patience)
+  private static byte[] await(URI url, ForeignClient.Call<byte[]> asked, Duration patience)
       throws IOException, InterruptedException {
+    HttpResponse<byte[]> response;
     try {
-      HttpResponse<byte[]> response = asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-      if (response.statusCode() != 200) {
-        throw new IOException("it answers " + response.statusCode() + " for " + url.getPath());
-      }
-      return response.body();
-    } catch (TimeoutException e) {
-      asked.cancel(true);
+      response = asked.await(patience);
+    } catch (ForeignClient.Late e) {
       throw new IOException(
           url.getPath() + " did not arrive within " + patience.toSeconds() + " s", e);
-    } catch (ExecutionException e) {
-      Throwable cause = e.getCause() == null ? e : e.getCause();
-      String why =
-          cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-      throw new IOException(url.getPath() + ": " + why, e);
-    } catch (InterruptedException e) {
-      asked.cancel(true);
-      throw e;
+    } catch (IOException e) {
+      throw new IOException(url.getPath() + ": " + Failures.reason(e), e);
     }
+    if (response.statusCode() != 200) {
+      throw new IOException("it answers " + response.statusCode() + " for " + url.getPath());
+    }
+    return response.body();
   }
 }
