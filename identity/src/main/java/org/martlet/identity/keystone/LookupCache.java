@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.collect.Comparators;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
@@ -13,11 +12,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.CachedLookup;
+import org.martlet.common.runtime.CachedLookup.Known;
 import org.martlet.identity.ProviderCalls;
 import org.martlet.identity.ProviderUnavailable;
 
@@ -36,22 +35,21 @@ final class LookupCache<V> {
   private final ProviderCalls ofStrangers;
   private final ProviderCalls renewals;
   private final InstantSource clock;
+  private final CachedLookup.Rules rules;
   private final Lookup<V> lookUp;
   private final Function<V, Instant> expiry;
-  private final Cache<HashCode, Kept<V>> known =
+  private final Cache<HashCode, CachedLookup<Optional<V>>> known =
       CacheBuilder.newBuilder().maximumSize(SIZE).build();
   private final Cache<HashCode, Instant> refused =
       CacheBuilder.newBuilder().maximumSize(SIZE).build();
-  private final Map<HashCode, CompletableFuture<Optional<V>>> running = new ConcurrentHashMap<>();
+
+  /// The first lookups that run; only one that finds something enters [#known].
+  private final Map<HashCode, CachedLookup<Optional<V>>> first = new ConcurrentHashMap<>();
 
   @FunctionalInterface
   interface Lookup<V> {
     Optional<V> of(String question) throws IOException, InterruptedException;
   }
-
-  /// @param due when Keystone is asked again
-  /// @param end until when the value serves if that fails
-  private record Kept<V>(V value, Instant due, Instant end) {}
 
   /// @param expiry no value is kept beyond this
   LookupCache(
@@ -64,63 +62,66 @@ final class LookupCache<V> {
     this.renewals = new ProviderCalls(Keystone.NAME, patience);
     this.times = times;
     this.clock = clock;
+    this.rules = new CachedLookup.Rules(clock, RETRY, ProviderUnavailable.class);
     this.lookUp = lookUp;
     this.expiry = expiry;
   }
 
   Optional<V> get(String question, String sender) {
     HashCode key = Hashing.sha256().hashString(question, UTF_8);
-    return fresh(key).or(() -> shared(key, question, sender));
+    CachedLookup<Optional<V>> entry =
+        kept(key).orElseGet(() -> first.computeIfAbsent(key, this::keptOrNew));
+    try {
+      Known<Optional<V>> seen = entry.known();
+      Optional<V> fresh = within(times.life(), seen);
+      if (fresh.isPresent()) {
+        return fresh;
+      }
+      Known<Optional<V>> next = entry.renew(seen, () -> ask(key, entry, question, sender)).join();
+      return usable(next).or(next::orThrow);
+    } finally {
+      first.remove(key, entry);
+    }
   }
 
-  private Optional<Kept<V>> usable(HashCode key) {
-    return Optional.ofNullable(known.getIfPresent(key)).filter(kept -> isAhead(kept.end()));
+  private Optional<CachedLookup<Optional<V>>> kept(HashCode key) {
+    return Optional.ofNullable(known.getIfPresent(key))
+        .filter(entry -> usable(entry.known()).isPresent());
   }
 
-  private Optional<V> fresh(HashCode key) {
-    return usable(key).filter(kept -> isAhead(kept.due())).map(Kept::value);
+  /// A first lookup may have ended just now.
+  private CachedLookup<Optional<V>> keptOrNew(HashCode key) {
+    return kept(key).orElseGet(() -> new CachedLookup<>(rules));
+  }
+
+  /// What may serve while Keystone is away.
+  private Optional<V> usable(Known<Optional<V>> state) {
+    return within(times.life().plus(times.grace()), state);
+  }
+
+  private Optional<V> within(Duration age, Known<Optional<V>> state) {
+    return Optional.ofNullable(state.within(age.toNanos(), rules.now()))
+        .flatMap(found -> found.filter(value -> isAhead(expiry.apply(value))));
   }
 
   private boolean isAhead(@Nullable Instant time) {
     return time != null && clock.instant().isBefore(time);
   }
 
-  private Optional<V> shared(HashCode key, String question, String sender) {
-    CompletableFuture<Optional<V>> mine = new CompletableFuture<>();
-    CompletableFuture<Optional<V>> earlier = running.putIfAbsent(key, mine);
-    if (earlier == null) {
-      // Runs in this thread, and passes on any failure to those that wait.
-      mine.completeAsync(() -> fresh(key).or(() -> ask(key, question, sender)), Runnable::run);
-      running.remove(key, mine);
-    }
-    try {
-      return (earlier == null ? mine : earlier).join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
-  }
-
-  private Optional<V> ask(HashCode key, String question, String sender) {
+  private Optional<V> ask(
+      HashCode key, CachedLookup<Optional<V>> entry, String question, String sender) {
     if (isAhead(refused.getIfPresent(key))) {
       return Optional.empty();
     }
-    Instant due = clock.instant().plus(times.life());
-    try {
-      ProviderCalls.Call<Optional<V>> call = () -> lookUp.of(question);
-      Optional<V> found =
-          usable(key).isPresent() ? renewals.make(call) : ofStrangers.makeFor(sender, call);
-      if (found.isPresent()) {
-        Instant end = Comparators.min(due.plus(times.grace()), expiry.apply(found.get()));
-        known.put(key, new Kept<>(found.get(), due, end));
-      } else {
-        known.invalidate(key);
-        refused.put(key, clock.instant().plus(REFUSAL));
-      }
-      return found;
-    } catch (ProviderUnavailable away) {
-      Kept<V> old = usable(key).orElseThrow(() -> away);
-      known.put(key, new Kept<>(old.value(), clock.instant().plus(RETRY), old.end()));
-      return Optional.of(old.value());
+    ProviderCalls.Call<Optional<V>> call = () -> lookUp.of(question);
+    boolean isRenewal = usable(entry.known()).isPresent();
+    Optional<V> found = isRenewal ? renewals.make(call) : ofStrangers.makeFor(sender, call);
+    if (found.isEmpty()) {
+      known.invalidate(key);
+      refused.put(key, clock.instant().plus(REFUSAL));
+    } else if (!isRenewal) {
+      known.put(key, entry);
     }
+    return found;
   }
 }

@@ -1,12 +1,11 @@
 package org.martlet.identity.oidc;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.CachedLookup;
+import org.martlet.common.runtime.CachedLookup.Known;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.oidc.Discovery.Published;
 
@@ -28,27 +27,23 @@ final class DiscoveryCache {
 
   private final String provider;
   private final Supplier<Published> source;
-  private final InstantSource clock;
-  private final ReentrantLock fetching = new ReentrantLock();
-  private volatile @Nullable Dated<Published> known;
-
-  /// Set if the last fetch failed.
-  private volatile @Nullable Dated<ProviderUnavailable> failure;
-
-  private record Dated<T>(T value, Instant time) {}
+  private final CachedLookup.Rules rules;
+  private final CachedLookup<Published> lookup;
 
   DiscoveryCache(String provider, Supplier<Published> source, InstantSource clock) {
     this.provider = provider;
     this.source = source;
-    this.clock = clock;
+    this.rules = new CachedLookup.Rules(clock, PAUSE, ProviderUnavailable.class);
+    this.lookup = new CachedLookup<>(rules);
   }
 
   /// @throws ProviderUnavailable if nothing usable is known
   Published current() {
     try {
-      return within(FRESH, known).orElseGet(this::newest);
+      return within(FRESH, lookup.known()).orElseGet(this::newest);
     } catch (ProviderUnavailable e) {
-      return within(USABLE, known).filter(old -> failure != null).orElseThrow(() -> e);
+      Known<Published> known = lookup.known();
+      return within(USABLE, known).filter(old -> known.failure() != null).orElseThrow(() -> e);
     }
   }
 
@@ -56,38 +51,23 @@ final class DiscoveryCache {
   ///
   /// @throws ProviderUnavailable if the issuer cannot be asked
   Published newest() {
-    if (failure == null && fetching.getQueueLength() < MAX_WAITING) {
-      fetching.lock();
-    } else if (!fetching.tryLock()) {
-      throw within(USABLE, failure)
-          .orElseGet(() -> new ProviderUnavailable(provider, "its keys have not come yet"));
+    Known<Published> seen = lookup.known();
+    if (seen.value() != null && seen.hasEndedWithin(PAUSE.toNanos(), rules.now())) {
+      return seen.orThrow();
     }
-    try {
-      return within(PAUSE, known).orElseGet(this::fetch);
-    } finally {
-      fetching.unlock();
+    CachedLookup.Load<Published> fetch = lookup.renew(seen, source);
+    if (!fetch.result().isDone()) {
+      if (seen.failure() != null) {
+        throw seen.failure();
+      }
+      if (fetch.result().getNumberOfDependents() >= MAX_WAITING) {
+        throw new ProviderUnavailable(provider, "its keys have not come yet");
+      }
     }
+    return fetch.join().orThrow();
   }
 
-  private Published fetch() {
-    Optional<ProviderUnavailable> recent = within(PAUSE, failure);
-    if (recent.isPresent()) {
-      throw recent.get();
-    }
-    try {
-      Published fetched = source.get();
-      known = new Dated<>(fetched, clock.instant());
-      failure = null;
-      return fetched;
-    } catch (ProviderUnavailable e) {
-      failure = new Dated<>(e, clock.instant());
-      throw e;
-    }
-  }
-
-  private <T> Optional<T> within(Duration age, @Nullable Dated<T> dated) {
-    return Optional.ofNullable(dated)
-        .filter(one -> Duration.between(one.time(), clock.instant()).abs().compareTo(age) < 0)
-        .map(Dated::value);
+  private Optional<Published> within(Duration age, Known<Published> known) {
+    return Optional.ofNullable(known.within(age.toNanos(), rules.now()));
   }
 }

@@ -2,13 +2,11 @@ package org.martlet.storageservice.keystore;
 
 import com.google.common.base.Ticker;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -16,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.CachedLookup;
+import org.martlet.common.runtime.CachedLookup.Known;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.KeyFailure.Reason;
@@ -46,21 +45,13 @@ final class KeyCache<K, V> {
   /// @param background runs the loads, so that none ends with the request that began it
   record Rules(Duration term, Duration stale, int maxEntries, Ticker ticker, Executor background) {}
 
-  /// @param since when the load of the value began
-  /// @param failure of the last load
-  /// @param tried when the last load ended
-  private record Entry<V>(
-      @Nullable V value, long since, @Nullable KeyFailure failure, long tried) {}
-
-  private record Load<V>(long began, CompletableFuture<Entry<V>> result) {}
-
   private final Source<K, V> source;
   private final BiFunction<K, V, String> tenant;
   private final Rules rules;
   private final long term;
   private final long longest;
-  private final Map<K, Entry<V>> entries = new ConcurrentHashMap<>();
-  private final Map<K, Load<V>> loads = new ConcurrentHashMap<>();
+  private final CachedLookup.Rules loads;
+  private final Map<K, CachedLookup<V>> entries = new ConcurrentHashMap<>();
 
   KeyCache(Source<K, V> source, BiFunction<K, V, String> tenant, Rules rules) {
     this.source = source;
@@ -68,73 +59,38 @@ final class KeyCache<K, V> {
     this.rules = rules;
     this.term = rules.term.toNanos();
     this.longest = term + rules.stale.toNanos();
+    this.loads =
+        new CachedLookup.Rules(
+            rules.ticker, rules.background, Duration.ofNanos(Math.min(PAUSE, term)));
   }
 
   V get(K name) {
-    long now = rules.ticker.read();
-    Entry<V> known = entries.get(name);
-    if (known == null) {
-      return await(start(name, now));
-    }
-    long age = now - known.since;
-    KeyFailure failure = known.failure;
-    boolean pauses = failure != null && now - known.tried < Math.min(PAUSE, term);
-    boolean isFailing = failure != null && now - known.tried < PATIENCE;
-    if (known.value != null && age < (isFailing ? longest : term)) {
-      if (age >= term / 2 && !pauses) {
-        start(name, now);
+    CachedLookup<V> entry = entry(name);
+    Known<V> known = entry.known();
+    long now = loads.now();
+    V value = known.within(known.hasFailedWithin(PATIENCE, now) ? longest : term, now);
+    if (value != null) {
+      if (now - known.began() >= term / 2) {
+        entry.renew(known, () -> load(name, entry));
       }
-      return known.value;
+      return value;
     }
-    if (failure != null && (pauses || hangs(name, now))) {
-      throw failure;
+    // Requests do not pile up behind a source that has failed, and is slow again.
+    if (known.failure() != null && entry.hasLoadedFor(PAUSE, now)) {
+      throw known.failure();
     }
-    return await(start(name, now));
+    return await(entry.renew(known, () -> load(name, entry)));
   }
 
-  /// Requests do not pile up behind a source that has failed, and is slow again.
-  private boolean hangs(K name, long now) {
-    Load<V> running = loads.get(name);
-    return running != null && now - running.began >= PAUSE;
+  private CachedLookup<V> entry(K name) {
+    CachedLookup<V> entry = entries.get(name);
+    return entry != null ? entry : entries.computeIfAbsent(name, key -> new CachedLookup<>(loads));
   }
 
-  private Load<V> start(K name, long now) {
-    Load<V> mine = new Load<>(now, new CompletableFuture<>());
-    Load<V> running = loads.putIfAbsent(name, mine);
-    if (running != null) {
-      return running;
-    }
-    rules.background.execute(() -> run(name, mine));
-    return mine;
-  }
-
-  private void run(K name, Load<V> load) {
-    Entry<V> entry = new Entry<>(null, load.began, unavailable(), load.began);
-    try {
-      Entry<V> loaded = load(name, load.began);
-      entry = loaded;
-      // A load that was forgotten meanwhile stores nothing.
-      loads.computeIfPresent(
-          name, (same, latest) -> latest.equals(load) ? store(name, loaded) : latest);
-      if (entries.size() > rules.maxEntries) {
-        evict();
-      }
-    } finally {
-      loads.remove(name, load);
-      load.result.complete(entry);
-    }
-  }
-
-  /// @return no load: it has ended
-  private @Nullable Load<V> store(K name, Entry<V> entry) {
-    entries.put(name, entry);
-    return null;
-  }
-
-  private Entry<V> load(K name, long began) {
+  private V load(K name, CachedLookup<V> entry) {
     KeyFailure failure = unavailable();
     try {
-      return new Entry<>(source.load(name), began, null, began);
+      return source.load(name);
     } catch (KeyProblem problem) {
       LOG.warn("no scope key for {}: {}", name, problem.text());
       failure = problem.forClients();
@@ -144,21 +100,23 @@ final class KeyCache<K, V> {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.error("no scope key for {}", name, e);
+    } finally {
+      if (entries.size() > rules.maxEntries) {
+        evict();
+      }
     }
-    long now = rules.ticker.read();
-    Entry<V> last = entries.get(name);
-    return last != null && failure.reason() == Reason.UNAVAILABLE && now - last.since < longest
-        ? new Entry<>(last.value, last.since, failure, now)
-        : new Entry<>(null, began, failure, now);
+    if (failure.reason() != Reason.UNAVAILABLE
+        || entry.known().within(longest, loads.now()) == null) {
+      entry.dropValue();
+    }
+    throw failure;
   }
 
-  private V await(Load<V> load) {
+  private V await(CachedLookup.Load<V> load) {
     try {
-      Entry<V> entry = load.result.get(PATIENCE, TimeUnit.NANOSECONDS);
-      if (entry.value == null) {
-        throw Objects.requireNonNull(entry.failure);
-      }
-      return entry.value;
+      Known<V> known = load.result().get(PATIENCE, TimeUnit.NANOSECONDS);
+      V usable = known.within(longest, loads.now());
+      return usable != null ? usable : known.orThrow();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable();
@@ -176,12 +134,17 @@ final class KeyCache<K, V> {
     if (entries.size() <= rules.maxEntries) {
       return;
     }
-    List<Map.Entry<K, Entry<V>>> all = new ArrayList<>(entries.entrySet());
-    all.sort(Comparator.comparingLong(one -> -one.getValue().since));
+    long now = loads.now();
+    List<Map.Entry<K, Known<V>>> all =
+        entries.entrySet().stream()
+            .filter(one -> !one.getValue().hasLoadedFor(0, now))
+            .map(one -> Map.entry(one.getKey(), one.getValue().known()))
+            .sorted(Comparator.comparingLong(one -> -newest(one.getValue())))
+            .toList();
     Map<String, Integer> counts = new HashMap<>();
     Map<K, Integer> ranks = new HashMap<>();
-    for (Map.Entry<K, Entry<V>> one : all) {
-      V value = one.getValue().value;
+    for (Map.Entry<K, Known<V>> one : all) {
+      V value = one.getValue().value();
       String owner = value == null ? "" : tenant.apply(one.getKey(), value);
       ranks.put(one.getKey(), counts.merge(owner, 1, Integer::sum));
     }
@@ -191,26 +154,34 @@ final class KeyCache<K, V> {
         .forEach(one -> entries.remove(one.getKey()));
   }
 
+  private static long newest(Known<?> known) {
+    return known.value() == null ? known.ended() : known.began();
+  }
+
   void forget(K name) {
-    loads.remove(name);
     entries.remove(name);
   }
 
   void forgetAll(Predicate<K> which) {
-    loads.keySet().removeIf(which);
     entries.keySet().removeIf(which);
   }
 
   void forgetValues(Predicate<V> which) {
-    entries.values().removeIf(entry -> entry.value != null && which.test(entry.value));
+    entries
+        .values()
+        .removeIf(entry -> Optional.ofNullable(entry.known().value()).filter(which).isPresent());
   }
 
   /// Drops what can serve no more.
   void sweep() {
-    long now = rules.ticker.read();
+    long now = loads.now();
     entries
         .values()
-        .removeIf(entry -> now - entry.since >= longest && now - entry.tried >= PATIENCE);
+        .removeIf(
+            entry ->
+                !entry.hasLoadedFor(0, now)
+                    && entry.known().within(longest, now) == null
+                    && !entry.known().hasFailedWithin(PATIENCE, now));
   }
 
   int size() {

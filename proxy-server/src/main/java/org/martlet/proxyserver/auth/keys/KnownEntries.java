@@ -6,15 +6,16 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.CachedLookup;
+import org.martlet.common.runtime.CachedLookup.Known;
+import org.martlet.common.runtime.CachedLookup.Load;
 import org.martlet.storageservice.ChangeMarks;
 import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
@@ -53,8 +54,7 @@ public final class KnownEntries<T> {
   private final Source<T> source;
   private final ToIntFunction<T> memory;
   private final ChangeMarks marks;
-  private final Executor executor;
-  private final Ticker ticker;
+  private final CachedLookup.Rules rules;
   private final long recheck;
   private final long outage;
   private final Cache<String, Entry<T>> entries;
@@ -66,19 +66,27 @@ public final class KnownEntries<T> {
   }
 
   /// @param content empty if there is no such entry
-  /// @param asked when the lookup began
-  /// @param mark the name's mark before that
-  private record Answer<T>(Optional<T> content, long asked, String mark) {}
+  /// @param mark the name's mark before the lookup
+  private record Answer<T>(Optional<T> content, String mark) {}
 
-  /// The cached result for a name, and the latest lookup with its mark. The entry's lock guards
-  /// its fields.
+  /// The lookups under one mark of a name.
+  private record Marked<T>(String mark, CachedLookup<Answer<T>> lookup) {}
+
   private static final class Entry<T> {
-    private @Nullable Answer<T> last;
-    private @Nullable CompletableFuture<Answer<T>> next;
-    private String mark = "";
-    private boolean failing;
-    private long failed;
+    private volatile Marked<T> latest;
     private volatile int places = 1;
+
+    Entry(CachedLookup.Rules rules) {
+      latest = new Marked<>("", new CachedLookup<>(rules));
+    }
+
+    /// A changed mark shows that the cluster answers, so earlier lookups and failures do not count.
+    synchronized CachedLookup<Answer<T>> under(String mark) {
+      if (!latest.mark.equals(mark)) {
+        latest = new Marked<>(mark, latest.lookup.successor());
+      }
+      return latest.lookup;
+    }
   }
 
   /// @param executor runs each task on a thread of its own
@@ -103,8 +111,7 @@ public final class KnownEntries<T> {
     this.memory = memory;
     this.marks = marks;
     this.source = source;
-    this.executor = executor;
-    this.ticker = ticker;
+    this.rules = new CachedLookup.Rules(ticker, executor, PAUSE);
     this.recheck = config.recheck().toNanos();
     this.outage = config.outage().toNanos();
     this.entries =
@@ -133,42 +140,38 @@ public final class KnownEntries<T> {
     if (isStrong && present.isEmpty()) {
       return source.find(name);
     }
-    Answer<T> last;
-    CompletableFuture<Answer<T>> next;
-    boolean isEarlier;
-    String mark;
-    synchronized (entry) {
-      long now = ticker.read();
-      mark = present.orElse(entry.mark);
-      last = entry.last;
-      if (last != null && now - last.asked() >= outage) {
-        last = null;
-      }
-      boolean isCurrent = last != null && last.mark().equals(mark);
-      if (last != null && isCurrent && now - last.asked() < valid / 2) {
-        return last.content();
-      }
-      Optional<CompletableFuture<Answer<T>>> earlier = running(entry, now, mark);
-      isEarlier = earlier.isPresent();
-      next = isEarlier ? earlier.get() : begin(name, entry, now, mark);
-      boolean isAway = !isStrong && entry.failing && now - entry.failed < recheck;
-      if (last != null && (isAway || (isCurrent && now - last.asked() < valid))) {
-        return last.content();
-      }
+    Marked<T> latest = entry.latest;
+    String mark = present.orElse(latest.mark);
+    long now = rules.now();
+    CachedLookup<Answer<T>> lookup = latest.mark.equals(mark) ? latest.lookup : entry.under(mark);
+    Known<Answer<T>> known = lookup.known();
+    Answer<T> last = known.within(outage, now);
+    boolean isCurrent = last != null && last.mark.equals(mark);
+    if (last != null && isCurrent && known.within(valid / 2, now) != null) {
+      return last.content;
     }
-    if (isStrong && isEarlier) {
-      return awaitOrFind(next, name);
+    Load<Answer<T>> next = lookup.renew(known, () -> ask(name, entry, mark));
+    boolean isAway = !isStrong && lookup.known().hasFailedWithin(recheck, now);
+    if (last != null && (isAway || (isCurrent && known.within(valid, now) != null))) {
+      return last.content;
     }
     if (last == null || isStrong) {
-      return await(next);
+      return await(next, name, isStrong);
     }
-    return await(next, entry, last, mark);
+    Duration patience = isCurrent ? PATIENCE : PATIENCE_AFTER_CHANGE;
+    try {
+      Answer<T> newest = next.result().get(patience.toNanos(), TimeUnit.NANOSECONDS).value();
+      return Objects.requireNonNull(newest).content;
+    } catch (TimeoutException | ExecutionException e) {
+      lookup.giveUp(known, new Failure(Failure.Kind.UNAVAILABLE));
+      return last.content;
+    }
   }
 
   /// Guava's `computeIfAbsent` takes a lock even if the entry is there.
   private Entry<T> entry(String name) {
     Entry<T> known = entries.getIfPresent(name);
-    return known != null ? known : entries.asMap().computeIfAbsent(name, key -> new Entry<>());
+    return known != null ? known : entries.asMap().computeIfAbsent(name, key -> new Entry<>(rules));
   }
 
   /// Empty if the cluster does not tell.
@@ -199,95 +202,35 @@ public final class KnownEntries<T> {
     }
   }
 
-  /// What has failed another request's lookup may have ended before this request began.
-  private Optional<T> awaitOrFind(CompletableFuture<Answer<T>> earlier, String name)
+  private Optional<T> await(Load<Answer<T>> next, String name, boolean isStrong)
       throws InterruptedException {
     try {
-      return earlier.get().content();
+      Known<Answer<T>> known = next.result().get();
+      if (known.failure() == null) {
+        return known.orThrow().content;
+      }
     } catch (ExecutionException e) {
+      LOG.debug("a lookup could not run", e);
+    }
+    // What has failed another request's lookup may have ended before this request began.
+    if (isStrong && next.isShared()) {
       return source.find(name);
     }
+    throw new Failure(Failure.Kind.UNAVAILABLE);
   }
 
-  private static <T> Optional<T> await(CompletableFuture<Answer<T>> next)
-      throws InterruptedException {
+  private Answer<T> ask(String name, Entry<T> entry, String mark) {
     try {
-      return next.get().content();
-    } catch (ExecutionException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-  }
-
-  private Optional<T> await(
-      CompletableFuture<Answer<T>> next, Entry<T> entry, Answer<T> last, String mark)
-      throws InterruptedException {
-    Duration patience = last.mark().equals(mark) ? PATIENCE : PATIENCE_AFTER_CHANGE;
-    try {
-      return next.get(patience.toNanos(), TimeUnit.NANOSECONDS).content();
-    } catch (TimeoutException e) {
-      synchronized (entry) {
-        if (!next.isDone()) {
-          noteFailure(entry, mark);
-        }
-      }
-      return last.content();
-    } catch (ExecutionException e) {
-      return last.content();
-    }
-  }
-
-  /// A lookup under an earlier mark does not count. The caller holds the entry's lock.
-  private void noteFailure(Entry<T> entry, String mark) {
-    if (mark.equals(entry.mark)) {
-      entry.failing = true;
-      entry.failed = ticker.read();
-    }
-  }
-
-  /// The lookup under this mark that runs, or has just failed. The caller holds the entry's lock.
-  private Optional<CompletableFuture<Answer<T>>> running(Entry<T> entry, long now, String mark) {
-    boolean pauses = entry.failing && now - entry.failed < PAUSE.toNanos();
-    return Optional.ofNullable(entry.next)
-        .filter(before -> entry.mark.equals(mark) && (!before.isDone() || pauses));
-  }
-
-  /// The caller holds the entry's lock.
-  private CompletableFuture<Answer<T>> begin(String name, Entry<T> entry, long now, String mark) {
-    CompletableFuture<Answer<T>> next = new CompletableFuture<>();
-    entry.next = next;
-    // A changed mark shows that the cluster answers, whatever became of earlier lookups.
-    entry.failing &= entry.mark.equals(mark);
-    entry.mark = mark;
-    try {
-      executor.execute(() -> ask(name, entry, next, now, mark));
-    } catch (RejectedExecutionException e) {
-      next.completeExceptionally(e);
-    }
-    return next;
-  }
-
-  private void ask(
-      String name, Entry<T> entry, CompletableFuture<Answer<T>> next, long now, String mark) {
-    try {
-      Answer<T> answer = new Answer<>(source.find(name), now, mark);
-      int places = 1 + answer.content().map(memory::applyAsInt).orElse(0) / PLACE_BYTES;
+      Optional<T> content = source.find(name);
+      int places = 1 + content.map(memory::applyAsInt).orElse(0) / PLACE_BYTES;
       if (places > entry.places) {
         entry.places = places;
         // The cache weighs an entry when it is put.
         entries.asMap().replace(name, entry, entry);
       }
-      synchronized (entry) {
-        if (mark.equals(entry.mark)) {
-          entry.last = answer;
-        }
-        entry.failing = false;
-        next.complete(answer);
-      }
-    } catch (InterruptedException | RuntimeException e) {
-      synchronized (entry) {
-        noteFailure(entry, mark);
-        next.completeExceptionally(e);
-      }
+      return new Answer<>(content, mark);
+    } catch (InterruptedException stopping) {
+      throw new Failure(Failure.Kind.UNAVAILABLE);
     }
   }
 }
