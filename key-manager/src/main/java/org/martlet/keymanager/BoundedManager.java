@@ -3,7 +3,6 @@ package org.martlet.keymanager;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.martlet.common.config.DurationText;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.Failures;
 import org.martlet.keymanager.KeyManagerException.Kind;
 
@@ -24,8 +24,9 @@ import org.martlet.keymanager.KeyManagerException.Kind;
 final class BoundedManager implements KeyManager {
   static final int RUNNING = 8;
   private static final int WAITING = 256;
-  private static final List<Duration> PAUSES =
-      List.of(Duration.ofMillis(25), Duration.ofMillis(100), Duration.ofMillis(400));
+  private static final int RETRIES = 3;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(25), Duration.ofMillis(400), 4);
   private static final Duration LAST_RETRY = Duration.ofSeconds(2);
 
   private final String name;
@@ -69,18 +70,19 @@ final class BoundedManager implements KeyManager {
       throw failure(Kind.NO_KEY, Failures.reason(e));
     }
     Stopwatch time = Stopwatch.createStarted();
-    for (Duration pause : PAUSES) {
+    for (int retry = 0; ; retry++) {
+      Duration pause = BACKOFF.pause(retry);
       try {
         return once(call, timeout.minus(time.elapsed()));
       } catch (KeyManagerException e) {
         if (e.kind() != Kind.UNAVAILABLE
+            || retry == RETRIES
             || time.elapsed().plus(pause).compareTo(Comparators.min(timeout, LAST_RETRY)) >= 0) {
           throw e;
         }
         Thread.sleep(pause);
       }
     }
-    return once(call, timeout.minus(time.elapsed()));
   }
 
   private <T> T once(Callable<T> call, Duration left)

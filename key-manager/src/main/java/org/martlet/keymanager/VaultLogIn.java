@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.DurationText;
 import org.martlet.common.config.Secret;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.Failures;
 import org.martlet.keymanager.KeyManagerException.Kind;
 import org.martlet.keymanager.VaultHttp.Call;
@@ -20,9 +21,8 @@ import org.martlet.keymanager.VaultHttp.Reply;
 /// - Source: "User lockout" in the documents of Vault and OpenBao.
 final class VaultLogIn {
   /// It doubles with each refusal, so that several proxies leave quiet times, too.
-  private static final Duration AFTER_WRONG_SECRET = Duration.ofMinutes(20);
-
-  private static final int MOST_DOUBLINGS = 4;
+  private static final ExponentialBackoff AFTER_WRONG_SECRET =
+      new ExponentialBackoff(Duration.ofMinutes(20), Duration.ofMinutes(320));
 
   /// Attempts do not prolong a lock.
   private static final Duration WHILE_LOCKED = Duration.ofMinutes(1);
@@ -86,7 +86,7 @@ final class VaultLogIn {
               + " auth_mount and namespace";
       return new Refusal(credential, e.kind(), message, now, WHILE_LOCKED, wrong);
     }
-    Duration pause = AFTER_WRONG_SECRET.multipliedBy(1L << Math.min(wrong, MOST_DOUBLINGS));
+    Duration pause = AFTER_WRONG_SECRET.pause(wrong);
     String message =
         reply
             + ": check role_id, and whether the secret id has expired or is used up. To avoid"

@@ -3,6 +3,8 @@ package org.martlet.background.event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.ExponentialBackoff.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,11 +13,11 @@ import org.slf4j.LoggerFactory;
 /// - Threads: any.
 final class ReceiverHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
-  private static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final String receiver;
-  private int failures;
-  private Instant pausedUntil = Instant.EPOCH;
+  private Pause pause = Pause.NONE;
   private Optional<String> problem = Optional.empty();
 
   ReceiverHealth(String receiver) {
@@ -23,7 +25,7 @@ final class ReceiverHealth {
   }
 
   synchronized boolean isPaused(Instant now) {
-    return now.isBefore(pausedUntil);
+    return pause.lasts(now);
   }
 
   /// The last failure of the receiver, until it accepts something again.
@@ -35,20 +37,18 @@ final class ReceiverHealth {
     if (isPaused(now)) {
       return;
     }
-    if (failures == 0) {
+    if (problem.isEmpty()) {
       LOG.warn("the event receiver {} does not accept events now: {}", receiver, what);
     }
-    Duration pause = Duration.ofSeconds(1L << Math.min(failures, 10));
-    pausedUntil = now.plus(pause.compareTo(LONGEST) < 0 ? pause : LONGEST);
-    failures++;
+    pause = BACKOFF.failed(pause, now);
     problem = Optional.of(what);
   }
 
   synchronized void worked() {
-    if (failures > 0) {
+    if (problem.isPresent()) {
       LOG.info("the event receiver {} accepts events again", receiver);
     }
-    failures = 0;
+    pause = new Pause(0, pause.until());
     problem = Optional.empty();
   }
 }

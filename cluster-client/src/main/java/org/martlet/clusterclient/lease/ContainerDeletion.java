@@ -25,6 +25,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.Leases;
 import org.martlet.common.protocol.Standing;
+import org.martlet.common.runtime.Sleeper;
 
 /// Deletes containers so that no write to them is acknowledged that the deletion has not seen.
 ///
@@ -58,7 +59,7 @@ final class ContainerDeletion {
   private final LeaseWaits leases;
   private final AccountRows account;
   private final Set<Integer> policies;
-  private final LeasedListings.Pause pause;
+  private final Sleeper pause;
   private final Supplier<String> ids;
 
   /// @param policies the indexes of all storage policies
@@ -68,7 +69,7 @@ final class ContainerDeletion {
       LeaseWaits leases,
       AccountRows account,
       Set<Integer> policies,
-      LeasedListings.Pause pause,
+      Sleeper pause,
       Supplier<String> ids) {
     this.replicas = replicas;
     this.settings = new MergedSettings(replicas);
@@ -97,7 +98,7 @@ final class ContainerDeletion {
         due = waited.plus(PATIENCE);
       } else {
         Duration next = Comparators.min(Comparators.max(waited, FIRST_PAUSE), LONGEST_PAUSE);
-        pause.of(next);
+        pause.sleep(next);
         waited = waited.plus(next);
       }
       seen = settings.read(path);

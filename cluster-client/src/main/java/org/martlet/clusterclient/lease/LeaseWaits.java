@@ -14,6 +14,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Leases;
 import org.martlet.common.protocol.Standing;
+import org.martlet.common.runtime.Sleeper;
 
 /// Lets a change wait until the leases of other holders have ended.
 ///
@@ -21,10 +22,10 @@ import org.martlet.common.protocol.Standing;
 final class LeaseWaits {
   private final ListingReplicas replicas;
   private final String holder;
-  private final LeasedListings.Pause pause;
+  private final Sleeper pause;
   private final LongAdder waitedNanos = new LongAdder();
 
-  LeaseWaits(ListingReplicas replicas, String holder, LeasedListings.Pause pause) {
+  LeaseWaits(ListingReplicas replicas, String holder, Sleeper pause) {
     this.replicas = replicas;
     this.holder = holder;
     this.pause = pause;
@@ -64,7 +65,7 @@ final class LeaseWaits {
         isKnown ? Duration.ofMillis(waits.values().stream().reduce(0L, Math::max)) : Leases.TERM;
     if (wait.isPositive()) {
       waitedNanos.add(wait.toNanos());
-      pause.of(wait);
+      pause.sleep(wait);
     }
   }
 }

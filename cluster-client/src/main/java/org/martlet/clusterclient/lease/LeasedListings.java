@@ -17,6 +17,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.runtime.Sleeper;
 
 /// The listing servers as one holder of leases uses them.
 ///
@@ -35,12 +36,6 @@ public final class LeasedListings implements ListingServers {
   private final ContainerDeletion deletion;
   private final LongAdder unconfirmed = new LongAdder();
 
-  /// Lets time pass.
-  @FunctionalInterface
-  public interface Pause {
-    void of(Duration time) throws InterruptedException;
-  }
-
   /// @param policies the indexes of all storage policies
   /// @param holder differs from that of every other cache, also of an earlier process; no spaces
   public LeasedListings(
@@ -48,7 +43,7 @@ public final class LeasedListings implements ListingServers {
       WithoutMajority withoutMajority,
       Set<Integer> policies,
       String holder,
-      Pause pause) {
+      Sleeper pause) {
     this.replicas = replicas;
     this.withoutMajority = withoutMajority;
     this.merged = new MergedSettings(replicas);

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongSupplier;
+import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.common.runtime.VectorApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,12 +24,8 @@ final class KernelTrial {
   /// The JVM drops a method from the compiler's queue if it is not called for 50 ms.
   private static final Duration PAUSE = Duration.ofMillis(10);
 
-  private static final long LONGEST_REST_SECONDS = 600;
-
-  /// How to wait.
-  interface Sleeper {
-    void sleep(Duration duration) throws InterruptedException;
-  }
+  private static final ExponentialBackoff RESTS =
+      new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(10));
 
   private final Runner scalar = new Runner(new ScalarKernel());
   private final Runner candidate;
@@ -50,7 +48,7 @@ final class KernelTrial {
 
   /// Returns when the kernel has proved fast and right, or wrong; otherwise never.
   boolean passes() throws InterruptedException {
-    for (long rest = 1; ; rest = Math.min(2 * rest, LONGEST_REST_SECONDS)) {
+    for (int round = 0; ; round++) {
       for (int attempt = 0; attempt < ATTEMPTS_IN_ROUND; attempt++) {
         // Only once it is fast does the check meet the compiled code: then with every factor.
         boolean wasFast = isFast();
@@ -64,10 +62,10 @@ final class KernelTrial {
         }
         sleeper.sleep(PAUSE);
       }
-      if (rest == 1) {
+      if (round == 0) {
         LOG.info("erasure coding uses scalar code until vectors prove faster here");
       }
-      sleeper.sleep(Duration.ofSeconds(rest));
+      sleeper.sleep(RESTS.pause(round));
     }
   }
 

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.Sleeper;
 
 /// Limits the background work of one node to a number of bytes and requests per second, and to
 /// nothing while it is paused.
@@ -21,11 +22,6 @@ public final class Budget {
   public static final ByteSize USUAL_RATE = ByteSize.ofMiB(32);
 
   private static final Duration CHECK = Duration.ofMillis(200);
-
-  /// How to wait.
-  public interface Sleeper {
-    void sleep(Duration duration) throws InterruptedException;
-  }
 
   /// The reason why somebody waits.
   public enum Waiting {

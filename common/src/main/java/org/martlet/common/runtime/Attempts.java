@@ -13,13 +13,13 @@ import java.util.Map;
 /// - Threads: any.
 public final class Attempts {
   private static final int KNOWN = 10_000;
-  private static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
   private static final Duration FORGOTTEN = Duration.ofMinutes(15);
 
   private record Failures(int count, Instant last) {
     Instant next(int free) {
-      long seconds = count < free ? 0 : 1L << Math.min(count - free, 10);
-      return last.plusSeconds(Math.min(seconds, LONGEST.toSeconds()));
+      return count < free ? last : last.plus(BACKOFF.pause(count - free));
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.martlet.common.audit.AuditEntry.Kind;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +28,8 @@ final class AuditDelivery {
   private static final Logger LOG = LoggerFactory.getLogger(AuditDelivery.class);
 
   /// Between rounds, so that many lines share a sync or a request. It doubles after each failure.
-  private static final long PAUSE_MILLIS = 100;
-
-  private static final long LONGEST_PAUSE_MILLIS = 5000;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
   private final String name;
   private final AuditSink sink;
@@ -80,13 +80,12 @@ final class AuditDelivery {
   }
 
   private void run() {
-    long pause = PAUSE_MILLIS;
+    Duration pause = BACKOFF.first();
     do {
       awaitLines();
       round();
-      pause = isFailing ? Math.min(2 * pause, LONGEST_PAUSE_MILLIS) : PAUSE_MILLIS;
-    } while (!Uninterruptibles.awaitUninterruptibly(
-        ending, Duration.ofMillis(isBehind() ? 0 : pause)));
+      pause = isFailing ? BACKOFF.longer(pause) : BACKOFF.first();
+    } while (!Uninterruptibles.awaitUninterruptibly(ending, isBehind() ? Duration.ZERO : pause));
     do {
       round();
     } while (!isFailing && waiting() > 0);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutCopies;
@@ -33,8 +34,8 @@ import org.martlet.control.ring.RingLook;
 /// A step is stored only in place of the record whose data was seen in place. So rivals take turns,
 /// and none takes a step too early.
 public final class Rollout {
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(2), 1.1);
 
   private final Cluster cluster;
   private final NodeClient client;
@@ -42,7 +43,7 @@ public final class Rollout {
   private final LayoutCopies copies;
   private final PrintWriter out;
   private final Optional<Instant> deadline;
-  private Duration pause = SHORTEST_PAUSE;
+  private int pauses;
   private volatile boolean superseded;
 
   /// @param out for the progress
@@ -197,7 +198,7 @@ public final class Rollout {
   ///
   /// @return a newer record, if one has come first
   private Optional<Layout> awaitData(Layout layout, MoveReport report) {
-    pause = SHORTEST_PAUSE;
+    pauses = 0;
     while (true) {
       RingLook look = look(layout);
       Optional<Layout> newer = copies.newest(look.processes(), layout.revision());
@@ -270,9 +271,7 @@ public final class Rollout {
     if (deadline.filter(Instant.now()::isAfter).isPresent()) {
       throw new UserMistake("the time is over, but " + why);
     }
-    Pause.of(pause);
-    Duration longer = pause.plus(pause.dividedBy(10));
-    pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+    Pause.of(BACKOFF.pause(pauses++));
   }
 
   /// @throws UserMistake if there is an obstacle

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.outbox;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.Invariant;
 import org.slf4j.Logger;
@@ -357,10 +359,10 @@ final class ContainerSender {
         warned = true;
         quietUntil = now + config.bypass().toMillis();
       }
-      long pause = config.bypass().toMillis() << Math.min(failures, 16);
+      Duration pause = new ExponentialBackoff(config.bypass(), config.retryMax()).pause(failures);
       bypassUntil =
           now - sentAt < PROMPT_MILLIS ? Long.MIN_VALUE : now + config.bypass().toMillis();
-      retryAt = now + Math.min(pause, config.retryMax().toMillis());
+      retryAt = now + pause.toMillis();
       failures++;
       refused = List.copyOf(queue);
       queue.clear();

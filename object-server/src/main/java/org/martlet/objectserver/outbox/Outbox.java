@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.ownrows.LoggedRow;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.ExponentialBackoff.Pause;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.common.runtime.Timers;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -66,9 +69,6 @@ public final class Outbox implements AutoCloseable {
   }
 
   private record Place(ContainerNode node, ObjectPath container) {}
-
-  /// When to ask again about a container that did not exist.
-  private record Pause(int attempts, long until) {}
 
   /// The single thread. It logs exceptions of its tasks, and stops the process if necessary.
   private static final class OutboxThread extends ScheduledThreadPoolExecutor {
@@ -383,25 +383,17 @@ public final class Outbox implements AutoCloseable {
       clear(delivery.device(), List.of(delivery.mark()));
       return;
     }
-    long now = clock.millis();
+    Instant now = clock.instant();
+    ExponentialBackoff backoff = new ExponentialBackoff(config.interval(), config.retryMax());
     unknown
         .asMap()
-        .compute(place, (key, before) -> before == null ? pause(0, now) : longer(before, now));
+        .compute(place, (key, before) -> backoff.failed(before == null ? Pause.NONE : before, now));
     inFlight.remove(InFlight.of(delivery));
-  }
-
-  private Pause longer(Pause before, long now) {
-    return now < before.until ? before : pause(before.attempts + 1, now);
-  }
-
-  private Pause pause(int attempts, long now) {
-    long pause = config.interval().toMillis() << Math.min(attempts, 16);
-    return new Pause(attempts, now + Math.min(pause, config.retryMax().toMillis()));
   }
 
   private boolean isPaused(Place place) {
     Pause pause = unknown.getIfPresent(place);
-    return pause != null && clock.millis() < pause.until;
+    return pause != null && pause.lasts(clock.instant());
   }
 
   /// The number of rows in memory that wait for their container devices.

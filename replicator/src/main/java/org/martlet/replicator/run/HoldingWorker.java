@@ -13,6 +13,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.replicator.plan.MissingRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,8 +183,8 @@ final class HoldingWorker {
     if (progress.isDoneWithRing()) {
       return longest;
     }
-    Duration next = isNew ? NEW_RING_PAUSE : pause.multipliedBy(2);
-    return next.compareTo(longest) < 0 ? next : longest;
+    ExponentialBackoff backoff = new ExponentialBackoff(NEW_RING_PAUSE, longest);
+    return isNew ? backoff.pause(0) : backoff.longer(pause);
   }
 
   private boolean isReclaimDue(Instant now) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.recon.ReplicationReport.PeerDown;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.ExponentialBackoff;
 
 /// Knows which devices of one space answer. If a device does not, no step uses it, and a probe asks
 /// it from time to time. So a dead peer costs one timeout, and not one for each step. When it
@@ -56,13 +57,14 @@ public final class PeerHealth {
   public record Recovered(Collection<String> labels, long mark) {}
 
   private final InstantSource clock;
-  private final Duration longestPause;
+  private final ExponentialBackoff backoff;
   private final Map<String, Standing> records = new HashMap<>();
   private long recoveries;
 
   /// @param interval of the passes: probes are not rarer than these
   public PeerHealth(InstantSource clock, Duration interval) {
-    this.longestPause = Comparators.max(FIRST_PROBE, Comparators.min(interval, LAST_PROBE));
+    Duration longest = Comparators.max(FIRST_PROBE, Comparators.min(interval, LAST_PROBE));
+    this.backoff = new ExponentialBackoff(FIRST_PROBE, longest);
     this.clock = clock;
   }
 
@@ -98,7 +100,7 @@ public final class PeerHealth {
     record.down = true;
     record.downSince = now;
     record.fault = String.valueOf(fault.getMessage());
-    record.pause = again ? longer(record.pause) : FIRST_PROBE;
+    record.pause = again ? backoff.longer(record.pause) : FIRST_PROBE;
     record.probeAt = now.plus(record.pause);
   }
 
@@ -109,7 +111,7 @@ public final class PeerHealth {
     for (Standing record : records.values()) {
       boolean clockWentBack = record.probeAt.isAfter(now.plus(LAST_PROBE));
       if (record.down && (clockWentBack || !record.probeAt.isAfter(now))) {
-        record.pause = longer(record.pause);
+        record.pause = backoff.longer(record.pause);
         record.probeAt = now.plus(record.pause);
         due.add(record.device);
       }
@@ -189,9 +191,5 @@ public final class PeerHealth {
                   record.fault);
             })
         .toList();
-  }
-
-  private Duration longer(Duration pause) {
-    return Comparators.min(pause.multipliedBy(2), longestPause);
   }
 }

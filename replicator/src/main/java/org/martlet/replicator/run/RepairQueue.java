@@ -18,6 +18,7 @@ import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.martlet.common.replication.Repairs;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,8 +186,7 @@ public final class RepairQueue {
   }
 
   private Attempt later(Attempt attempt) {
-    Duration twice = attempt.pause().multipliedBy(2);
-    Duration next = twice.compareTo(LAST_PAUSE) < 0 ? twice : LAST_PAUSE;
+    Duration next = new ExponentialBackoff(FIRST_PAUSE, LAST_PAUSE).longer(attempt.pause());
     return new Attempt(attempt.reason(), next, clock.instant().plus(attempt.pause()));
   }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.common.runtime.VectorApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +33,6 @@ final class Md5Trial {
     GOOD,
     SLOW,
     WRONG
-  }
-
-  /// How to wait.
-  interface Sleeper {
-    void sleep(Duration duration) throws InterruptedException;
   }
 
   private final Md5Kernel kernel;

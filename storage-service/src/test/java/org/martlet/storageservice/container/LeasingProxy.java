@@ -20,6 +20,7 @@ import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Leases;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.runtime.Sleeper;
 
 /// What a proxy knows of one container, and how it changes it.
 final class LeasingProxy {
@@ -37,11 +38,7 @@ final class LeasingProxy {
   private final CachedInfo cache;
 
   LeasingProxy(
-      String name,
-      ListingReplicas replicas,
-      LeasedListings.Pause pause,
-      Ticker ticker,
-      Executor background) {
+      String name, ListingReplicas replicas, Sleeper pause, Ticker ticker, Executor background) {
     this.servers =
         new LeasedListings(
             replicas,

@@ -24,6 +24,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.UpdateBatch.StatUpdate;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.containerserver.listing.Containers;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingState;
@@ -239,8 +240,7 @@ public final class AccountReporter {
 
   /// Doubles with each attempt.
   private Duration postponement(int attempts) {
-    Duration doubled = config.interval().multipliedBy(1L << Math.clamp(attempts, 0, 30));
-    return doubled.compareTo(LONGEST_POSTPONEMENT) < 0 ? doubled : LONGEST_POSTPONEMENT;
+    return new ExponentialBackoff(config.interval(), LONGEST_POSTPONEMENT).pause(attempts);
   }
 
   private void send(ListingStore store, AccountTarget target, List<DueReport> marks)

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.auth.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.storageservice.SmallObjects;
@@ -19,14 +20,14 @@ final class AccountEntries {
   private final PolicyFlags flags;
   private final UnaryOperator<String> storageAccounts;
   private final FirstUse use;
-  private final IdentityPolicies.Sleeper sleeper;
+  private final Sleeper sleeper;
 
   AccountEntries(
       SmallObjects objects,
       PolicyFlags flags,
       UnaryOperator<String> storageAccounts,
       AccessKeys.Environment around,
-      IdentityPolicies.Sleeper sleeper) {
+      Sleeper sleeper) {
     this.objects = objects;
     this.flags = flags;
     this.storageAccounts = storageAccounts;

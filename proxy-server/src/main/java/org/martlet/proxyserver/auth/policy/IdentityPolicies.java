@@ -1,10 +1,10 @@
 package org.martlet.proxyserver.auth.policy;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
@@ -38,12 +38,6 @@ public final class IdentityPolicies {
   private final AccountEntries entries;
   private final DisabledGroups groups;
   private final RandomGenerator random;
-
-  /// Lets time pass.
-  @FunctionalInterface
-  public interface Sleeper {
-    void sleep(Duration time) throws InterruptedException;
-  }
 
   /// @param storageAccounts gives the name that an account has in storage URLs
   public IdentityPolicies(

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
@@ -34,14 +35,8 @@ public final class RateLimits implements Filter, Rule {
   private final Config config;
   private final InfoCache info;
   private final Ticker ticker;
-  private final Pause pause;
+  private final Sleeper pause;
   private final Cache<String, Turn> turns;
-
-  /// Waits.
-  @FunctionalInterface
-  public interface Pause {
-    void last(Duration time) throws InterruptedException;
-  }
 
   /// @param accountRate containers that one account may create and delete per second; 0 for no
   ///     limit
@@ -107,7 +102,7 @@ public final class RateLimits implements Filter, Rule {
 
   private record Limit(String key, double rate) {}
 
-  public RateLimits(Config config, InfoCache info, Ticker ticker, Pause pause) {
+  public RateLimits(Config config, InfoCache info, Ticker ticker, Sleeper pause) {
     this.config = config;
     this.info = info;
     this.ticker = ticker;
@@ -201,7 +196,7 @@ public final class RateLimits implements Filter, Rule {
       throw new ApiException(498, "Slow down");
     }
     if (wait > 0) {
-      pause.last(Duration.ofNanos(wait));
+      pause.sleep(Duration.ofNanos(wait));
     }
   }
 }
