@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.cli.terminal.Screen;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
@@ -12,6 +11,7 @@ import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Rates;
 import org.martlet.control.status.StorageNodes;
 import org.martlet.control.status.Survey;
+import org.martlet.ringbuilder.cli.Paint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

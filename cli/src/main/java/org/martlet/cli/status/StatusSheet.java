@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus;
@@ -16,6 +15,7 @@ import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.MachineRow;
 import org.martlet.control.status.Rates;
 import org.martlet.control.status.UsedSpace;
+import org.martlet.ringbuilder.cli.Paint;
 
 /// A cluster's status for people: the verdict, the problems, the space and the machines.
 ///

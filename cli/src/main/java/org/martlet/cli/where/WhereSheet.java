@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.where.ObjectSearch;
 import org.martlet.control.where.WhereReport;
+import org.martlet.ringbuilder.cli.Paint;
 
 /// The output of `martlet where`: the verdict comes first.
 record WhereSheet(WhereReport report, Paint paint) {

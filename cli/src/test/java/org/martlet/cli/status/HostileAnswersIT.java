@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -51,6 +50,7 @@ import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.StorageNodes;
 import org.martlet.control.status.Survey;
+import org.martlet.ringbuilder.cli.Paint;
 
 /// Servers that do not answer, or answer what no server should, cost one wait and are told.
 class HostileAnswersIT {

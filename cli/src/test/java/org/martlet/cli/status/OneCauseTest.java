@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
@@ -30,6 +29,7 @@ import org.martlet.control.status.ClusterStatus.Warning;
 import org.martlet.control.status.Remedies;
 import org.martlet.control.status.Samples;
 import org.martlet.control.status.Warnings;
+import org.martlet.ringbuilder.cli.Paint;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// Each cause shows in many figures, and is one problem.

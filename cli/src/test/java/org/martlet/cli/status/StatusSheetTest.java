@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Samples;
 import org.martlet.control.status.Warnings;
+import org.martlet.ringbuilder.cli.Paint;
 
 class StatusSheetTest {
   private static final long TERABYTES = 14_500_000_000_000L;

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.martlet.cli.terminal.Paint;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
@@ -18,6 +17,7 @@ import org.martlet.control.status.Rates;
 import org.martlet.control.status.Remedies;
 import org.martlet.control.status.Samples;
 import org.martlet.control.status.Warnings;
+import org.martlet.ringbuilder.cli.Paint;
 
 final class WarningsTest {
   private static final Instant NOW = Instant.parse(Samples.NOW);

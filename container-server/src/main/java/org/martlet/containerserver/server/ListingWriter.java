@@ -1,5 +1,7 @@
 package org.martlet.containerserver.server;
 
+import static org.martlet.common.http.Markup.XML;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -254,16 +256,16 @@ final class ListingWriter<R> {
           ListingRow row = item.row();
           ListedSize listed = ListedSize.of(row);
           out.append("<object>");
-          element(out, "name", row.name());
-          element(out, "hash", ListedEtag.of(row.etag()).hash());
-          element(out, "bytes", Long.toString(listed.bytes()));
-          element(out, "content_type", listed.contentType());
-          element(out, "last_modified", IsoTime.of(row.metadata()));
+          XML.element(out, "name", row.name());
+          XML.element(out, "hash", ListedEtag.of(row.etag()).hash());
+          XML.element(out, "bytes", Long.toString(listed.bytes()));
+          XML.element(out, "content_type", listed.contentType());
+          XML.element(out, "last_modified", IsoTime.of(row.metadata()));
           out.append("</object>");
         }
         case Listed.Subdirectory<ListingRow> directory -> {
           attribute(out.append("<subdir"), directory.name()).append('>');
-          element(out, "name", directory.name()).append("</subdir>");
+          XML.element(out, "name", directory.name()).append("</subdir>");
         }
       }
     }
@@ -278,10 +280,10 @@ final class ListingWriter<R> {
           ContainerStat stat = item.row();
           Usage all = usage(stat);
           out.append("<container>");
-          element(out, "name", stat.name());
-          element(out, "count", Long.toString(all.objects()));
-          element(out, "bytes", Long.toString(all.bytes()));
-          element(out, "last_modified", IsoTime.of(stat.put()));
+          XML.element(out, "name", stat.name());
+          XML.element(out, "count", Long.toString(all.objects()));
+          XML.element(out, "bytes", Long.toString(all.bytes()));
+          XML.element(out, "last_modified", IsoTime.of(stat.put()));
           out.append("</container>\n");
         }
         case Listed.Subdirectory<ContainerStat> directory ->
@@ -292,29 +294,6 @@ final class ListingWriter<R> {
   }
 
   private static StringBuilder attribute(StringBuilder out, String name) {
-    return escape(out.append(" name=\""), name).append('"');
-  }
-
-  private static StringBuilder element(StringBuilder out, String tag, String text) {
-    escape(out.append('<').append(tag).append('>'), text);
-    return out.append("</").append(tag).append('>');
-  }
-
-  /// Characters that are not allowed in XML become U+FFFD.
-  private static StringBuilder escape(StringBuilder out, String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '"' -> out.append("&quot;");
-        case '\n' -> out.append("&#10;");
-        case '\r' -> out.append("&#13;");
-        case '\t' -> out.append("&#9;");
-        default -> out.append(c < ' ' || c == 0xfffe || c == 0xffff ? '\ufffd' : c);
-      }
-    }
-    return out;
+    return XML.escape(out.append(" name=\""), name).append('"');
   }
 }

@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.swift;
 
+import static org.martlet.common.http.Markup.XML;
+
 import java.util.Optional;
 import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicies;
@@ -115,7 +117,7 @@ abstract sealed class ListingRendering {
     @Override
     void start(StringBuilder out) {
       out.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<").append(root).append(" name=\"");
-      escape(out, name);
+      XML.escape(out, name);
       out.append("\">");
     }
 
@@ -128,28 +130,7 @@ abstract sealed class ListingRendering {
       if (value.isMissingNode()) {
         return;
       }
-      element(out, name, value.asString(""));
-    }
-
-    static void element(StringBuilder out, String name, String value) {
-      out.append('<').append(name).append('>');
-      escape(out, value);
-      out.append("</").append(name).append('>');
-    }
-
-    /// Escapes text. Characters that XML cannot contain become U+FFFD.
-    static void escape(StringBuilder out, String text) {
-      for (int i = 0; i < text.length(); i++) {
-        char c = text.charAt(i);
-        switch (c) {
-          case '&' -> out.append("&amp;");
-          case '<' -> out.append("&lt;");
-          case '>' -> out.append("&gt;");
-          case '"' -> out.append("&quot;");
-          case '\n', '\r', '\t' -> out.append("&#").append((int) c).append(';');
-          default -> out.append(c < ' ' || c == 0xfffe || c == 0xffff ? '\ufffd' : c);
-        }
-      }
+      XML.element(out, name, value.asString(""));
     }
   }
 
@@ -168,7 +149,7 @@ abstract sealed class ListingRendering {
       Optional<String> subdir = subdir(row);
       if (subdir.isPresent()) {
         out.append("<subdir name=\"");
-        escape(out, subdir.get());
+        XML.escape(out, subdir.get());
         out.append("\" />");
         return;
       }
@@ -177,7 +158,7 @@ abstract sealed class ListingRendering {
       for (String field : new String[] {"name", "count", "bytes", "last_modified"}) {
         element(out, field, row.path(field));
       }
-      policyName(row, policies).ifPresent(name -> element(out, "storage_policy", name));
+      policyName(row, policies).ifPresent(name -> XML.element(out, "storage_policy", name));
       out.append("</container>");
     }
   }
@@ -192,9 +173,9 @@ abstract sealed class ListingRendering {
       Optional<String> subdir = subdir(row);
       if (subdir.isPresent()) {
         out.append("<subdir name=\"");
-        escape(out, subdir.get());
+        XML.escape(out, subdir.get());
         out.append("\">");
-        element(out, "name", subdir.get());
+        XML.element(out, "name", subdir.get());
         out.append("</subdir>");
         return;
       }

@@ -6,10 +6,10 @@ import picocli.CommandLine.Help.Ansi;
 /// Colours for a terminal. Otherwise, or if `NO_COLOR` is set, text stays as it is.
 ///
 /// @param on whether to colour
-record Paint(boolean on) {
+public record Paint(boolean on) {
   /// The same rule as for help texts: only if standard output is a terminal, unless
   /// `CLICOLOR_FORCE` is set.
-  static Paint of(CommandLine command) {
+  public static Paint of(CommandLine command) {
     Ansi ansi = command.getColorScheme().ansi();
     return new Paint(ansi.enabled());
   }
@@ -18,15 +18,15 @@ record Paint(boolean on) {
     return with(1, text);
   }
 
-  String red(String text) {
+  public String red(String text) {
     return with(31, text);
   }
 
-  String green(String text) {
+  public String green(String text) {
     return with(32, text);
   }
 
-  String yellow(String text) {
+  public String yellow(String text) {
     return with(33, text);
   }
 

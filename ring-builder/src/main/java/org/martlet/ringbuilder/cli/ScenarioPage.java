@@ -1,5 +1,7 @@
 package org.martlet.ringbuilder.cli;
 
+import static org.martlet.common.http.Markup.HTML;
+
 import com.google.errorprone.annotations.FormatMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,9 +61,9 @@ final class ScenarioPage {
   static String of(String title, ScenarioRun run) {
     ScenarioPage page = new ScenarioPage(run);
     page.add("<!DOCTYPE html>%n<html lang=\"en\">%n<head>%n<meta charset=\"utf-8\">%n");
-    page.add("<title>%s</title>%n", escape(title));
+    page.add("<title>%s</title>%n", HTML.escape(title));
     page.page.append(STYLE);
-    page.add("</head>%n<body>%n<h1>%s</h1>%n", escape(title));
+    page.add("</head>%n<body>%n<h1>%s</h1>%n", HTML.escape(title));
     page.chart(
         "Data moved, % of all (line: the fewest possible)",
         bar -> bar.percent(bar.result().changed()), bar -> bar.percent(bar.result().fewest()));
@@ -84,9 +86,9 @@ final class ScenarioPage {
     double scale = greatest > 0 ? (HEIGHT - 20) / greatest : 0;
     double step = (WIDTH - MARGIN) / (double) bars.size();
     double width = Math.min(WIDEST_BAR, step * 0.8);
-    add("<h2>%s</h2>%n", escape(title));
+    add("<h2>%s</h2>%n", HTML.escape(title));
     add("<svg viewBox=\"0 0 %d %d\" role=\"img\">%n", WIDTH, HEIGHT + 20);
-    add("<title>%s</title>%n", escape(title));
+    add("<title>%s</title>%n", HTML.escape(title));
     add("<text x=\"0\" y=\"24\">%.2f</text>%n<text x=\"0\" y=\"%d\">0</text>%n", greatest, HEIGHT);
     add(
         "<line class=\"axis\" x1=\"%d\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>%n",
@@ -98,7 +100,7 @@ final class ScenarioPage {
       add(
           "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"><title>%s: %.3f</title>"
               + "</rect>%n",
-          x, HEIGHT - tall, width, tall, escape(bar.label()), height.applyAsDouble(bar));
+          x, HEIGHT - tall, width, tall, HTML.escape(bar.label()), height.applyAsDouble(bar));
       double mark = HEIGHT - bound.applyAsDouble(bar) * scale;
       if (mark >= 0 && mark <= HEIGHT) {
         add(
@@ -107,7 +109,7 @@ final class ScenarioPage {
       }
       add(
           "<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\">%s</text>%n",
-          x + width / 2, HEIGHT + 15, escape(bar.label()));
+          x + width / 2, HEIGHT + 15, HTML.escape(bar.label()));
     }
     add("</svg>%n");
   }
@@ -121,8 +123,8 @@ final class ScenarioPage {
       add(
           "<tr><td>%s</td><td>%s</td><td>%d</td><td>%.2f</td><td>%d</td><td>%d</td><td>%.2f</td>"
               + "<td>%.2f</td><td>%s</td></tr>%n",
-          escape(bar.label()),
-          escape(AnalyzeCommand.summary(bar.round())),
+          HTML.escape(bar.label()),
+          HTML.escape(AnalyzeCommand.summary(bar.round())),
           result.changed(),
           bar.percent(result.changed()),
           result.fewest(),
@@ -145,12 +147,5 @@ final class ScenarioPage {
   @FormatMethod
   private void add(String format, Object... values) {
     page.append(String.format(Locale.ROOT, format, values));
-  }
-
-  private static String escape(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 }

@@ -53,11 +53,6 @@ final class StoredManifest {
   ///
   /// @param below reads the manifest in its stored form
   /// @throws Failure if it cannot be read
-  static StoredManifest of(Objects below, Caller caller, Found found) throws InterruptedException {
-    return of(below, caller, found, PIECE);
-  }
-
-  /// The same with pieces of another size.
   static StoredManifest of(Objects below, Caller caller, Found found, int pieceSize)
       throws InterruptedException {
     long length = Math.max(0, found.body().length());

@@ -52,11 +52,6 @@ public record BucketRules(
     return policy.map(BucketPolicy::text).map(PolicySyntax::memory).orElse(0);
   }
 
-  /// Whether there are no rules. Then only ACLs decide.
-  public boolean areNone() {
-    return policy.isEmpty() && block.isEmpty();
-  }
-
   /// Whether rights to an object depend on its tags.
   public boolean needTags() {
     return policy.filter(BucketPolicy::needsTags).isPresent();

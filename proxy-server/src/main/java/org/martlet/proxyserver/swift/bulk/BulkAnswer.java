@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.swift.bulk;
 
+import static org.martlet.common.http.Markup.XML_CONTENT;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,27 +107,13 @@ public record BulkAnswer(
     told.forEach(
         (name, value) -> {
           String tag = name.toLowerCase(Locale.ROOT).replace(' ', '_');
-          element(out, tag, String.valueOf(value)).append('\n');
+          XML_CONTENT.element(out, tag, String.valueOf(value)).append('\n');
         });
     out.append("<errors>\n");
     for (Failed one : failed) {
-      element(out.append("<object>"), "name", one.name);
-      element(out, "status", one.why).append("</object>\n");
+      XML_CONTENT.element(out.append("<object>"), "name", one.name);
+      XML_CONTENT.element(out, "status", one.why).append("</object>\n");
     }
     return out.append("</errors>\n</").append(element).append(">\n").toString();
-  }
-
-  private static StringBuilder element(StringBuilder out, String tag, String content) {
-    out.append('<').append(tag).append('>');
-    for (int i = 0; i < content.length(); i++) {
-      char c = content.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        default -> out.append(c);
-      }
-    }
-    return out.append("</").append(tag).append('>');
   }
 }

@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.swift.large;
 
+import static org.martlet.common.http.Markup.HTML_CONTENT;
+
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -87,7 +89,9 @@ final class ManifestParser {
       }
     } catch (JacksonException e) {
       // What does not even begin as a manifest gets Swift's answer.
-      throw isList ? html(400, NOT_JSON + inHtml(JsonFaults.inWords(e)) + "\n") : notJson();
+      throw isList
+          ? html(400, NOT_JSON + HTML_CONTENT.escape(JsonFaults.inWords(e)) + "\n")
+          : notJson();
     }
     check();
     return new AskedManifest(pieces, names);
@@ -95,10 +99,6 @@ final class ManifestParser {
 
   private static ApiException notJson() {
     return html(400, NOT_JSON);
-  }
-
-  private static String inHtml(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 
   /// An error whose plain text is declared as HTML, as in Swift.

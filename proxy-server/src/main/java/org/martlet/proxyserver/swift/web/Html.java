@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.swift.web;
 
+import static org.martlet.common.http.Markup.HTML;
+
 import java.util.Optional;
 
 /// Writes HTML pages with the same structure as Swift's, so that existing style sheets fit.
@@ -21,34 +23,17 @@ final class Html {
 
   private Html() {}
 
-  /// Escapes text for HTML, also for quoted attributes.
-  static String escape(String text) {
-    StringBuilder out = new StringBuilder(text.length() + 16);
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '"' -> out.append("&quot;");
-        case '\'' -> out.append("&#x27;");
-        default -> out.append(c);
-      }
-    }
-    return out.toString();
-  }
-
   /// The page up to the first entry of a listing.
   ///
   /// @param title not escaped
   /// @param css the URL of its style sheet; empty for the built-in one
   /// @param up the link to the parent folder, if there is one
   static String listingHead(String title, String css, Optional<String> up) {
-    String shown = escape(title);
+    String shown = HTML.escape(title);
     String style =
         css.isEmpty()
             ? STYLE
-            : "  <link rel=\"stylesheet\" type=\"text/css\" href=\"" + escape(css) + "\" />\n";
+            : "  <link rel=\"stylesheet\" type=\"text/css\" href=\"" + HTML.escape(css) + "\" />\n";
     String head =
         DOCTYPE
             + "<html>\n <head>\n  <title>Listing of "
@@ -82,20 +67,20 @@ final class Html {
 
   /// @param type the content type, for style sheets
   static String object(String href, String name, String type, String size, String date) {
-    String classes = escape(String.join(" type-", type.replace(" ", "").split("/", -1)));
+    String classes = HTML.escape(String.join(" type-", type.replace(" ", "").split("/", -1)));
     return row("   <tr class=\"item type-" + classes + "\">", href, name, size, date);
   }
 
   private static String row(String start, String href, String name, String size, String date) {
     return start
         + "\n    <td class=\"colname\"><a href=\""
-        + escape(href)
+        + HTML.escape(href)
         + "\">"
-        + escape(name)
+        + HTML.escape(name)
         + "</a></td>\n    <td class=\"colsize\">"
-        + (size.isEmpty() ? "&nbsp;" : escape(size))
+        + (size.isEmpty() ? "&nbsp;" : HTML.escape(size))
         + "</td>\n    <td class=\"coldate\">"
-        + (date.isEmpty() ? "&nbsp;" : escape(date))
+        + (date.isEmpty() ? "&nbsp;" : HTML.escape(date))
         + "</td>\n   </tr>\n";
   }
 
@@ -106,11 +91,11 @@ final class Html {
     String noIndex =
         "<h1>Index File Not Found</h1> <p>The owner of this web site has set "
             + " <b>X-Container-Meta-Web-Index: "
-            + escape(index)
+            + HTML.escape(index)
             + "</b>.  However, this file is not found.</p>";
     return DOCTYPE
         + "<html>\n<head>\n<title>Listing of "
-        + escape(title)
+        + HTML.escape(title)
         + "</title>\n  <style type=\"text/css\">\n"
         + "   h1 {font-size: 1em; font-weight: bold;}\n   p {font-size: 2}\n  </style>\n</head>\n"
         + "<body>  <h1>Web Listing Disabled</h1>   <p>The owner of this web site has disabled web"
