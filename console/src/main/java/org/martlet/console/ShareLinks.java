@@ -6,8 +6,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -15,6 +13,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.model.Macs;
 
 /// Signs temporary URLs on the server, so that the browser never sees the key. If the container has
 /// no key, it gets one.
@@ -78,12 +77,7 @@ final class ShareLinks {
   }
 
   private static String hmac(String key, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.ISO_8859_1), "HmacSHA256"));
-      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (java.security.GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has HmacSHA256", e);
-    }
+    byte[] secret = key.getBytes(StandardCharsets.ISO_8859_1);
+    return HexFormat.of().formatHex(Macs.sha256(secret, text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,16 +1,14 @@
 package org.martlet.cli.user;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
+import org.martlet.common.model.Macs;
 import org.martlet.common.model.Sha256;
 
 /// Signs requests to the S3 API with version 4.
@@ -77,13 +75,7 @@ public final class S3Signature {
   }
 
   private static byte[] hmac(byte[] key, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      return mac.doFinal(bytes(text));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has HmacSHA256", e);
-    }
+    return Macs.sha256(key, bytes(text));
   }
 
   private static byte[] bytes(String text) {

@@ -5,22 +5,18 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.client.ForeignClient;
+import org.martlet.common.model.Macs;
 
 /// Sends messages as POST requests to the URL of a receiver. Does not follow redirects: only the
 /// operator decides which addresses are called.
 public final class HttpWebhook implements Webhook {
-  private static final String MAC = "HmacSHA256";
-
   /// The receiver refuses only this message.
   private static final Set<Integer> OF_MESSAGE = Set.of(400, 413, 422);
 
@@ -103,12 +99,7 @@ public final class HttpWebhook implements Webhook {
   }
 
   private static String sign(Secret secret, byte[] message) {
-    try {
-      Mac mac = Mac.getInstance(MAC);
-      mac.init(new SecretKeySpec(secret.reveal().getBytes(StandardCharsets.UTF_8), MAC));
-      return HexFormat.of().formatHex(mac.doFinal(message));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM has no " + MAC, e);
-    }
+    byte[] key = secret.reveal().getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(Macs.sha256(key, message));
   }
 }

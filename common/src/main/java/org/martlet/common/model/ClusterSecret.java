@@ -1,7 +1,6 @@
 package org.martlet.common.model;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
@@ -84,15 +83,10 @@ public final class ClusterSecret {
     }
 
     private static Mac prepare(SecretKeySpec secret) {
-      try {
-        Mac mac = Mac.getInstance(HMAC);
-        mac.init(secret);
-        // Hashes the block with the key now, instead of in every copy.
-        mac.update(new byte[0]);
-        return mac;
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every Java platform has " + HMAC, e);
-      }
+      Mac mac = Macs.of(HMAC, secret);
+      // Hashes the block with the key now, instead of in every copy.
+      mac.update(new byte[0]);
+      return mac;
     }
 
     byte[] hmac(byte[] message) {

@@ -1,9 +1,8 @@
 package org.martlet.storageservice.seal;
 
-import java.security.GeneralSecurityException;
 import java.util.Base64;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.Macs;
 import org.martlet.common.model.Md5;
 
 /// The key that a client sends with SSE-C. It is never stored or logged.
@@ -27,14 +26,9 @@ public final class CustomerKey {
   }
 
   byte[] derive(char purpose, byte[] input) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-      mac.update((byte) purpose);
-      return mac.doFinal(input);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    Mac mac = Macs.of("HmacSHA256", secret);
+    mac.update((byte) purpose);
+    return mac.doFinal(input);
   }
 
   @Override

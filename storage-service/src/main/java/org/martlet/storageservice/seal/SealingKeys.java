@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.Macs;
 
 /// Encrypts ("seals") secrets before they are stored, and marks texts, so that this cluster
 /// recognizes its own. Nobody can do either with only a disk of the cluster. The first key seals;
@@ -123,13 +123,7 @@ public final class SealingKeys {
   }
 
   private static byte[] hmac(SecretKeySpec key, byte[] message) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(key);
-      return mac.doFinal(message);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has " + HMAC, e);
-    }
+    return Macs.of(HMAC, key).doFinal(message);
   }
 
   @Override

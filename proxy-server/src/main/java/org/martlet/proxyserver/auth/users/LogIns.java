@@ -4,7 +4,6 @@ import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -12,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.Macs;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
 import org.martlet.storageservice.container.Failure;
@@ -113,12 +112,7 @@ final class LogIns {
   }
 
   private String proof(String text) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(own);
-      return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has " + HMAC, e);
-    }
+    byte[] proof = Macs.of(HMAC, own).doFinal(text.getBytes(StandardCharsets.UTF_8));
+    return Base64.getEncoder().encodeToString(proof);
   }
 }

@@ -1,11 +1,9 @@
 package org.martlet.proxyserver.s3.sign;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.Macs;
 import org.martlet.common.model.Sha256;
 
 /// The hash functions of signatures, over texts with one char for each byte.
@@ -36,12 +34,6 @@ final class Hmac {
   }
 
   private static byte[] hmac(String algorithm, byte[] key, String text) {
-    try {
-      Mac mac = Mac.getInstance(algorithm);
-      mac.init(new SecretKeySpec(key, algorithm));
-      return mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has " + algorithm, e);
-    }
+    return Macs.of(algorithm, key).doFinal(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 }

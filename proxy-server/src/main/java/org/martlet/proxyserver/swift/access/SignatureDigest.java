@@ -1,12 +1,10 @@
 package org.martlet.proxyserver.swift.access;
 
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.martlet.common.model.Macs;
 
 /// The digests that signatures can use.
 public enum SignatureDigest {
@@ -57,12 +55,6 @@ public enum SignatureDigest {
   }
 
   byte[] sign(byte[] key, byte[] message) {
-    try {
-      Mac mac = Mac.getInstance(algorithm);
-      mac.init(new SecretKeySpec(key, algorithm));
-      return mac.doFinal(message);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has " + algorithm, e);
-    }
+    return Macs.of(algorithm, key).doFinal(message);
   }
 }
