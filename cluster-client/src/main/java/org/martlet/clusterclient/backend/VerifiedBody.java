@@ -7,6 +7,7 @@ import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.ForwardingBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
@@ -18,8 +19,7 @@ import org.martlet.common.protocol.BlockSums;
 ///
 /// - Bounds: a block and two chunks.
 /// - Threads: one consumer; [#close] on any.
-final class VerifiedBody implements Body {
-  private final Body source;
+final class VerifiedBody extends ForwardingBody {
   private final int[] sums;
   private final LongConsumer damaged;
   private final CRC32C crc = new CRC32C();
@@ -30,7 +30,7 @@ final class VerifiedBody implements Body {
   private boolean closed;
 
   private VerifiedBody(Body source, int[] sums, LongConsumer damaged) {
-    this.source = source;
+    super(source);
     this.sums = sums;
     this.damaged = damaged;
   }
@@ -67,11 +67,6 @@ final class VerifiedBody implements Body {
     } catch (IllegalArgumentException malformed) {
       return new int[0];
     }
-  }
-
-  @Override
-  public long length() {
-    return source.length();
   }
 
   @Override
@@ -155,11 +150,6 @@ final class VerifiedBody implements Body {
       }
     }
     return true;
-  }
-
-  @Override
-  public Headers trailers() {
-    return source.trailers();
   }
 
   @Override

@@ -7,19 +7,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Headers;
+import org.martlet.common.http.ForwardingBody;
 import org.martlet.common.http.HttpFault;
 
 /// Counts the bytes of a client's body, and records why it broke off.
 ///
 /// - Threads: the counters may be read on any thread.
-final class ClientBody implements Body {
-  private final Body body;
+final class ClientBody extends ForwardingBody {
   private final AtomicLong received = new AtomicLong();
   private volatile HttpFault.@Nullable Kind fault;
 
-  ClientBody(Body body) {
-    this.body = body;
+  ClientBody(Body source) {
+    super(source);
   }
 
   long received() {
@@ -31,13 +30,8 @@ final class ClientBody implements Body {
   }
 
   @Override
-  public long length() {
-    return body.length();
-  }
-
-  @Override
   public CompletableFuture<Chunk> next() {
-    return body.next().whenComplete(this::note);
+    return source.next().whenComplete(this::note);
   }
 
   private void note(@Nullable Chunk chunk, @Nullable Throwable problem) {
@@ -52,16 +46,6 @@ final class ClientBody implements Body {
 
   @Override
   public void allowLongChunks() {
-    body.allowLongChunks();
-  }
-
-  @Override
-  public Headers trailers() {
-    return body.trailers();
-  }
-
-  @Override
-  public void close() {
-    body.close();
+    source.allowLongChunks();
   }
 }

@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Headers;
+import org.martlet.common.http.ForwardingBody;
 
 /// Counts the bytes of a body while it is sent, and reports once how it ended.
-final class LoggedBody implements Body {
+final class LoggedBody extends ForwardingBody {
   enum Outcome {
     WHOLE,
     /// The body was closed before its end, as when the client leaves.
@@ -25,24 +25,18 @@ final class LoggedBody implements Body {
     void ended(Outcome outcome, long sent);
   }
 
-  private final Body body;
   private final End end;
   private final AtomicLong sent = new AtomicLong();
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  LoggedBody(Body body, End end) {
-    this.body = body;
+  LoggedBody(Body source, End end) {
+    super(source);
     this.end = end;
   }
 
   @Override
-  public long length() {
-    return body.length();
-  }
-
-  @Override
   public CompletableFuture<Chunk> next() {
-    return body.next().whenComplete(this::count);
+    return source.next().whenComplete(this::count);
   }
 
   private void count(@Nullable Chunk chunk, @Nullable Throwable problem) {
@@ -62,14 +56,9 @@ final class LoggedBody implements Body {
   }
 
   @Override
-  public Headers trailers() {
-    return body.trailers();
-  }
-
-  @Override
   public void close() {
     // First, because closing can fail a read that is under way.
     end(Outcome.ABANDONED);
-    body.close();
+    source.close();
   }
 }

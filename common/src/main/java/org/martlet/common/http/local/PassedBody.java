@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Headers;
+import org.martlet.common.http.ForwardingBody;
 import org.martlet.common.http.HttpFault;
 
 /// A body on its way from sender to receiver, chunk by chunk. Either side can end it, and so can a
@@ -15,8 +15,7 @@ import org.martlet.common.http.HttpFault;
 /// or does not have the announced length, its receiver gets [HttpFault.Kind#CLOSED].
 ///
 /// - Threads: the receiver calls [#next]; anybody may call the rest.
-final class PassedBody implements Body {
-  private final Body source;
+final class PassedBody extends ForwardingBody {
   private final int largest;
   private final Watcher watcher;
   private boolean ended;
@@ -45,15 +44,10 @@ final class PassedBody implements Body {
 
   /// @param largest the most bytes in a chunk for the receiver; larger chunks are divided
   PassedBody(Body source, int largest, Watcher watcher) {
-    this.source = source;
+    super(source);
     this.largest = largest;
     this.watcher = watcher;
     this.ended = source.length() == 0;
-  }
-
-  @Override
-  public long length() {
-    return source.length();
   }
 
   @Override
@@ -81,11 +75,6 @@ final class PassedBody implements Body {
       next.whenComplete((chunk, failure) -> came(next, taker));
     }
     return taker;
-  }
-
-  @Override
-  public Headers trailers() {
-    return source.trailers();
   }
 
   /// The receiver gives up.
