@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.backend.ClusterView;
+import org.martlet.common.audit.AuditSearch;
 import org.martlet.common.config.ConfigReader;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.client.HttpClientConfig;
@@ -37,6 +38,7 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PathHasher;
@@ -51,6 +53,7 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
 import org.martlet.storageservice.wiring.ClusterSettings;
+import tools.jackson.databind.JsonNode;
 
 /// A proxy on a port of its own over three fake storage servers, each on an address of its own.
 final class ProxyFixture implements AutoCloseable {
@@ -135,7 +138,13 @@ final class ProxyFixture implements AutoCloseable {
                 Codecs.scalar(),
                 new SimpleMeterRegistry(),
                 entry -> audited.add(entry.fields()),
-                query -> Optional.of(Map.of("entries", List.copyOf(audited))),
+                query ->
+                    Optional.of(
+                        new AuditSearch.Page(
+                            audited.stream().<JsonNode>map(Json.MAPPER::valueToTree).toList(),
+                            Optional.empty(),
+                            List.of(),
+                            List.of())),
                 "localhost",
                 "test",
                 new HealthPage(new Readiness(), Optional.empty(), Runnable::run)::before));

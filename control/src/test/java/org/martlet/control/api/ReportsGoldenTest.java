@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.audit.AuditSearch;
 import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
 import org.martlet.control.change.Overview;
@@ -41,6 +42,11 @@ class ReportsGoldenTest {
     assertThat(Json.indented(plan)).isEqualTo(Golden.text("cluster-apply-2"));
     assertThat(Json.text(new ClusterChanges.Proposed(plan, 7, List.of("x"))))
         .isEqualTo(Json.text(plan).replaceFirst("}$", ",\"revision\":7,\"obstacles\":[\"x\"]}"));
+  }
+
+  @Test
+  void ofASearchInTheAuditLog() {
+    assertThat(Golden.roundTrip("audit-page", AuditSearch.Page.class).next()).isPresent();
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class ClusterSearch implements AuditSearch {
   }
 
   @Override
-  public Optional<Map<String, Object>> find(AuditQuery query) throws InterruptedException {
+  public Optional<Page> find(AuditQuery query) throws InterruptedException {
     if (!running.tryAcquire(GREETING.toSeconds(), TimeUnit.SECONDS)) {
       return Optional.empty();
     }
@@ -72,10 +72,6 @@ public final class ClusterSearch implements AuditSearch {
         .toList();
   }
 
-  private record Asked(String server, String host, boolean files, boolean receiver) {}
-
-  private record Missing(String server, String reason) {}
-
   private final class Round {
     private final AuditQuery query;
     private final NewestEntries page;
@@ -88,7 +84,7 @@ public final class ClusterSearch implements AuditSearch {
       this.page = new NewestEntries(query.before(), query.limit());
     }
 
-    Map<String, Object> run() {
+    Page run() {
       Found late = new Found(List.of(), "", "its disk does not answer");
       CompletableFuture<Found> here =
           own.search(query).completeOnTimeout(late, SEARCH.toSeconds(), TimeUnit.SECONDS);
@@ -99,14 +95,8 @@ public final class ClusterSearch implements AuditSearch {
         missing.add(new Missing("other servers", "they are only asked if backend_auth is hmac"));
       }
       add(OWN, here.join());
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("entries", page.entries());
-      if (!page.next().isEmpty()) {
-        fields.put("next", page.next());
-      }
-      fields.put("sources", sources);
-      fields.put("missing", missing);
-      return fields;
+      Optional<String> next = Optional.of(page.next()).filter(position -> !position.isEmpty());
+      return new Page(page.entries(), next, sources, missing);
     }
 
     private void searchOthers() {
