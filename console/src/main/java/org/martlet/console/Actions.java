@@ -1,6 +1,5 @@
 package org.martlet.console;
 
-import com.google.common.base.Strings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.identity.ProviderUnavailable;
 
@@ -40,13 +40,12 @@ final class Actions {
   private static final Pattern FOLDER = Pattern.compile("/v1/[^/?#]+/[^/?#]+/([^/?#]*%2F)?");
 
   /// @param zip whether the path is that of a folder
-  private record TicketRequest(Optional<String> path, Optional<Boolean> zip) {}
+  private record TicketRequest(@OrEmpty String path, @OrEmpty boolean zip) {}
 
   /// @param until in seconds since 1970
-  private record LinkRequest(
-      Optional<String> path, Optional<Long> until, Optional<Boolean> shown) {}
+  private record LinkRequest(@OrEmpty String path, @OrEmpty long until, @OrEmpty boolean shown) {}
 
-  private record ExpiriesRequest(Optional<String> path, Optional<List<String>> names) {}
+  private record ExpiriesRequest(@OrEmpty String path, @OrEmpty List<String> names) {}
 
   record Url(String url) {}
 
@@ -130,11 +129,11 @@ final class Actions {
   private Response ticket(ServerRequest server, AuditEntry entry) throws HttpFault {
     Optional<Users.User> user = user(server, entry);
     TicketRequest given = given(server).as(TicketRequest.class);
-    String path = given.path().orElse("");
+    String path = given.path();
     if (user.isEmpty()) {
       return told(401, "Sign in again.");
     }
-    if (given.zip().orElse(false)) {
+    if (given.zip()) {
       return FOLDER.matcher(path).matches()
           ? ticket(user.get(), path + Tickets.ZIP)
           : told(400, "This is not the path of a folder.");
@@ -150,9 +149,9 @@ final class Actions {
 
   private Response link(ServerRequest server, AuditEntry entry) throws HttpFault {
     LinkRequest given = given(server).as(LinkRequest.class);
-    String path = given.path().orElse("");
+    String path = given.path();
     Matcher object = OBJECT.matcher(path);
-    long until = given.until().orElse(0L);
+    long until = given.until();
     long now = clock.instant().getEpochSecond();
     if (user(server, entry).isEmpty()) {
       return told(401, "Sign in again.");
@@ -162,7 +161,7 @@ final class Actions {
     }
     String token = server.request().headers().getOr("X-Auth-Token", "");
     return links
-        .link(server, token, object.group(1), path, until, given.shown().orElse(false))
+        .link(server, token, object.group(1), path, until, given.shown())
         .map(link -> json(200, new Url(settings.clientUrl(server.request()) + link)))
         .orElseGet(() -> told(403, "Only who owns the account can share its files."));
   }
@@ -172,11 +171,9 @@ final class Actions {
       return told(401, "Sign in again.");
     }
     ExpiriesRequest given = Given.by(server, MOST_OF_NAMES).as(ExpiriesRequest.class);
-    String path = given.path().orElse("");
-    List<String> names = given.names().orElse(List.of());
-    if (!CONTAINER.matcher(path).matches()
-        || names.size() > Expiries.MOST
-        || names.stream().anyMatch(Strings::isNullOrEmpty)) {
+    String path = given.path();
+    List<String> names = given.names();
+    if (!CONTAINER.matcher(path).matches() || names.size() > Expiries.MOST || names.contains("")) {
       return told(400, "This needs the path of a bucket, and up to 100 names of objects.");
     }
     String token = server.request().headers().getOr("X-Auth-Token", "");

@@ -10,6 +10,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.json.StrictJson;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
@@ -58,19 +59,8 @@ final class ClusterPages {
     void make() throws IOException, ClusterFacts.Refused;
   }
 
-  private record RingRequest(
-      Optional<String> ring,
-      Optional<List<String>> weights,
-      Optional<Long> version,
-      Optional<Integer> moving) {
-    ClusterFacts.RingOrder order() {
-      return new ClusterFacts.RingOrder(
-          ring.orElse(""), weights.orElse(List.of()), version.orElse(0L), moving.orElse(0));
-    }
-  }
-
   private record LevelRequest(
-      Optional<String> server, Optional<String> logger, Optional<String> level) {}
+      @OrEmpty String server, @OrEmpty String logger, @OrEmpty String level) {}
 
   private record JobRequest(Optional<String> name, Optional<Rate> rate) {}
 
@@ -79,9 +69,9 @@ final class ClusterPages {
   private record Confirmation(
       long revision,
       List<String> changes,
-      Optional<String> act,
-      Optional<String> machine,
-      Optional<String> disk) {}
+      @OrEmpty String act,
+      @OrEmpty String machine,
+      @OrEmpty String disk) {}
 
   /// Changes something for an administrator.
   Response change(Request request, Given given, String user) {
@@ -90,7 +80,7 @@ final class ClusterPages {
     }
     return switch (request.rawPath()) {
       case "/api/cluster/ring" ->
-          made(() -> facts.apply(given.as(RingRequest.class).order(), user));
+          made(() -> facts.apply(given.as(ClusterFacts.RingOrder.class), user));
       case "/api/cluster/levels" -> made(() -> setLevel(given.as(LevelRequest.class), user));
       case "/api/cluster/push" -> made(() -> facts.pushRings(user));
       case "/api/cluster/resume" -> done(() -> facts.resumeReplication(user));
@@ -114,8 +104,7 @@ final class ClusterPages {
   }
 
   private LogPage.Levels setLevel(LevelRequest given, String user) throws IOException {
-    return facts.setLogLevel(
-        given.server.orElse(""), given.logger.orElse(""), given.level.orElse(""), user);
+    return facts.setLogLevel(given.server, given.logger, given.level, user);
   }
 
   private static Optional<ClusterChanges.Wish> wish(QueryString query) {
@@ -141,9 +130,7 @@ final class ClusterPages {
     try {
       Confirmation seen = StrictJson.read(given.json(), Confirmation.class);
       return new ClusterChanges.Order(
-          wish(seen.act.orElse(""), seen.machine.orElse(""), seen.disk.orElse("")),
-          seen.revision,
-          seen.changes);
+          wish(seen.act, seen.machine, seen.disk), seen.revision, seen.changes);
     } catch (StrictJson.WrongField e) {
       throw new IllegalArgumentException("This needs \"revision\" and \"changes\" of the plan.", e);
     }

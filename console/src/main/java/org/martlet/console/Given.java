@@ -20,7 +20,7 @@ record Given(JsonNode json) {
 
   /// A request with a field of the wrong type has no fields, so that no part of it is carried out.
   ///
-  /// @param type whose components are all optional
+  /// @param type whose components are all `@OrEmpty`
   <T> T as(Class<T> type) {
     try {
       return Json.read(Json.bytes(json), type);

@@ -18,6 +18,7 @@ import org.martlet.common.config.Secret;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.runtime.Attempts;
 
 /// The requests that begin, resume and end sessions.
@@ -46,12 +47,12 @@ final class SessionActions {
   private record Offers(
       List<ConsoleSettings.Sample> samples, List<SignOn.Offer> providers, boolean directory) {}
 
-  private record StartRequest(Optional<String> user, Optional<String> key) {}
+  private record StartRequest(@OrEmpty String user, @OrEmpty String key) {}
 
   private record DepartRequest(
-      Optional<String> provider, Optional<String> page, Optional<String> place) {}
+      @OrEmpty String provider, @OrEmpty String page, @OrEmpty String place) {}
 
-  private record ArriveRequest(Optional<String> query) {}
+  private record ArriveRequest(@OrEmpty String query) {}
 
   /// @param place where the page was before a sign-on
   /// @param seconds how long the token is valid
@@ -77,7 +78,7 @@ final class SessionActions {
 
   Response start(ServerRequest server, Given body, AuditEntry entry) {
     StartRequest given = body.as(StartRequest.class);
-    String login = given.user().orElse("");
+    String login = given.user();
     entry.set(AuditEntry.Field.CLAIMED, login);
     String address = String.valueOf(server.remoteAddress().getAddress());
     // Failures are remembered. If nobody can have such a long login, its beginning is enough.
@@ -89,10 +90,7 @@ final class SessionActions {
       return busy;
     }
     Optional<Users.User> user =
-        users.logIn(
-            Optional.ofNullable(server.remoteAddress().getAddress()),
-            login,
-            given.key().orElse(""));
+        users.logIn(Optional.ofNullable(server.remoteAddress().getAddress()), login, given.key());
     if (user.isEmpty()) {
       attempts.failed(name, address);
       users.refused();
@@ -106,9 +104,7 @@ final class SessionActions {
   /// Tells the page where the provider asks for the user's password.
   Response depart(ServerRequest server, Given body) {
     DepartRequest given = body.as(DepartRequest.class);
-    SignOn.Departure departure =
-        signOn.begin(
-            given.provider().orElse(""), given.page().orElse(""), given.place().orElse(""));
+    SignOn.Departure departure = signOn.begin(given.provider(), given.page(), given.place());
     Response response = json(200, new Actions.Url(departure.url().toString()));
     Cookie.SIGN_ON.set(response, departure.cookie().reveal(), isSecure(server));
     return response;
@@ -121,8 +117,7 @@ final class SessionActions {
     if (pending.isEmpty()) {
       return told(401, "The sign-on took too long, or began in another browser. Try again.");
     }
-    SignOn.Arrival arrival =
-        signOn.finish(pending.get(), QueryString.parse(given.query().orElse("")), entry);
+    SignOn.Arrival arrival = signOn.finish(pending.get(), QueryString.parse(given.query()), entry);
     entry.set(AuditEntry.Field.USER, arrival.user().login());
     Response response = arrived(server, arrival, pending.get().place());
     Cookie.SIGN_ON.set(response, "", isSecure(server));

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.json.StrictJson;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.layout.Layout;
@@ -127,8 +127,8 @@ public record JoinResponse(
       String authorities,
       String authorityKey,
       boolean acceptPlain,
-      Optional<String> encryption,
-      Optional<String> masterKeys,
+      @OrEmpty String encryption,
+      @OrEmpty String masterKeys,
       String layout,
       List<String> names) {}
 
@@ -141,8 +141,8 @@ public record JoinResponse(
             authorities,
             authorityKey.reveal(),
             acceptPlain,
-            Optional.of(encryption.settings().reveal()),
-            Optional.of(encryption.keys().reveal()),
+            encryption.settings().reveal(),
+            encryption.keys().reveal(),
             new String(LayoutFormat.write(layout), UTF_8),
             names));
   }
@@ -157,8 +157,7 @@ public record JoinResponse(
         new Secret(sent.authorityKey()),
         sent.names(),
         sent.acceptPlain(),
-        new HomeEncryption(
-            new Secret(sent.encryption().orElse("")), new Secret(sent.masterKeys().orElse(""))),
+        new HomeEncryption(new Secret(sent.encryption()), new Secret(sent.masterKeys())),
         LayoutFormat.read(sent.layout().getBytes(UTF_8)));
   }
 

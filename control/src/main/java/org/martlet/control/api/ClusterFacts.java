@@ -2,6 +2,7 @@ package org.martlet.control.api;
 
 import java.io.IOException;
 import java.util.List;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.status.AccountSurvey;
@@ -95,7 +96,11 @@ public interface ClusterFacts {
   /// @param weights as above
   /// @param version of the ring that the operator saw
   /// @param moving how many copies it would move, as the operator saw
-  record RingOrder(String ring, List<String> weights, long version, int moving) {}
+  record RingOrder(
+      @OrEmpty String ring,
+      @OrEmpty List<String> weights,
+      @OrEmpty long version,
+      @OrEmpty int moving) {}
 
   /// @param version of the new ring
   /// @param moving copies of partitions that it moves

@@ -19,6 +19,7 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.json.StrictJson;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
@@ -55,7 +56,7 @@ public final class BuilderFormat {
 
   private record Head(int version) {}
 
-  /// Early builders lack what may be null; [#restore] says what that means.
+  /// Early builders lack the fields that may be missing; [#restore] says what that means.
   @JsonInclude(NON_NULL)
   private record Stored(
       String format,
@@ -65,12 +66,12 @@ public final class BuilderFormat {
       double replicas,
       int minPartHours,
       double overload,
-      @Nullable Long buildVersion,
+      @OrEmpty long buildVersion,
       int nextDeviceId,
-      @Nullable Boolean devicesChanged,
+      @OrEmpty boolean devicesChanged,
       @Nullable Boolean rebalanceDue,
       @Nullable Long ringVersion,
-      @Nullable String ringDigest,
+      @OrEmpty String ringDigest,
       @Nullable Integer nextPartPower,
       List<StoredDevice> devices,
       List<String> assignment,
@@ -201,13 +202,13 @@ public final class BuilderFormat {
     RingBuilder builder =
         RingBuilder.restore(stored.id, stored.partPower, stored.replicas, stored.minPartHours);
     builder.setOverload(stored.overload);
-    builder.version = requireNonNullElse(stored.buildVersion, 0L);
-    builder.devicesChanged = requireNonNullElse(stored.devicesChanged, false);
+    builder.version = stored.buildVersion;
+    builder.devicesChanged = stored.devicesChanged;
     builder.rebalanceDue = requireNonNullElse(stored.rebalanceDue, builder.devicesChanged);
     builder.lastRing =
         stored.ringVersion == null
             ? RingMark.upTo(builder.version)
-            : new RingMark(stored.ringVersion, requireNonNullElse(stored.ringDigest, ""));
+            : new RingMark(stored.ringVersion, stored.ringDigest);
     if (stored.nextPartPower != null) {
       builder.nextPartPower = OptionalInt.of(checked(stored.nextPartPower, builder.partPower));
     }
