@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PercentCoding;
@@ -16,7 +15,6 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
-import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.slf4j.Logger;
@@ -88,7 +86,7 @@ public final class LogPage {
       if (!request.method().equals("GET")) {
         throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET"));
       }
-      return json(recent());
+      return Response.json(recent());
     }
     switch (request.method()) {
       case "GET" -> {}
@@ -97,12 +95,7 @@ public final class LogPage {
           throw new Refused(
               405, "The method is not allowed here", Headers.of("Allow", "GET, POST"));
     }
-    return json(new Levels(log.levels()));
-  }
-
-  private static Response json(Record content) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(content)));
+    return Response.json(new Levels(log.levels()));
   }
 
   /// The answer to `GET /log/recent`.

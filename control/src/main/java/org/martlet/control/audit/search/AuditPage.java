@@ -11,13 +11,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.audit.AuditQuery;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
-import org.martlet.common.json.Json;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.control.audit.AuditConfig;
@@ -93,19 +90,14 @@ public final class AuditPage implements AutoCloseable {
       try {
         signature.get().check(server);
         return request.rawPath().equals(SOURCE)
-            ? CompletableFuture.completedFuture(json(source))
-            : search(AuditQuery.parse(request.rawQuery())).thenApply(AuditPage::json);
+            ? CompletableFuture.completedFuture(Response.json(source))
+            : search(AuditQuery.parse(request.rawQuery())).thenApply(Response::json);
       } catch (Refused refused) {
         return CompletableFuture.completedFuture(refused.response());
       } catch (IllegalArgumentException e) {
         return CompletableFuture.completedFuture(Response.text(400, e.getMessage() + "\n"));
       }
     };
-  }
-
-  private static Response json(Object content) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/json"), Body.of(Json.bytes(content)));
   }
 
   @Override
