@@ -105,7 +105,9 @@ final class KeyCache<K, V> {
         evict();
       }
     }
-    if (failure.reason() != Reason.UNAVAILABLE
+    boolean isForgotten = !entry.equals(entries.get(name));
+    if (isForgotten
+        || failure.reason() != Reason.UNAVAILABLE
         || entry.known().within(longest, loads.now()) == null) {
       entry.dropValue();
     }
