@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import com.google.common.primitives.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,26 +137,26 @@ final class ListingScan<R> implements RowScan<R> {
 
   /// The smallest key that may be listed.
   private byte[] lower() {
-    byte[] lower = concat(head, prefix);
+    byte[] lower = Bytes.concat(head, prefix);
     if (!query.reserved()) {
-      lower = max(lower, concat(head, new byte[] {1}));
+      lower = max(lower, Bytes.concat(head, new byte[] {1}));
     }
     if (lowerMarker.length > 0) {
       // The smallest key after the marker and its versions: only reserved names have a NUL.
       byte next = (byte) (lowerMarker[0] == 0 ? 0 : 1);
-      lower = max(lower, concat(concat(head, lowerMarker), new byte[] {next}));
+      lower = max(lower, Bytes.concat(head, lowerMarker, new byte[] {next}));
     }
     return lower;
   }
 
   /// The first key that is not in the range any more.
   private byte @Nullable [] upper() {
-    byte @Nullable [] upper = KeyRange.successor(concat(head, prefix));
+    byte @Nullable [] upper = KeyRange.successor(Bytes.concat(head, prefix));
     byte[] marker = utf8(query.upperMarker());
     if (marker.length == 0) {
       return upper;
     }
-    byte[] end = concat(head, marker);
+    byte[] end = Bytes.concat(head, marker);
     return upper == null || Arrays.compareUnsigned(end, upper) < 0 ? end : upper;
   }
 
@@ -205,7 +206,7 @@ final class ListingScan<R> implements RowScan<R> {
       return past != null && cursor.seek(past);
     }
     // Its own row may be that of a version.
-    if (!cursor.seekBack(concat(directory, new byte[] {0, (byte) 0xff}))) {
+    if (!cursor.seekBack(Bytes.concat(directory, new byte[] {0, (byte) 0xff}))) {
       return false;
     }
     byte[] key = cursor.key();
@@ -229,11 +230,5 @@ final class ListingScan<R> implements RowScan<R> {
 
   private static byte[] max(byte[] a, byte[] b) {
     return Arrays.compareUnsigned(a, b) >= 0 ? a : b;
-  }
-
-  private static byte[] concat(byte[] a, byte[] b) {
-    byte[] both = Arrays.copyOf(a, a.length + b.length);
-    System.arraycopy(b, 0, both, a.length, b.length);
-    return both;
   }
 }
