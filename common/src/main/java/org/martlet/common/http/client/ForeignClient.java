@@ -28,8 +28,6 @@ public final class ForeignClient implements AutoCloseable {
 
   /// The response was not whole in time.
   public static final class Late extends IOException {
-    private static final long serialVersionUID = 1;
-
     private Late() {
       super("request timed out");
     }
