@@ -150,24 +150,12 @@ final class BucketAccounts {
   }
 
   private Optional<String> accountOf(RequestContext request, String bucket) {
-    try {
-      ClusterCaller cluster = new ClusterCaller(request.transactionId(), request.start());
-      return names.accountOf(cluster, checked(bucket), request.principal());
-    } catch (InterruptedException e) {
-      throw interrupted();
-    }
-  }
-
-  private static Failure interrupted() {
-    Thread.currentThread().interrupt();
-    return new Failure(Failure.Kind.UNAVAILABLE);
+    ClusterCaller cluster = new ClusterCaller(request.transactionId(), request.start());
+    return Failure.ifInterrupted(
+        () -> names.accountOf(cluster, checked(bucket), request.principal()));
   }
 
   private boolean wasDeleted(String account, String bucket) {
-    try {
-      return names.wasDeleted(S3Request.bucket(account, bucket));
-    } catch (InterruptedException e) {
-      throw interrupted();
-    }
+    return Failure.ifInterrupted(() -> names.wasDeleted(S3Request.bucket(account, bucket)));
   }
 }

@@ -143,6 +143,23 @@ public sealed class Failure extends RuntimeException
     };
   }
 
+  /// Work that waits for the cluster.
+  @FunctionalInterface
+  public interface Blocking<T> {
+    T get() throws InterruptedException;
+  }
+
+  /// For callers that cannot pass an interruption on: the thread keeps its flag, and the work fails
+  /// as `UNAVAILABLE`.
+  public static <T> T ifInterrupted(Blocking<T> work) {
+    try {
+      return work.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Failure(Kind.UNAVAILABLE);
+    }
+  }
+
   public Kind kind() {
     return kind;
   }

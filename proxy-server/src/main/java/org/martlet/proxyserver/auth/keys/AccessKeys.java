@@ -525,16 +525,10 @@ public final class AccessKeys implements Authenticator {
     if (!isMadeHere && !(KeyPair.isId(id) && store.mayBeImported(id))) {
       return Optional.empty();
     }
-    try {
-      return (isMadeHere ? known : knownImported)
-          .find(id)
-          .filter(found -> found.secret().isPresent() || ids.isGenuine(id))
-          .filter(found -> found.key().isValid(around.clock().instant()))
-          .flatMap(this::signing);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+    return Failure.ifInterrupted(() -> (isMadeHere ? known : knownImported).find(id))
+        .filter(found -> found.secret().isPresent() || ids.isGenuine(id))
+        .filter(found -> found.key().isValid(around.clock().instant()))
+        .flatMap(this::signing);
   }
 
   /// The secret of a stored key. A cluster key made the id, and so sealed the secret, too: if no

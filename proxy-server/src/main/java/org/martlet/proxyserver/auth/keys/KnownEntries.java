@@ -220,17 +220,13 @@ public final class KnownEntries<T> {
   }
 
   private Answer<T> ask(String name, Entry<T> entry, String mark) {
-    try {
-      Optional<T> content = source.find(name);
-      int places = 1 + content.map(memory::applyAsInt).orElse(0) / PLACE_BYTES;
-      if (places > entry.places) {
-        entry.places = places;
-        // The cache weighs an entry when it is put.
-        entries.asMap().replace(name, entry, entry);
-      }
-      return new Answer<>(content, mark);
-    } catch (InterruptedException stopping) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+    Optional<T> content = Failure.ifInterrupted(() -> source.find(name));
+    int places = 1 + content.map(memory::applyAsInt).orElse(0) / PLACE_BYTES;
+    if (places > entry.places) {
+      entry.places = places;
+      // The cache weighs an entry when it is put.
+      entries.asMap().replace(name, entry, entry);
     }
+    return new Answer<>(content, mark);
   }
 }

@@ -129,21 +129,15 @@ public final class AccountKeys implements Authenticator {
   }
 
   private boolean hasOperator(String id) {
-    try {
-      String noted =
-          objects
-              .read(BORROWERS + id)
-              .map(text -> new String(text, StandardCharsets.UTF_8))
-              .orElse("");
-      return users
-          .enabledUser(noted.split("\n", 2)[0])
-          .filter(user -> borrower(user).equals(noted))
-          .filter(user -> users.principal(user.identity()).isResellerAdmin())
-          .isPresent();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+    String noted =
+        Failure.ifInterrupted(() -> objects.read(BORROWERS + id))
+            .map(text -> new String(text, StandardCharsets.UTF_8))
+            .orElse("");
+    return users
+        .enabledUser(noted.split("\n", 2)[0])
+        .filter(user -> borrower(user).equals(noted))
+        .filter(user -> users.principal(user.identity()).isResellerAdmin())
+        .isPresent();
   }
 
   @Override

@@ -54,12 +54,7 @@ public final class Revocations {
   }
 
   private String generation(String subject) {
-    try {
-      return known.find(subject).orElse("");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+    return Failure.ifInterrupted(() -> known.find(subject)).orElse("");
   }
 
   public boolean isRevoked(Session session) {

@@ -61,14 +61,14 @@ final class StoredFacts {
           "The user's claims take %d bytes, and can take %d: a session needs fewer groups and claims from the identity provider."
               .formatted(sealed.length, SmallObjects.MAX_BYTES));
     }
-    try {
-      if (read(name).isEmpty()) {
-        objects.write(name, sealed, Optional.of(until));
-      }
-      return name;
-    } catch (InterruptedException e) {
-      throw interrupted();
+    if (read(name).isEmpty()) {
+      Failure.ifInterrupted(
+          () -> {
+            objects.write(name, sealed, Optional.of(until));
+            return name;
+          });
     }
+    return name;
   }
 
   /// Empty if they are lost, or cannot be opened.
@@ -77,25 +77,17 @@ final class StoredFacts {
     if (cached != null) {
       return Optional.of(cached);
     }
-    try {
-      Optional<Map<String, List<String>>> found = read(name).map(SessionCodec::readFacts);
-      found.ifPresent(facts -> known.put(name, facts));
-      return found;
-    } catch (InterruptedException e) {
-      throw interrupted();
-    }
+    Optional<Map<String, List<String>>> found = read(name).map(SessionCodec::readFacts);
+    found.ifPresent(facts -> known.put(name, facts));
+    return found;
   }
 
-  private Optional<byte[]> read(String name) throws InterruptedException {
-    return objects.read(name).flatMap(content -> keys.open(content, context(name)));
+  private Optional<byte[]> read(String name) {
+    return Failure.ifInterrupted(() -> objects.read(name))
+        .flatMap(content -> keys.open(content, context(name)));
   }
 
   private static String context(String name) {
     return "claims of a session\n" + name;
-  }
-
-  private static Failure interrupted() {
-    Thread.currentThread().interrupt();
-    return new Failure(Failure.Kind.UNAVAILABLE);
   }
 }

@@ -101,12 +101,7 @@ public final class StoredUsers implements ClusterUsers {
 
   @Override
   public List<String> firstTwoAccounts() {
-    try {
-      return accounts.find(ACCOUNTS).orElse(List.of());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+    return Failure.ifInterrupted(() -> accounts.find(ACCOUNTS)).orElse(List.of());
   }
 
   /// Returns when all proxies know that a user has come or gone.
@@ -141,28 +136,13 @@ public final class StoredUsers implements ClusterUsers {
   }
 
   private SmallObjects.Page<Opened> firstPage(String account, int limit) {
-    try {
-      return store.list(account, "", limit);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
-  }
-
-  /// Looks up a user; may block.
-  @FunctionalInterface
-  private interface Lookup {
-    Optional<Opened> get() throws InterruptedException;
+    return Failure.ifInterrupted(() -> store.list(account, "", limit));
   }
 
   /// A user whom no sealing key opens is as good as unknown.
-  private static Optional<Found> looked(Lookup lookup) {
-    try {
-      return lookup.get().flatMap(entry -> entry.key().map(key -> found(entry.user(), key)));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
-    }
+  private static Optional<Found> looked(Failure.Blocking<Optional<Opened>> lookup) {
+    return Failure.ifInterrupted(lookup)
+        .flatMap(entry -> entry.key().map(key -> found(entry.user(), key)));
   }
 
   private static Found found(StoredUser user, KeyHash key) {
