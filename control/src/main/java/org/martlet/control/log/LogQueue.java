@@ -39,6 +39,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition change = lock.newCondition();
   private final Condition hurry = lock.newCondition();
+  private final Condition idle = lock.newCondition();
   private final Deque<byte[]> waiting = new ArrayDeque<>();
 
   /// Belongs to the writer, which uses it again and again: a quiet server writes only a few lines
@@ -49,6 +50,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private long lost;
   private boolean ending;
   private boolean urgent;
+  private boolean writing;
 
   /// @param encoder is used by many threads at once
   /// @param to started here, and stopped by the writer; writes complete lines ([Lines])
@@ -121,6 +123,21 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
   }
 
+  /// Waits a moment until all lines are written, but not for a disk that hangs.
+  void flush() {
+    lock.lock();
+    try {
+      long left = TimeUnit.MILLISECONDS.toNanos(LAST_LINES_MILLIS);
+      while (left > 0 && (writing || !waiting.isEmpty())) {
+        left = idle.awaitNanos(left);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void run() {
     for (byte[] lines = next(); lines != null; lines = next()) {
       to.doAppend(lines);
@@ -133,8 +150,11 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     lock.lock();
     try {
       while (waiting.isEmpty() && lost == 0 && !ending) {
+        writing = false;
+        idle.signalAll();
         change.awaitUninterruptibly();
       }
+      writing = true;
       gather();
       if (!waiting.isEmpty()) {
         return together();

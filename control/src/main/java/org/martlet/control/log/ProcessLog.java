@@ -49,6 +49,8 @@ public final class ProcessLog implements AutoCloseable {
   private static final int FILES_KEPT = 7;
   private static final int TELL_SECONDS = 5;
 
+  private static final String QUEUE = "queue";
+
   private final LoggerContext context;
 
   /// The loggers that have their level from an earlier name. Guarded by this.
@@ -112,6 +114,13 @@ public final class ProcessLog implements AutoCloseable {
     ProcessLog log = new ProcessLog(context, repeats, recent, timer);
     log.apply(config);
     return log;
+  }
+
+  /// Lets the lines so far come before what the caller prints on the same screen.
+  public void flush() {
+    if (context.getLogger(ROOT).getAppender(QUEUE) instanceof LogQueue queue) {
+      queue.flush();
+    }
   }
 
   /// Writes the remaining lines in the queue of any log; nothing is logged afterwards.
@@ -276,6 +285,7 @@ public final class ProcessLog implements AutoCloseable {
       throw new UserMistake("the log cannot be written to " + appender.getName());
     }
     LogQueue queue = new LogQueue(encoder, appender);
+    queue.setName(QUEUE);
     queue.setContext(context);
     queue.start();
     context.getLogger(ROOT).addAppender(queue);

@@ -75,4 +75,19 @@ class LogQueueTest {
     assertThat(text.lines().toList().getLast())
         .contains("lost " + (1000 - whole) + " lines", "\"level\":\"warn\"");
   }
+
+  @Test
+  void aFlushWaitsForTheLinesButNotForADiskThatHangs() {
+    LogQueue queue = queue();
+    context.getLogger("x").info("first");
+    queue.flush();
+    assertThat(written.size()).isZero();
+
+    sound.countDown();
+    context.getLogger("x").info("second");
+    queue.flush();
+
+    assertThat(written.toString(StandardCharsets.UTF_8)).contains("first", "second");
+    queue.stop();
+  }
 }

@@ -163,6 +163,7 @@ public final class ServerProcess {
           () -> {
             endOfQuiet.ifPresent(Runnable::run);
             sayWhetherReady(runtime.readiness().whyNot());
+            log.flush();
             whenServing.run();
           },
           terminal.map(Terminal::whenStopping).orElse(() -> LOG.info("stopping")));
