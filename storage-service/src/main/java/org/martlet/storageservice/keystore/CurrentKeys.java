@@ -33,6 +33,8 @@ record CurrentKeys(
   private static final Logger LOG = LoggerFactory.getLogger(CurrentKeys.class);
   private static final String PREFIX = "scope/";
 
+  private record Pointer(String id) {}
+
   private static String prefixOf(String account) {
     return PREFIX + Documents.nameOf(account) + "/";
   }
@@ -54,9 +56,8 @@ record CurrentKeys(
     return new StoredDocument<>(
         pointers,
         prefixOf(scope.account()) + Documents.nameOf(scope.name()),
-        stored ->
-            Documents.parse(what, stored, fields -> new ScopeKeyId(Documents.text(fields, "id"))),
-        id -> Documents.bytes(Documents.begin().put("id", id.text())));
+        stored -> Documents.parse(what, stored, Pointer.class, to -> new ScopeKeyId(to.id)),
+        id -> Documents.bytes(new Pointer(id.text())));
   }
 
   private Optional<ScopeKeyId> follow(Scope scope, Optional<ScopeKeyId> id)

@@ -3,11 +3,13 @@ package org.martlet.storageservice.keystore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.DateTimeException;
+import java.util.Optional;
 import java.util.function.Function;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.Shape;
 import org.martlet.common.model.Sha256;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What the JSON documents of this package have in common.
@@ -16,20 +18,23 @@ final class Documents {
 
   private Documents() {}
 
-  static ObjectNode begin() {
-    return JsonMapper.shared().createObjectNode().put("format", FORMAT);
+  /// The fields of a document, after that of its format.
+  static JsonNode json(Object document) {
+    ObjectNode fields = Json.MAPPER.valueToTree(document);
+    return Json.MAPPER.createObjectNode().put("format", FORMAT).setAll(fields);
   }
 
-  static byte[] bytes(JsonNode fields) {
-    return (fields + "\n").getBytes(UTF_8);
+  static byte[] bytes(Object document) {
+    return (json(document) + "\n").getBytes(UTF_8);
   }
 
   /// @param what the document, in messages
   /// @param reader throws [IllegalArgumentException] if a field is wrong
   /// @throws KeyProblem if it is damaged, or from a later release
-  static <T> T parse(String what, byte[] content, Function<JsonNode, T> reader) {
+  static <R extends Record, T> T parse(
+      String what, byte[] content, Class<R> type, Function<R, T> reader) {
     try {
-      JsonNode fields = JsonMapper.shared().readTree(content);
+      JsonNode fields = Json.MAPPER.readTree(content);
       int format = fields.path("format").intValue(0);
       if (format > FORMAT) {
         throw KeyProblem.refused(what + " is from a later release: upgrade this proxy");
@@ -37,7 +42,12 @@ final class Documents {
       if (format != FORMAT) {
         throw new IllegalArgumentException("it has no format");
       }
-      return reader.apply(fields);
+      Optional<Shape.Misfit> wrong = Shape.misfit(fields, type);
+      if (wrong.isPresent()) {
+        throw lacks(
+            (wrong.get().expected() == String.class ? "text " : "field ") + wrong.get().field());
+      }
+      return reader.apply(Json.MAPPER.treeToValue(fields, type));
     } catch (JacksonException | DateTimeException e) {
       throw KeyProblem.lost(what + " is damaged");
     } catch (IllegalArgumentException e) {
@@ -45,11 +55,8 @@ final class Documents {
     }
   }
 
-  static String text(JsonNode fields, String name) {
-    if (!fields.path(name).isString()) {
-      throw new IllegalArgumentException("it lacks the text " + name);
-    }
-    return fields.path(name).stringValue();
+  static IllegalArgumentException lacks(String what) {
+    return new IllegalArgumentException("it lacks the " + what);
   }
 
   /// A part of an object's name, for a text of any length.

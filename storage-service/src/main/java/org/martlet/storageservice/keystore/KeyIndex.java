@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.scope.ScopeKeyId;
-import tools.jackson.databind.JsonNode;
 
 /// The ids of all scope keys, in one object for each first character. A listing can lose rows, and
 /// a key that a rewrap misses is lost with its old master key.
@@ -19,13 +18,17 @@ record KeyIndex(SmallObjects state) {
   private static final String FIRST_CHARACTERS = "0123456789abcdefghijklmnopqrstuvwxyz";
   private static final int ATTEMPTS = 16;
 
+  /// @param ids with spaces between them
+  private record Stored(String ids) {}
+
   private StoredDocument<NavigableSet<String>> listOf(char first) {
     String name = "index/" + first;
     return new StoredDocument<>(
         state,
         name,
-        stored -> Documents.parse("the list of scope keys " + name, stored, KeyIndex::ids),
-        ids -> Documents.bytes(Documents.begin().put("ids", String.join(" ", ids))));
+        stored ->
+            Documents.parse("the list of scope keys " + name, stored, Stored.class, KeyIndex::ids),
+        ids -> Documents.bytes(new Stored(String.join(" ", ids))));
   }
 
   void add(ScopeKeyId id) throws InterruptedException {
@@ -49,9 +52,9 @@ record KeyIndex(SmallObjects state) {
     return ids;
   }
 
-  private static NavigableSet<String> ids(JsonNode fields) {
+  private static NavigableSet<String> ids(Stored stored) {
     NavigableSet<String> ids = new TreeSet<>();
-    for (String id : Documents.text(fields, "ids").split(" ")) {
+    for (String id : stored.ids.split(" ")) {
       ids.add(new ScopeKeyId(id).text());
     }
     return ids;

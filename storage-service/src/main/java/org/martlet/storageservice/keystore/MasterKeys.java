@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.FewAtOnce;
@@ -27,15 +28,18 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
 
   /// @param isRetired whether a rewrap has begun with settings that do not name the key
   private record Witness(Wrapped wrapped, boolean isRetired) {
+    private record Stored(String master, String wrapped, @OrEmpty boolean retired) {}
+
     static Witness parse(byte[] stored) {
       return Documents.parse(
           "the witness of a master key",
           stored,
-          fields -> new Witness(Wrapped.of(fields), fields.path("retired").booleanValue(false)));
+          Stored.class,
+          fields -> new Witness(Wrapped.of(fields.master, fields.wrapped), fields.retired));
     }
 
     byte[] bytes() {
-      return Documents.bytes(wrapped.addTo(Documents.begin()).put("retired", isRetired));
+      return Documents.bytes(new Stored(wrapped.master().toString(), wrapped.text(), isRetired));
     }
 
     boolean vouchesFor(Wrapped other) {

@@ -1,21 +1,21 @@
 package org.martlet.storageservice.keystore;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.keymanager.KeyFile;
 import org.martlet.keymanager.KeyManagerConfig;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.scope.EncryptionConfig;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The proxies that run, with their settings and the master keys that they have. Each renews its
 /// own entry, and removes it when it stops. After a crash, it expires.
@@ -36,27 +36,9 @@ final class ProxyRoster {
 
   /// @param settings see [EncryptionConfig#fingerprint]
   /// @param managers the fingerprints of the master keys in each
-  private record Entry(String proxy, String settings, JsonNode managers) {
-    static Entry of(JsonNode fields) {
-      return new Entry(
-          Documents.text(fields, "proxy"),
-          Documents.text(fields, "settings"),
-          fields.path("managers"));
-    }
-
-    byte[] bytes() {
-      return Documents.bytes(
-          Documents.begin()
-              .put("proxy", proxy)
-              .put("settings", settings)
-              .set("managers", managers));
-    }
-
+  private record Entry(String proxy, String settings, @OrEmpty Map<String, List<String>> managers) {
     boolean canUnwrap(Wrapped wrapped) {
-      return managers
-          .path(wrapped.master().manager())
-          .valueStream()
-          .map(held -> held.asString(""))
+      return managers.getOrDefault(wrapped.master().manager(), List.of()).stream()
           .anyMatch(held -> held.equals(ALL) || wrapped.text().contains(":" + held + ":"));
     }
   }
@@ -78,17 +60,17 @@ final class ProxyRoster {
 
   /// Stores this proxy's entry if it has changed or is due. Reads key files.
   void announce() throws InterruptedException {
-    ObjectNode managers = JsonMapper.shared().createObjectNode();
-    config
-        .managers()
-        .forEach((manager, place) -> heldBy(place).forEach(managers.putArray(manager)::add));
-    Entry entry = new Entry(name, config.fingerprint(), managers);
+    byte[] entry =
+        Documents.bytes(
+            new Entry(
+                name,
+                config.fingerprint(),
+                Maps.transformValues(config.managers(), ProxyRoster::heldBy)));
     Instant now = clock.instant();
     // A predecessor on the same port may have removed it.
-    if (!Arrays.equals(entry.bytes(), objects.read(PREFIX + name).orElse(null))
-        || !now.isBefore(due)) {
+    if (!Arrays.equals(entry, objects.read(PREFIX + name).orElse(null)) || !now.isBefore(due)) {
       isAnnounced = true;
-      objects.write(PREFIX + name, entry.bytes(), Optional.of(now.plus(LIFE)));
+      objects.write(PREFIX + name, entry, Optional.of(now.plus(LIFE)));
       due = now.plus(RENEWAL);
     }
   }
@@ -123,7 +105,7 @@ final class ProxyRoster {
 
   private void require(Predicate<Entry> rule, String otherwise) throws InterruptedException {
     for (byte[] stored : FewAtOnce.found(objects.list(PREFIX, "", MAX_PROXIES), 8, objects::read)) {
-      Entry other = Documents.parse("the entry of a proxy", stored, Entry::of);
+      Entry other = Documents.parse("the entry of a proxy", stored, Entry.class, entry -> entry);
       if (!other.proxy.equals(name) && !rule.test(other)) {
         throw KeyProblem.refused("the proxy " + other.proxy + " " + otherwise + IF_CRASHED);
       }

@@ -1,8 +1,6 @@
 package org.martlet.storageservice.keystore;
 
 import org.martlet.storageservice.scope.MasterKeyName;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A secret that a master key has wrapped.
 ///
@@ -23,13 +21,8 @@ public record Wrapped(MasterKeyName master, String text) {
     return master.equals(other.master) && version().equals(other.version());
   }
 
-  static Wrapped of(JsonNode fields) {
-    return new Wrapped(
-        MasterKeyName.parse(Documents.text(fields, "master")), Documents.text(fields, "wrapped"));
-  }
-
-  ObjectNode addTo(ObjectNode fields) {
-    return fields.put("master", master.toString()).put("wrapped", text);
+  static Wrapped of(String master, String text) {
+    return new Wrapped(MasterKeyName.parse(master), text);
   }
 
   @Override

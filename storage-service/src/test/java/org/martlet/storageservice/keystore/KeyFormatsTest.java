@@ -12,6 +12,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.json.Golden;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.scope.ScopeKey;
 
@@ -66,5 +70,43 @@ class KeyFormatsTest extends KeyCase {
         assertThat(refused.text()).startsWith("it is ");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"scope-key", "erased-scope-key"})
+  void aKeyKeepsItsBytes(String name) {
+    byte[] stored = (Golden.text(name) + "\n").getBytes(UTF_8);
+
+    assertThat(Documents.bytes(KeyDocument.parse("it", stored).json())).isEqualTo(stored);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "scope-key, wrapped, other, it lacks the text wrapped",
+    "scope-key, account, other, it lacks the text account",
+    "erased-scope-key, erased, other, it lacks the text master",
+    "erased-scope-key, true, 1, it lacks the field erased"
+  })
+  void aDamagedKeyDoesNotPassForErased(String name, String before, String after, String why) {
+    byte[] stored = Golden.text(name).replace(before, after).getBytes(UTF_8);
+
+    assertThatThrownBy(() -> KeyDocument.parse("it", stored))
+        .isInstanceOfSatisfying(KeyProblem.class, e -> assertThat(e.text()).endsWith(why));
+  }
+
+  @Test
+  void theOtherDocumentsKeepTheirFields() throws Exception {
+    Proxy proxy = new Proxy("new", USUAL);
+    proxy.write("AUTH_ann");
+    proxy.look();
+
+    assertThat(state.all.values())
+        .map(stored -> new String(stored, UTF_8).replaceAll("(?<=[:\\[])\"[^\"]*\"", "_"))
+        .map(text -> text.replaceAll("\"(one|two)\"", "_").replace('"', '\''))
+        .containsExactlyInAnyOrder(
+            "{'format':1,'master':_,'wrapped':_,'retired':false}\n",
+            "{'format':1,'proxy':_,'settings':_,'managers':{_:[_],_:[_]}}\n",
+            "{'format':1,'id':_}\n",
+            "{'format':1,'ids':_}\n");
   }
 }
