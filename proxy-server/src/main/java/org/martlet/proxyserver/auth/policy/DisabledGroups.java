@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.Json;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
@@ -18,9 +19,6 @@ import org.martlet.storageservice.policy.Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The groups that are disabled for the users of an account. They are one object beside the
 /// account's identity policies, so that no earlier release drops them when it changes a policy.
@@ -32,7 +30,6 @@ public final class DisabledGroups {
   private static final int VERSION = 1;
   private static final int MAX_GROUPS = 1000;
   private static final int ATTEMPTS = 5;
-  private static final JsonMapper JSON = JsonMapper.shared();
   private static final Logger LOG = LoggerFactory.getLogger(DisabledGroups.class);
 
   private final SmallObjects objects;
@@ -111,18 +108,17 @@ public final class DisabledGroups {
         objects, name, stored -> groups(account, stored), DisabledGroups::bytes);
   }
 
+  private record Stored(int version, Set<String> disabled) {}
+
   private static byte[] bytes(Set<String> groups) {
-    ObjectNode fields = JSON.createObjectNode().put("version", VERSION);
-    groups.forEach(fields.putArray("disabled")::add);
-    return JSON.writeValueAsBytes(fields);
+    return Json.bytes(new Stored(VERSION, groups));
   }
 
   private static Set<String> groups(String account, byte[] stored) {
     try {
-      JsonNode fields = JSON.readTree(stored);
-      JsonNode names = fields.path("disabled");
-      if (fields.path("version").asInt(0) == VERSION && names.isArray()) {
-        return ImmutableSortedSet.copyOf(names.valueStream().map(JsonNode::stringValue).toList());
+      Stored fields = Json.read(stored, Stored.class);
+      if (fields.version == VERSION) {
+        return ImmutableSortedSet.copyOf(fields.disabled);
       }
       LOG.error("the disabled groups of account {} are of a later release", account);
     } catch (JacksonException e) {
