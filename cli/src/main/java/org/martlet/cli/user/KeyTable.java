@@ -3,6 +3,7 @@ package org.martlet.cli.user;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -102,7 +103,7 @@ record KeyTable(int start, char separator, List<String> columns) {
     if (row.cells.size() < columns.stream().filter(name -> !name.isEmpty()).count()) {
       throw new Broken(row.line, "it has fewer cells than the heading");
     }
-    ObjectNode fields = UserApi.object();
+    ObjectNode fields = Json.MAPPER.createObjectNode();
     for (int i = 0; i < row.cells.size(); i++) {
       String cell = row.cells.get(i);
       if (cell.isEmpty()) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.martlet.common.json.Json;
 import org.martlet.storageservice.policy.Action;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -71,7 +72,7 @@ record MinioConditions(ObjectNode json) {
 
   /// @param name gives a key's new name, or an empty one to leave it out
   private static MinioConditions renamed(JsonNode conditions, UnaryOperator<String> name) {
-    ObjectNode all = UserApi.object();
+    ObjectNode all = Json.MAPPER.createObjectNode();
     conditions.forEachEntry(
         (operator, keys) ->
             keys.forEachEntry(
