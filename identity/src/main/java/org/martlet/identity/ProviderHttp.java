@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.http.client.ForeignClient;
+import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// HTTP to a provider, for use within [ProviderCalls]. It follows no redirect.
 ///
@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// - Threads: any; blocks.
 public final class ProviderHttp {
   private static final int MAX_BYTES = 1 << 20;
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final ProviderLink link;
   private final OutgoingProxy.Choice proxies;
@@ -121,7 +120,7 @@ public final class ProviderHttp {
       throw new IOException(where + " responds with " + response.statusCode());
     }
     try {
-      return JSON.readTree(response.body());
+      return Json.MAPPER.readTree(response.body());
     } catch (JacksonException quotesTheBody) {
       throw new IOException(where + " does not respond with JSON");
     }

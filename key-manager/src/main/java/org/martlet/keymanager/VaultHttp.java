@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.config.Secret;
+import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;
 import org.martlet.identity.ProviderHttp;
 import org.martlet.keymanager.KeyManagerException.Kind;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Sends single requests to Vault.
 ///
@@ -92,7 +92,7 @@ final class VaultHttp {
     if (call.method().equals("POST")) {
       request
           .header("Content-Type", "application/json")
-          .POST(BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(call.fields())));
+          .POST(BodyPublishers.ofByteArray(Json.bytes(call.fields())));
     }
     config.namespace().ifPresent(namespace -> request.header("X-Vault-Namespace", namespace));
     token.ifPresent(secret -> request.header("X-Vault-Token", secret.reveal()));
