@@ -39,7 +39,6 @@ import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A proxy's API for users, with the rights of one user or of an operator.
 ///
@@ -119,10 +118,6 @@ public final class UserApi implements AutoCloseable {
   /// Whether nobody has logged in, so that there are no keys of one's own.
   boolean isCluster() {
     return sender instanceof Sender.WithSecret;
-  }
-
-  public static ObjectNode object() {
-    return Json.MAPPER.createObjectNode();
   }
 
   /// Makes an access key.
@@ -216,7 +211,7 @@ public final class UserApi implements AutoCloseable {
   /// The proxy's features and limits; empty if it does not tell.
   public JsonNode info() {
     HttpResponse<String> info = proxy.send(new Call("GET", "/info"));
-    return info.statusCode() == 200 ? json(info.body()) : object();
+    return info.statusCode() == 200 ? json(info.body()) : Json.MAPPER.createObjectNode();
   }
 
   /// A key with which an operator reaches an account's buckets for some minutes.

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.storageservice.policy.IdentityPolicy;
@@ -127,7 +128,8 @@ class KeyListTest {
     String document =
         "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"*\"}]}";
     String text =
-        UserApi.object()
+        Json.MAPPER
+            .createObjectNode()
             .put("access_key_id", "KEY1")
             .put("user", "c:d")
             .put("expires", "2027-01-02T00:00:00Z")

@@ -2,7 +2,6 @@ package org.martlet.proxyserver.front;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.martlet.common.http.BlockingBody;
@@ -91,18 +90,6 @@ public final class JsonApi {
       }
       throw e;
     }
-  }
-
-  /// A text among the fields; empty if it is missing or null.
-  public static Optional<String> text(JsonNode fields, String name) {
-    JsonNode value = fields.path(name);
-    if (value.isMissingNode() || value.isNull()) {
-      return Optional.empty();
-    }
-    if (!value.isString()) {
-      throw ApiException.badRequest(name + " must be a text.");
-    }
-    return Optional.of(value.stringValue());
   }
 
   /// How many entries the client wants in a page.
