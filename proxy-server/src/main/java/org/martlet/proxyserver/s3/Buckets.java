@@ -7,7 +7,6 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -23,7 +22,6 @@ import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.ContainerTags;
@@ -246,10 +244,5 @@ final class Buckets {
 
     containers.delete(request.caller(), request.bucket());
     return Response.empty(204, new Headers());
-  }
-
-  static Response xml(XmlWriter document) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Body.of(document.bytes()));
   }
 }

@@ -142,14 +142,12 @@ final class CopyObject {
     Headers answer = Headers.of("Content-Type", "application/xml");
     VersionIds.show(stored, answer);
     EncryptionHeaders.showChosen(stored.encryption(), answer);
-    Response document =
-        Buckets.xml(
-            XmlWriter.answer("CopyObjectResult")
-                .element("LastModified", S3Dates.format(stored.at().secondsRoundedUp()))
-                .element("ETag", ObjectFields.quoted(stored.etag()))
-                .element(checksum.algorithm().element(), checksum.value())
-                .element("ChecksumType", checksum.type().name()));
-    return new Response(200, answer, document.body());
+    return XmlWriter.answer("CopyObjectResult")
+        .element("LastModified", S3Dates.format(stored.at().secondsRoundedUp()))
+        .element("ETag", ObjectFields.quoted(stored.etag()))
+        .element(checksum.algorithm().element(), checksum.value())
+        .element("ChecksumType", checksum.type().name())
+        .response(200, answer);
   }
 
   /// Whether a copy of an object onto itself shall give it another storage class.

@@ -92,7 +92,7 @@ final class DeleteObjects {
           "The document must have 1 to " + S3Limits.DELETED_KEYS + " objects.");
     }
     FewAtOnce.each(outcomes, AT_ONCE, outcome -> delete(request, outcome));
-    return Buckets.xml(answer(outcomes, quiet));
+    return answer(outcomes, quiet).response();
   }
 
   private static Wanted wanted(XmlElement object) {

@@ -31,11 +31,11 @@ final class LockRequests {
   }
 
   Response retention(S3Request request) throws InterruptedException {
-    return Buckets.xml(LockDocuments.retention(read(request)));
+    return LockDocuments.retention(read(request)).response();
   }
 
   Response legalHold(S3Request request) throws InterruptedException {
-    return Buckets.xml(LockDocuments.legalHold(read(request)));
+    return LockDocuments.legalHold(read(request)).response();
   }
 
   Response retain(S3Request request) throws InterruptedException {

@@ -69,14 +69,12 @@ record PostObjectAnswer(Optional<URI> redirect, int status) {
     if (status != 201) {
       return Response.empty(status, headers);
     }
-    Response document =
-        Buckets.xml(
-            XmlWriter.answer("PostResponse")
-                .element("Location", location)
-                .element("Bucket", bucket)
-                .element("Key", key)
-                .element("ETag", etag));
-    return new Response(201, headers.set("Content-Type", "application/xml"), document.body());
+    return XmlWriter.answer("PostResponse")
+        .element("Location", location)
+        .element("Bucket", bucket)
+        .element("Key", key)
+        .element("ETag", etag)
+        .response(201, headers);
   }
 
   private static String target(URI url, String bucket, String key, String etag) {

@@ -5,14 +5,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.listing.Owner;
-import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
@@ -43,7 +41,7 @@ public final class Acls {
       throws InterruptedException {
     ContainerInfo info = containers.fresh(caller, bucket);
     Access access = new Access(text(info.readAcl()), text(info.writeAcl()));
-    return xml(new AclDocument(owner, true).write(access, showsUsers), new Headers());
+    return new AclDocument(owner, true).write(access, showsUsers).response();
   }
 
   private static String text(@Nullable String acl) {
@@ -77,7 +75,7 @@ public final class Acls {
     Headers found = objects.read(caller, object, version);
     String acl = refuses(object) ? "" : ObjectAcls.in(found).orElseGet(() -> ofPublic(object));
     Access access = Access.ofObject(acl);
-    return xml(new AclDocument(owner, false).write(access, showsUsers), versionOf(found));
+    return new AclDocument(owner, false).write(access, showsUsers).response(200, versionOf(found));
   }
 
   /// @param path a bucket, or an object in it
@@ -146,10 +144,5 @@ public final class Acls {
     return version.equals(ObjectVersions.UNVERSIONED)
         ? new Headers()
         : Headers.of("x-amz-version-id", version);
-  }
-
-  private static Response xml(XmlWriter document, Headers headers) {
-    return new Response(
-        200, headers.set("Content-Type", "application/xml"), Body.of(document.bytes()));
   }
 }

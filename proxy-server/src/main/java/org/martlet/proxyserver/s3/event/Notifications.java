@@ -2,7 +2,6 @@ package org.martlet.proxyserver.s3.event;
 
 import java.util.Set;
 import org.martlet.common.event.EventRules;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -37,10 +36,7 @@ public final class Notifications {
   public Response get(Caller caller, ObjectPath bucket) throws InterruptedException {
     EventRules rules =
         EventRules.parse(containers.fresh(caller, bucket).header(ListingAttributes.EVENT_RULES));
-    return new Response(
-        200,
-        Headers.of("Content-Type", "application/xml"),
-        Body.of(NotificationDocument.write(rules).bytes()));
+    return NotificationDocument.write(rules).response();
   }
 
   /// Checks a configuration, and gives it the form in which it would be read back.

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
@@ -64,7 +63,7 @@ public final class Inventories {
   public Response get(Caller caller, ObjectPath bucket, String id) throws InterruptedException {
     ContainerInfo info = containers.fresh(caller, bucket);
     Inventory found = Inventory.parse(existing(info, bucket, id));
-    return xml(InventoryWriter.write(found, XmlWriter.answer("InventoryConfiguration")));
+    return InventoryWriter.write(found, XmlWriter.answer("InventoryConfiguration")).response();
   }
 
   private static String existing(ContainerInfo info, ObjectPath bucket, String id) {
@@ -82,7 +81,7 @@ public final class Inventories {
     List<Inventory> all = new ArrayList<>(stored(containers.fresh(caller, bucket)));
     all.sort(Comparator.comparing(Inventory::id));
     all.forEach(each -> InventoryWriter.write(each, out.start("InventoryConfiguration")).end());
-    return xml(out);
+    return out.response();
   }
 
   private static List<Inventory> stored(ContainerInfo info) {
@@ -172,10 +171,5 @@ public final class Inventories {
     existing(containers.fresh(caller, bucket), bucket, id);
     containers.update(caller, bucket, Headers.of(InventoryAttributes.of(id), ""));
     return Response.empty(204);
-  }
-
-  private static Response xml(XmlWriter document) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Body.of(document.bytes()));
   }
 }

@@ -4,7 +4,6 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
 
 import java.util.Optional;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -130,6 +129,6 @@ public final class LockSetting {
                     .element(period.isInYears() ? "Years" : "Days", period.count())
                     .end()
                     .end());
-    return new Response(200, Headers.of("Content-Type", "application/xml"), Body.of(out.bytes()));
+    return out.response();
   }
 }

@@ -57,8 +57,7 @@ public final class MultipartUploads {
     OpenUpload upload = uploads.begin(caller, path, checksum.addTo(attributes.copy()), encryption);
     XmlWriter document = XmlWriter.answer("InitiateMultipartUploadResult");
     Response answer =
-        UploadAnswers.xml(
-            UploadAnswers.names(document, path).element("UploadId", upload.token().text()));
+        UploadAnswers.names(document, path).element("UploadId", upload.token().text()).response();
     checksum.answer(headers, answer.headers());
     EncryptionHeaders.showChosen(upload.encryption(), answer.headers());
     lifecycle.ofUpload(upload, answer.headers());
@@ -134,8 +133,7 @@ public final class MultipartUploads {
           XmlWriter.answer("CopyPartResult")
               .element("LastModified", UploadAnswers.time(part.modified()))
               .element("ETag", UploadAnswers.quoted(part.etag()));
-      Response answer =
-          UploadAnswers.xml(UploadAnswers.checksum(document, Checksum.of(part.facts())));
+      Response answer = UploadAnswers.checksum(document, Checksum.of(part.facts())).response();
       EncryptionHeaders.show(upload.encryption(), answer.headers());
       source.show(copy.source().attributes(), answer.headers());
       return answer;

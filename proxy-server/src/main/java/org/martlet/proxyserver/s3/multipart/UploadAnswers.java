@@ -5,9 +5,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
-import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
@@ -18,11 +15,6 @@ final class UploadAnswers {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT);
 
   private UploadAnswers() {}
-
-  static Response xml(XmlWriter document) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Body.of(document.bytes()));
-  }
 
   static String quoted(String etag) {
     return '"' + etag + '"';

@@ -79,7 +79,7 @@ public final class UploadCompletion {
     UploadAnswers.names(document, path).element("ETag", UploadAnswers.quoted(made.etag));
     UploadAnswers.checksum(document, made.checksum);
     made.checksum.ifPresent(known -> document.element("ChecksumType", known.type().name()));
-    Response answer = UploadAnswers.xml(document);
+    Response answer = document.response();
     made.headers.forEach(answer.headers()::set);
     return answer;
   }

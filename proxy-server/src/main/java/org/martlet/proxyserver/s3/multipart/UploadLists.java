@@ -61,7 +61,7 @@ public final class UploadLists {
       UploadAnswers.checksum(document, named.shownChecksum(part.facts(), upload.encryption()))
           .end();
     }
-    Response answer = UploadAnswers.xml(document);
+    Response answer = document.response();
     lifecycle.ofUpload(upload, answer.headers());
     return answer;
   }
@@ -114,7 +114,7 @@ public final class UploadLists {
         document.start("CommonPrefixes").element("Prefix", coded.apply(common.text())).end();
       }
     }
-    return UploadAnswers.xml(document);
+    return document.response();
   }
 
   private static void next(XmlWriter document, Listed last, UnaryOperator<String> coded) {

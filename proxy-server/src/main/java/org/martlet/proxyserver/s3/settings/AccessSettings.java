@@ -95,7 +95,7 @@ public final class AccessSettings {
   public Response policyStatus(Caller caller, ObjectPath bucket) throws InterruptedException {
     // Amazon's manual has capitals, but boto3 takes only "true" for true.
     boolean isPublic = existing(caller, bucket).isPublic();
-    return Settings.xml(XmlWriter.answer("PolicyStatus").element("IsPublic", isPublic));
+    return XmlWriter.answer("PolicyStatus").element("IsPublic", isPublic).response();
   }
 
   /// GetPublicAccessBlock.
@@ -106,12 +106,12 @@ public final class AccessSettings {
             .orElseThrow(
                 () ->
                     Settings.missing(ErrorCode.NO_SUCH_PUBLIC_ACCESS_BLOCK_CONFIGURATION, bucket));
-    return Settings.xml(
-        XmlWriter.answer(BLOCK)
-            .element(BLOCKED.get(0), block.blockAcls())
-            .element(BLOCKED.get(1), block.ignoreAcls())
-            .element(BLOCKED.get(2), block.blockPolicy())
-            .element(BLOCKED.get(3), block.restrict()));
+    return XmlWriter.answer(BLOCK)
+        .element(BLOCKED.get(0), block.blockAcls())
+        .element(BLOCKED.get(1), block.ignoreAcls())
+        .element(BLOCKED.get(2), block.blockPolicy())
+        .element(BLOCKED.get(3), block.restrict())
+        .response();
   }
 
   /// PutPublicAccessBlock.

@@ -56,7 +56,7 @@ public final class CorsSetting {
     if (rules.isEmpty()) {
       throw Settings.missing(ErrorCode.NO_SUCH_CORS_CONFIGURATION, bucket);
     }
-    return Settings.xml(written(rules));
+    return written(rules).response();
   }
 
   /// Checks a configuration, and gives it the form in which it would be read back.

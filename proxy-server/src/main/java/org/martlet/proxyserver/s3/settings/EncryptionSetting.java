@@ -74,7 +74,7 @@ public final class EncryptionSetting {
       stored.blockedTypes().forEach(type -> out.element(TYPE, type));
       out.end();
     }
-    return Settings.xml(out);
+    return out.response();
   }
 
   /// PutBucketEncryption.

@@ -51,7 +51,7 @@ public final class OwnershipSetting {
     if (value == null) {
       throw Settings.missing(ErrorCode.OWNERSHIP_CONTROLS_NOT_FOUND, bucket);
     }
-    return Settings.xml(XmlWriter.answer(ROOT).start("Rule").element(VALUE, value).end());
+    return XmlWriter.answer(ROOT).start("Rule").element(VALUE, value).end().response();
   }
 
   /// PutBucketOwnershipControls.

@@ -6,8 +6,6 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Versioning;
@@ -59,9 +57,11 @@ public final class Settings {
     return switch (operation) {
       case GET_BUCKET_LOCATION -> location();
       case GET_BUCKET_VERSIONING -> versioning(ContainerVersioning.of(info));
-      case GET_BUCKET_ACCELERATE_CONFIGURATION -> xml(XmlWriter.answer("AccelerateConfiguration"));
-      case GET_BUCKET_LOGGING -> xml(XmlWriter.answer(LOGGING));
-      case GET_BUCKET_REQUEST_PAYMENT -> xml(XmlWriter.answer(PAYMENT).element("Payer", PAYER));
+      case GET_BUCKET_ACCELERATE_CONFIGURATION ->
+          XmlWriter.answer("AccelerateConfiguration").response();
+      case GET_BUCKET_LOGGING -> XmlWriter.answer(LOGGING).response();
+      case GET_BUCKET_REQUEST_PAYMENT ->
+          XmlWriter.answer(PAYMENT).element("Payer", PAYER).response();
       case GET_BUCKET_REPLICATION ->
           throw missing(ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND, bucket);
       default -> throw new IllegalArgumentException(operation.text());
@@ -103,20 +103,17 @@ public final class Settings {
   }
 
   private Response location() {
-    return xml(XmlWriter.answer("LocationConstraint").text(region.equals(NAMELESS) ? "" : region));
+    return XmlWriter.answer("LocationConstraint")
+        .text(region.equals(NAMELESS) ? "" : region)
+        .response();
   }
 
   private static Response versioning(Versioning versioning) {
     XmlWriter out = XmlWriter.answer("VersioningConfiguration");
     return switch (versioning) {
-      case NEVER -> xml(out);
-      case ON -> xml(out.element("Status", "Enabled"));
-      case SUSPENDED -> xml(out.element("Status", "Suspended"));
+      case NEVER -> out.response();
+      case ON -> out.element("Status", "Enabled").response();
+      case SUSPENDED -> out.element("Status", "Suspended").response();
     };
-  }
-
-  static Response xml(XmlWriter document) {
-    return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Body.of(document.bytes()));
   }
 }

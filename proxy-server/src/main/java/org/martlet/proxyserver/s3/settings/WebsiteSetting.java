@@ -62,7 +62,7 @@ public final class WebsiteSetting {
     if (error != null) {
       out.start(ERROR).element(KEY, text(error)).end();
     }
-    return Settings.xml(out);
+    return out.response();
   }
 
   /// PutBucketWebsite.

@@ -1,7 +1,6 @@
 package org.martlet.proxyserver.s3.tags;
 
 import java.util.Optional;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -34,10 +33,7 @@ public final class Tagging {
   public Response ofObject(Caller caller, ObjectPath object, Optional<String> version)
       throws InterruptedException {
     ObjectTags.Tagged found = objects.read(caller, object, version);
-    return new Response(
-        200,
-        headers(found).set("Content-Type", "application/xml"),
-        Body.of(document(found.tags())));
+    return document(found.tags()).response(200, headers(found));
   }
 
   /// PutObjectTagging.
@@ -71,8 +67,7 @@ public final class Tagging {
       throw new S3Exception(ErrorCode.NO_SUCH_TAG_SET)
           .with("BucketName", String.valueOf(bucket.container()));
     }
-    return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Body.of(document(tags)));
+    return document(tags).response();
   }
 
   /// PutBucketTagging.
@@ -88,11 +83,11 @@ public final class Tagging {
     return Response.empty(204);
   }
 
-  private static byte[] document(Tags tags) {
+  private static XmlWriter document(Tags tags) {
     XmlWriter out = XmlWriter.answer("Tagging").start("TagSet");
     tags.values()
         .forEach(
             (key, value) -> out.start("Tag").element("Key", key).element("Value", value).end());
-    return out.bytes();
+    return out;
   }
 }

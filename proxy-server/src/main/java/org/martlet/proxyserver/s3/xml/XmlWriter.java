@@ -3,6 +3,9 @@ package org.martlet.proxyserver.s3.xml;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
 
 /// Writes a document of the S3 API.
 ///
@@ -85,6 +88,16 @@ public final class XmlWriter {
       end();
     }
     return out.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// A success with this document.
+  public Response response() {
+    return response(200, new Headers());
+  }
+
+  /// @param headers gain the type of the content
+  public Response response(int status, Headers headers) {
+    return new Response(status, headers.set("Content-Type", "application/xml"), Body.of(bytes()));
   }
 
   private void escape(String text) {
