@@ -1,14 +1,22 @@
 package org.martlet.proxyserver.front;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.wire.ReasonPhrase;
 
 /// Makes the short bodies of error answers, in Swift's words.
 public final class ErrorResponses {
   private static final String HTML = "text/html; charset=UTF-8";
+
+  /// The statuses that bodies name with the words of the status line. Others get their number.
+  private static final Set<Integer> TITLED =
+      Set.of(
+          200, 201, 202, 301, 307, 400, 401, 403, 404, 405, 406, 408, 409, 410, 411, 412, 413, 416,
+          417, 422, 498, 499, 500, 501, 502, 503, 507);
 
   private ErrorResponses() {}
 
@@ -51,36 +59,7 @@ public final class ErrorResponses {
 
   /// The standard words for a status.
   public static String title(int status) {
-    return switch (status) {
-      case 200 -> "OK";
-      case 201 -> "Created";
-      case 202 -> "Accepted";
-      case 301 -> "Moved Permanently";
-      case 307 -> "Temporary Redirect";
-      case 400 -> "Bad Request";
-      case 401 -> "Unauthorized";
-      case 403 -> "Forbidden";
-      case 404 -> "Not Found";
-      case 405 -> "Method Not Allowed";
-      case 406 -> "Not Acceptable";
-      case 408 -> "Request Timeout";
-      case 409 -> "Conflict";
-      case 410 -> "Gone";
-      case 411 -> "Length Required";
-      case 412 -> "Precondition Failed";
-      case 413 -> "Request Entity Too Large";
-      case 416 -> "Requested Range Not Satisfiable";
-      case 417 -> "Expectation Failed";
-      case 422 -> "Unprocessable Entity";
-      case 498 -> "Rate Limited";
-      case 499 -> "Client Disconnect";
-      case 500 -> "Internal Error";
-      case 501 -> "Not Implemented";
-      case 502 -> "Bad Gateway";
-      case 503 -> "Service Unavailable";
-      case 507 -> "Insufficient Storage";
-      default -> "Status " + status;
-    };
+    return TITLED.contains(status) ? ReasonPhrase.of(status) : "Status " + status;
   }
 
   private static String explanation(int status) {
