@@ -6,6 +6,7 @@ import org.martlet.cli.change.ApplyCommand;
 import org.martlet.cli.change.MayStopCommand;
 import org.martlet.cli.change.RemoveCommand;
 import org.martlet.cli.change.ShowCommand;
+import org.martlet.cli.options.CommandGroup;
 import org.martlet.launcher.membership.BackupCommand;
 import org.martlet.launcher.membership.InitCommand;
 import org.martlet.launcher.membership.InviteCommand;
@@ -14,8 +15,6 @@ import org.martlet.launcher.membership.ReaddressCommand;
 import org.martlet.launcher.membership.RestoreCommand;
 import org.martlet.launcher.serve.MachineServer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet cluster`: the commands that make and change a cluster.
 @Command(
@@ -36,17 +35,10 @@ import picocli.CommandLine.Spec;
       RestoreCommand.class,
       AdoptCommand.class
     })
-final class ClusterCommands implements Runnable, Supplier<MachineServer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
+final class ClusterCommands extends CommandGroup implements Supplier<MachineServer> {
   /// The server that `init`, `join` and `restore` become with `--serve`.
   @Override
   public MachineServer get() {
     return MachineServices.server();
-  }
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
   }
 }

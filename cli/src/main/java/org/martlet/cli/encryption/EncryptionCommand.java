@@ -1,9 +1,8 @@
 package org.martlet.cli.encryption;
 
+import org.martlet.cli.options.CommandGroup;
 import org.martlet.cli.status.CompactCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet encryption`.
 @Command(
@@ -23,11 +22,4 @@ import picocli.CommandLine.Spec;
       CompactCommand.class,
       KeyFileCommand.class,
     })
-public final class EncryptionCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class EncryptionCommand extends CommandGroup {}

@@ -1,4 +1,4 @@
-/// The options that tell commands where a cluster is.
+/// What commands share: the options that tell them where a cluster is, and the form of a group.
 @NullMarked
 package org.martlet.cli.options;
 

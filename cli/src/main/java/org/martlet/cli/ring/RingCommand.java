@@ -1,8 +1,7 @@
 package org.martlet.cli.ring;
 
+import org.martlet.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet ring`: brings rings to servers.
 @Command(
@@ -21,11 +20,4 @@ import picocli.CommandLine.Spec;
       RingPullCommand.class,
       RingSealCommand.class
     })
-public final class RingCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class RingCommand extends CommandGroup {}

@@ -1,8 +1,7 @@
 package org.martlet.cli.user;
 
+import org.martlet.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet access`.
 @Command(
@@ -11,11 +10,4 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = "Explain access to your buckets by policies and ACLs.",
     subcommands = AccessExplainCommand.class)
-public final class AccessCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class AccessCommand extends CommandGroup {}

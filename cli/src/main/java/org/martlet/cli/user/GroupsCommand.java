@@ -8,14 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.CommandGroup;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.users.UserRequests.User;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `martlet groups`.
 @Command(
@@ -31,14 +30,7 @@ import picocli.CommandLine.Spec;
       GroupsCommand.Disable.class,
       GroupsCommand.Enable.class
     })
-public final class GroupsCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-
+public final class GroupsCommand extends CommandGroup {
   /// A command about the groups of one account.
   abstract static class OfAccount extends LoginCommand {
     @Option(

@@ -1,8 +1,7 @@
 package org.martlet.cli.user;
 
+import org.martlet.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet identity`.
 @Command(
@@ -11,11 +10,4 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = "Check OpenID Connect, LDAP and Keystone; revoke temporary keys.",
     subcommands = {IdentityCheckCommand.class, IdentityRevokeCommand.class})
-public final class IdentityCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class IdentityCommand extends CommandGroup {}

@@ -1,8 +1,7 @@
 package org.martlet.cli.user;
 
+import org.martlet.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet keys`.
 @Command(
@@ -22,11 +21,4 @@ import picocli.CommandLine.Spec;
       KeysSwitchCommand.Enable.class,
       KeysRevokeCommand.class
     })
-public final class KeysCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class KeysCommand extends CommandGroup {}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.CommandGroup;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
@@ -15,10 +16,8 @@ import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `martlet policies`.
 @Command(
@@ -39,14 +38,7 @@ import picocli.CommandLine.Spec;
       PoliciesCommand.ImportCommand.class,
       PoliciesCommand.ResetCommand.class
     })
-public final class PoliciesCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-
+public final class PoliciesCommand extends CommandGroup {
   /// A command about the policies of one account.
   abstract static class OfAccount extends LoginCommand {
     @Option(

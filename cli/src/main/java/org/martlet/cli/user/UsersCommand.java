@@ -1,8 +1,7 @@
 package org.martlet.cli.user;
 
+import org.martlet.cli.options.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `martlet users`.
 @Command(
@@ -25,11 +24,4 @@ import picocli.CommandLine.Spec;
       UsersSwitchCommand.Enable.class,
       UsersRemoveCommand.class
     })
-public final class UsersCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class UsersCommand extends CommandGroup {}
