@@ -8,14 +8,15 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A lock for receiving a ring into a directory: only one thread of one process on this machine can
-/// have it.
+/// A lock for replacing a ring or a builder in a directory: only one thread of one process on this
+/// machine can have it.
 ///
-/// It is an operating system lock on `.NAME.ring.gz.lock`, so it ends with its process. The empty
-/// file stays.
-final class DirectoryLock implements AutoCloseable {
+/// It is an operating system lock on `.NAME.lock`, so it ends with its process. The empty file
+/// stays.
+public final class DirectoryLock implements AutoCloseable {
   private static final Duration WAIT = Duration.ofSeconds(15);
   private static final long POLL_MILLIS = 20;
 
@@ -32,33 +33,42 @@ final class DirectoryLock implements AutoCloseable {
   /// @param file the ring file that will be replaced
   /// @throws IOException if the directory is not writable, or somebody else keeps the lock
   static DirectoryLock of(Path file) throws IOException {
-    Path lock = file.resolveSibling("." + file.getFileName() + ".lock");
+    try {
+      return await(file)
+          .orElseThrow(
+              () -> new IOException(file + ": another process has been replacing it for " + WAIT));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for the lock of " + file, e);
+    }
+  }
+
+  /// The same, but empty if somebody else keeps the lock for 15 s.
+  public static Optional<DirectoryLock> await(Path file) throws IOException, InterruptedException {
+    Path lock = pathFor(file);
     FileChannel channel =
         FileChannel.open(
             lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     try {
       DirectoryOwner.own(lock);
-      await(channel, file);
-      return new DirectoryLock(file, channel);
-    } catch (IOException | RuntimeException e) {
+      long begun = System.nanoTime();
+      while (tryLock(channel) == null) {
+        if (System.nanoTime() - begun > WAIT.toNanos()) {
+          channel.close();
+          return Optional.empty();
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+      return Optional.of(new DirectoryLock(file, channel));
+    } catch (IOException | InterruptedException | RuntimeException e) {
       channel.close();
       throw e;
     }
   }
 
-  private static void await(FileChannel channel, Path file) throws IOException {
-    long begun = System.nanoTime();
-    while (tryLock(channel) == null) {
-      if (System.nanoTime() - begun > WAIT.toNanos()) {
-        throw new IOException(file + ": another process has been replacing it for " + WAIT);
-      }
-      try {
-        Thread.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted while waiting for the lock of " + file, e);
-      }
-    }
+  /// The lock of a file. Whoever changes the file must be able to write to it.
+  public static Path pathFor(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".lock");
   }
 
   private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {

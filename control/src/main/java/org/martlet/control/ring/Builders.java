@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.ring.DirectoryLock;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.Failures;
 import org.martlet.ringbuilder.builder.RingBuilder;
@@ -54,7 +55,7 @@ final class Builders {
     if (parent == null || !Files.isWritable(parent)) {
       return "this proxy cannot write to " + parent;
     }
-    Path lock = BuilderFile.lockPath(file);
+    Path lock = DirectoryLock.pathFor(file);
     if (Files.exists(lock) && !Files.isWritable(lock)) {
       return "this proxy cannot write to " + lock;
     }

@@ -4,15 +4,9 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -20,6 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.ring.Departure;
+import org.martlet.common.ring.DirectoryLock;
 import org.martlet.common.ring.DirectoryOwner;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
@@ -32,23 +27,20 @@ import org.martlet.ringbuilder.builder.RingRelation;
 
 /// A builder file with its ring file, and the lock for both: only one command at a time has it.
 ///
-/// The lock is an operating system lock on `.NAME.lock`, so it ends with its process; the empty
-/// file stays. Not thread-safe.
+/// Not thread-safe.
 public final class BuilderFile implements AutoCloseable {
-  private static final Duration LOCK_WAIT = Duration.ofSeconds(15);
-  private static final long LOCK_POLL_MILLIS = 50;
   private static final String BUILDER_SUFFIX = ".builder";
   private static final String RING_SUFFIX = ".ring.gz";
   private static final String BACKUPS = "backups";
 
   private final Path builderPath;
   private final Path ringPath;
-  private final FileChannel lockChannel;
+  private final DirectoryLock lock;
 
-  private BuilderFile(Path builderPath, Path ringPath, FileChannel lockChannel) {
+  private BuilderFile(Path builderPath, Path ringPath, DirectoryLock lock) {
     this.builderPath = builderPath;
     this.ringPath = ringPath;
-    this.lockChannel = lockChannel;
+    this.lock = lock;
   }
 
   /// Waits up to 15 s for the lock.
@@ -58,22 +50,16 @@ public final class BuilderFile implements AutoCloseable {
   /// @throws IOException if the directory is not writable
   public static BuilderFile open(Path named) throws RingBuilderException, IOException {
     Path builder = builderPath(named);
-    Path lock = lockPath(builder);
-    FileChannel channel;
     try {
-      channel =
-          FileChannel.open(
-              lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+      DirectoryLock lock =
+          DirectoryLock.await(builder)
+              .orElseThrow(() -> new RingBuilderException("another command is using " + builder));
+      return new BuilderFile(builder, ringPath(builder), lock);
     } catch (NoSuchFileException e) {
       throw new RingBuilderException("there is no directory for " + builder, e);
-    }
-    try {
-      DirectoryOwner.own(lock);
-      awaitLock(channel, builder);
-      return new BuilderFile(builder, ringPath(builder), channel);
-    } catch (RingBuilderException | IOException | RuntimeException e) {
-      channel.close();
-      throw e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RingBuilderException("interrupted while waiting for the lock of " + builder, e);
     }
   }
 
@@ -90,11 +76,6 @@ public final class BuilderFile implements AutoCloseable {
     String name = name(builder);
     String base = name.endsWith(BUILDER_SUFFIX) ? cut(name, BUILDER_SUFFIX) : name;
     return builder.resolveSibling(base + RING_SUFFIX);
-  }
-
-  /// The lock of a builder file. Whoever changes the builder must be able to write to it.
-  public static Path lockPath(Path builder) {
-    return builder.resolveSibling("." + builder.getFileName() + ".lock");
   }
 
   public Path builderPath() {
@@ -251,31 +232,7 @@ public final class BuilderFile implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    lockChannel.close();
-  }
-
-  private static void awaitLock(FileChannel channel, Path builder)
-      throws RingBuilderException, IOException {
-    long deadline = System.nanoTime() + LOCK_WAIT.toNanos();
-    while (tryLock(channel) == null) {
-      if (System.nanoTime() > deadline) {
-        throw new RingBuilderException("another command is using " + builder);
-      }
-      try {
-        Thread.sleep(LOCK_POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new RingBuilderException("interrupted while waiting for the lock of " + builder, e);
-      }
-    }
-  }
-
-  private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      return null; // another thread of this process holds it
-    }
+    lock.close();
   }
 
   private static String name(Path file) {

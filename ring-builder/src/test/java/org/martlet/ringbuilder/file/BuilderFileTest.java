@@ -9,6 +9,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.ring.DirectoryLock;
 
 class BuilderFileTest {
   /// Otherwise the web console could not change the ring any more.
@@ -22,7 +23,7 @@ class BuilderFileTest {
     try (BuilderFile file = BuilderFile.open(builder)) {
       file.backUp(InstantSource.system());
     }
-    assertThat(Files.getOwner(BuilderFile.lockPath(builder))).isEqualTo(nobody);
+    assertThat(Files.getOwner(DirectoryLock.pathFor(builder))).isEqualTo(nobody);
     assertThat(Files.getOwner(directory.resolve("backups"))).isEqualTo(nobody);
   }
 }
