@@ -2,25 +2,20 @@ package org.martlet.containerserver.server.peer;
 
 import java.util.BitSet;
 import java.util.HexFormat;
-import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.PeerQuery;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingSummary;
 import org.martlet.common.replication.RowNames;
 import org.martlet.common.replication.RowSpan;
 
 /// The query of a request between replicas. Invalid values get 400.
-final class ReplicationQuery {
-  private static final int MAX_PART_POWER = 30;
-
-  private final QueryString query;
-
+final class ReplicationQuery extends PeerQuery {
   ReplicationQuery(String raw) {
-    this.query = QueryString.parse(raw);
+    super(raw);
     if (!query.malformed().isEmpty()) {
       throw new Refused(400, "The query is not UTF-8");
     }
@@ -29,14 +24,6 @@ final class ReplicationQuery {
   /// A required text.
   String text(String name) {
     return required(name);
-  }
-
-  private String required(String name) {
-    String text = query.get(name);
-    if (text == null) {
-      throw new Refused(400, "The query has no " + name);
-    }
-    return text;
   }
 
   boolean has(String name) {
@@ -53,44 +40,15 @@ final class ReplicationQuery {
   }
 
   long number(String name, long max) {
-    return parse(name, required(name), max);
+    return within(name, 0, max);
   }
 
   long number(String name, long otherwise, long max) {
-    @Nullable String text = query.get(name);
-    return text == null ? otherwise : parse(name, text, max);
-  }
-
-  private static long parse(String name, String digits, long max) {
-    boolean number =
-        !digits.isEmpty()
-            && digits.length() <= 18
-            && digits.chars().allMatch(c -> c >= '0' && c <= '9');
-    if (!number || Long.parseLong(digits) > max) {
-      throw new Refused(400, "The query's " + name + " is not in 0.." + max);
-    }
-    return Long.parseLong(digits);
-  }
-
-  int partPower() {
-    return (int) number("part_power", MAX_PART_POWER);
-  }
-
-  ObjectHash hash(String name) {
-    return hash(name, required(name));
+    return query.get(name) == null ? otherwise : within(name, 0, max);
   }
 
   ObjectHash hashOr(String name, ObjectHash otherwise) {
-    @Nullable String text = query.get(name);
-    return text == null ? otherwise : hash(name, text);
-  }
-
-  private static ObjectHash hash(String name, String text) {
-    try {
-      return ObjectHash.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new Refused(400, "The query's " + name + " is no hash");
-    }
+    return query.get(name) == null ? otherwise : hash(name);
   }
 
   /// `from` and `to`, both inclusive.
@@ -104,7 +62,7 @@ final class ReplicationQuery {
   }
 
   Digest digest(String name) {
-    ObjectHash bytes = hash(name, required(name));
+    ObjectHash bytes = hash(name);
     return new Digest(bytes.high(), bytes.low());
   }
 

@@ -3,19 +3,17 @@ package org.martlet.objectserver.server.peer;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.PeerQuery;
 import org.martlet.common.replication.RecordRange;
 
 /// The query of a request between replicas. Invalid values get 400.
-public final class ReplicationQuery {
-  private final QueryString query;
-
+public final class ReplicationQuery extends PeerQuery {
   public ReplicationQuery(String raw) {
-    this.query = QueryString.parse(raw);
+    super(raw);
   }
 
   /// The unchanged text; null if there is none.
@@ -23,36 +21,12 @@ public final class ReplicationQuery {
     return query.get(name);
   }
 
-  public String required(String name) {
-    String text = query.get(name);
-    if (text == null) {
-      throw new Refused(400, "The query has no " + name);
-    }
-    return text;
-  }
-
   public long number(String name, long min, long max) {
-    return parse(name, required(name), min, max);
+    return within(name, min, max);
   }
 
   long number(String name, long otherwise, long min, long max) {
-    String text = query.get(name);
-    return text == null ? otherwise : parse(name, text, min, max);
-  }
-
-  private static long parse(String name, String digits, long min, long max) {
-    boolean number =
-        !digits.isEmpty()
-            && digits.length() <= 18
-            && digits.chars().allMatch(c -> c >= '0' && c <= '9');
-    if (!number || Long.parseLong(digits) < min || Long.parseLong(digits) > max) {
-      throw new Refused(400, "The query's " + name + " is not in " + min + ".." + max);
-    }
-    return Long.parseLong(digits);
-  }
-
-  public int partPower() {
-    return (int) number("part_power", 0, 30);
+    return query.get(name) == null ? otherwise : within(name, min, max);
   }
 
   /// @param parser throws an [IllegalArgumentException] that says what is wrong
@@ -61,15 +35,6 @@ public final class ReplicationQuery {
       return parser.apply(required(name));
     } catch (IllegalArgumentException e) {
       throw new Refused(400, "The query's " + name + " is not understood: " + e.getMessage());
-    }
-  }
-
-  public ObjectHash hash(String name) {
-    String text = required(name);
-    try {
-      return ObjectHash.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new Refused(400, "The query's " + name + " is no hash");
     }
   }
 
