@@ -24,11 +24,6 @@ public abstract class ForwardingStore implements KeyValueStore {
   }
 
   @Override
-  public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-    return delegate().get(family, key, into);
-  }
-
-  @Override
   public List<byte @Nullable []> multiGet(KeyValueFamily family, List<byte[]> keys)
       throws KeyValueFault {
     return delegate().multiGet(family, keys);

@@ -36,11 +36,6 @@ public interface KeyValueCursor extends AutoCloseable {
   /// A copy of the value.
   byte[] value();
 
-  /// Copies as much of the value as fits.
-  ///
-  /// @return the length of the value
-  int value(byte[] into);
-
   @Override
   void close();
 }

@@ -129,17 +129,6 @@ final class RocksCursor implements KeyValueCursor {
     }
   }
 
-  @Override
-  public int value(byte[] into) {
-    requireEntry();
-    enter();
-    try {
-      return iterator.value(into);
-    } finally {
-      gate.exit();
-    }
-  }
-
   private void requireEntry() {
     if (!valid) {
       throw new IllegalStateException("the cursor stands on no entry");

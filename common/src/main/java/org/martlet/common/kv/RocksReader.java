@@ -52,20 +52,6 @@ final class RocksReader implements KeyValueReader {
   }
 
   @Override
-  public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-    ColumnFamilyHandle handle = handle(family);
-    gate.enter();
-    try {
-      int length = db.get(handle, options, key, into);
-      return length == RocksDB.NOT_FOUND ? -1 : length;
-    } catch (RocksDBException e) {
-      throw RocksFaults.of("get", e);
-    } finally {
-      gate.exit();
-    }
-  }
-
-  @Override
   public List<byte @Nullable []> multiGet(KeyValueFamily family, List<byte[]> keys)
       throws KeyValueFault {
     ColumnFamilyHandle handle = handle(family);

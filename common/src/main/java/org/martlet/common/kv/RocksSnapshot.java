@@ -37,11 +37,6 @@ final class RocksSnapshot implements KeyValueSnapshot {
   }
 
   @Override
-  public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-    return reader.get(family, key, into);
-  }
-
-  @Override
   public List<byte @Nullable []> multiGet(KeyValueFamily family, List<byte[]> keys)
       throws KeyValueFault {
     return reader.multiGet(family, keys);

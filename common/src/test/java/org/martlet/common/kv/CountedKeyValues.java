@@ -41,12 +41,6 @@ public final class CountedKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-      looks.incrementAndGet();
-      return reader.get(family, key, into);
-    }
-
-    @Override
     public List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) throws KeyValueFault {
       looks.addAndGet(keys.size());
       return reader.multiGet(family, keys);
@@ -78,11 +72,6 @@ public final class CountedKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-      return reader.get(family, key, into);
-    }
-
-    @Override
     public List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) throws KeyValueFault {
       return reader.multiGet(family, keys);
     }
@@ -110,11 +99,6 @@ public final class CountedKeyValues implements KeyValueOpener {
     @Override
     public byte[] get(KeyValueFamily family, byte[] key) throws KeyValueFault {
       return reader.get(family, key);
-    }
-
-    @Override
-    public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-      return reader.get(family, key, into);
     }
 
     @Override
@@ -188,11 +172,6 @@ public final class CountedKeyValues implements KeyValueOpener {
     @Override
     public byte[] value() {
       return cursor.value();
-    }
-
-    @Override
-    public int value(byte[] into) {
-      return cursor.value(into);
     }
 
     @Override

@@ -85,13 +85,6 @@ final class InMemoryCursor implements KeyValueCursor {
   }
 
   @Override
-  public int value(byte[] into) {
-    byte[] value = entry().getValue();
-    System.arraycopy(value, 0, into, 0, Math.min(into.length, value.length));
-    return value.length;
-  }
-
-  @Override
   public void close() {
     closed = true;
   }

@@ -37,16 +37,6 @@ final class InMemorySnapshot implements KeyValueSnapshot {
   }
 
   @Override
-  public int get(KeyValueFamily family, byte[] key, byte[] into) {
-    byte[] value = table(family).get(key);
-    if (value == null) {
-      return -1;
-    }
-    System.arraycopy(value, 0, into, 0, Math.min(into.length, value.length));
-    return value.length;
-  }
-
-  @Override
   public List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) {
     List<byte[]> values = new ArrayList<>();
     for (byte[] key : keys) {

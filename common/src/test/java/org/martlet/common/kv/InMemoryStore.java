@@ -193,11 +193,6 @@ final class InMemoryStore implements KeyValueStore {
   }
 
   @Override
-  public synchronized int get(KeyValueFamily family, byte[] key, byte[] into) {
-    return current().get(family, key, into);
-  }
-
-  @Override
   public synchronized List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) {
     return current().multiGet(family, keys);
   }

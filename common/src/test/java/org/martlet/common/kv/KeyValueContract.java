@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -128,21 +127,6 @@ abstract class KeyValueContract {
   }
 
   @Test
-  void copiesAValueIntoABufferAndTellsItsWholeLength() throws Exception {
-    try (KeyValueStore store = open()) {
-      put(store, WriteMode.NO_LOG, "k", "value");
-      byte[] large = new byte[10];
-      byte[] small = new byte[2];
-
-      assertThat(store.get(ROWS, bytes("k"), large)).isEqualTo(5);
-      assertThat(text(Arrays.copyOf(large, 5))).isEqualTo("value");
-      assertThat(store.get(ROWS, bytes("k"), small)).isEqualTo(5);
-      assertThat(text(small)).isEqualTo("va");
-      assertThat(store.get(ROWS, bytes("absent"), large)).isEqualTo(-1);
-    }
-  }
-
-  @Test
   void readsManyKeysInTheirOrder() throws Exception {
     try (KeyValueStore store = open()) {
       put(store, WriteMode.NO_LOG, "a", "1", "b", "2");
@@ -229,9 +213,7 @@ abstract class KeyValueContract {
         assertThat(text(cursor.key())).isEqualTo("c");
         assertThat(cursor.seekBack(bytes("c"))).isTrue();
         assertThat(text(cursor.key())).isEqualTo("c");
-        byte[] into = new byte[4];
-        assertThat(cursor.value(into)).isEqualTo(1);
-        assertThat(into[0]).isEqualTo((byte) '3');
+        assertThat(text(cursor.value())).isEqualTo("3");
         assertThat(cursor.seek(bytes("f"))).isFalse();
         assertThatThrownBy(cursor::key).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(cursor::next).isInstanceOf(IllegalStateException.class);
@@ -280,7 +262,6 @@ abstract class KeyValueContract {
 
         assertThat(get(snapshot, "a")).isEqualTo("1");
         assertThat(snapshot.get(POINTS, bytes("p"))).isNull();
-        assertThat(snapshot.get(ROWS, bytes("a"), new byte[5])).isEqualTo(1);
         assertThat(snapshot.multiGet(ROWS, List.of(bytes("b")))).containsOnlyNulls();
         assertThat(keys(snapshot, KeyRange.all())).containsExactly("a");
         snapshot.close();

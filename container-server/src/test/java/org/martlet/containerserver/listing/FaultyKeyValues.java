@@ -103,11 +103,6 @@ public final class FaultyKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-      return read().get(family, key, into);
-    }
-
-    @Override
     public List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) throws KeyValueFault {
       return read().multiGet(family, keys);
     }

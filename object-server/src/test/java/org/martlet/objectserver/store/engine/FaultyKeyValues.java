@@ -86,12 +86,6 @@ final class FaultyKeyValues implements KeyValueOpener {
     }
 
     @Override
-    public int get(KeyValueFamily family, byte[] key, byte[] into) throws KeyValueFault {
-      checkRead();
-      return store.get(family, key, into);
-    }
-
-    @Override
     public List<byte[]> multiGet(KeyValueFamily family, List<byte[]> keys) throws KeyValueFault {
       checkRead();
       return store.multiGet(family, keys);
