@@ -1,5 +1,6 @@
 package org.martlet.common.http;
 
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -61,10 +62,7 @@ public final class ProducedBody implements Body {
       source.close();
       return Body.of(first);
     }
-    byte[] both = new byte[first.length + second.length];
-    System.arraycopy(first, 0, both, 0, first.length);
-    System.arraycopy(second, 0, both, first.length, second.length);
-    return new ProducedBody(-1, both, source, executor);
+    return new ProducedBody(-1, Bytes.concat(first, second), source, executor);
   }
 
   /// Makes nothing before the body is pulled.
