@@ -1,6 +1,5 @@
 package org.martlet.replicator.plan;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -43,12 +42,6 @@ public final class DigestSet<K extends Comparable<K>> {
   public List<K> differing(DigestSet<K> other) {
     NavigableSet<K> either = new TreeSet<>(digests.keySet());
     either.addAll(other.digests.keySet());
-    return differing(other, either);
-  }
-
-  /// The keys among these in which the two differ, in the given order. Other keys from a peer are
-  /// ignored.
-  public List<K> differing(DigestSet<K> other, Collection<K> among) {
-    return among.stream().filter(key -> !digest(key).equals(other.digest(key))).toList();
+    return either.stream().filter(key -> !digest(key).equals(other.digest(key))).toList();
   }
 }

@@ -29,12 +29,6 @@ public record Leaf(int bits, int prefix) implements Comparable<Leaf> {
     return new Leaf(partPower, partition.value());
   }
 
-  /// The number of bits at which two devices compare their leaves: the smaller of both. If that is
-  /// less than the part power, the whole partition is one leaf.
-  public static int commonBits(int partPower, int ours, int peers) {
-    return Math.max(partPower, Math.min(ours, peers));
-  }
-
   /// The hashes of this leaf.
   public HashRange range() {
     long first = bits == 0 ? 0 : (long) prefix << (Long.SIZE - bits);

@@ -26,10 +26,5 @@ public sealed interface PassStep {
     public Compare {
       shared = List.copyOf(shared);
     }
-
-    /// The partitions that need a closer comparison.
-    public List<PartitionId> differing(DigestSet<PartitionId> ours, DigestSet<PartitionId> peers) {
-      return ours.differing(peers, shared);
-    }
   }
 }

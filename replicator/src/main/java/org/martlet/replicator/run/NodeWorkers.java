@@ -20,10 +20,4 @@ public record NodeWorkers(
   private static PassWorkers workers(int concurrency) {
     return PassWorkers.of(new Semaphore(concurrency));
   }
-
-  /// Everything one after the other, on the caller's thread.
-  public static NodeWorkers inline() {
-    PassWorkers inline = PassWorkers.inline();
-    return new NodeWorkers(inline, inline, inline, inline);
-  }
 }

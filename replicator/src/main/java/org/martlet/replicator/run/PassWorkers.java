@@ -20,18 +20,6 @@ public interface PassWorkers {
   /// throws the fault when the running ones have ended.
   <T> void each(Collection<T> items, Step<T> step) throws LocalFault;
 
-  /// One after the other, on the caller's thread.
-  static PassWorkers inline() {
-    return new PassWorkers() {
-      @Override
-      public <T> void each(Collection<T> items, Step<T> step) throws LocalFault {
-        for (T item : items) {
-          step.run(item);
-        }
-      }
-    };
-  }
-
   /// Virtual threads, at most as many at once as there are permits. Others who use the same permits
   /// share them.
   static PassWorkers of(Semaphore permits) {

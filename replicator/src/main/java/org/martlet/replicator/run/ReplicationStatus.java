@@ -103,9 +103,5 @@ public record ReplicationStatus(
   ///     same ring; and whether this device has its vote
   /// @param delivered whether it has settled, or only keeps copies of what all primaries have but
   ///     for silent ones, which are no majority
-  public record RingState(long version, boolean settled, boolean complete, boolean delivered) {
-    public RingState(long version, boolean settled, boolean complete) {
-      this(version, settled, complete, settled);
-    }
-  }
+  public record RingState(long version, boolean settled, boolean complete, boolean delivered) {}
 }

@@ -128,11 +128,7 @@ public final class Replicator implements AutoCloseable {
   ///
   /// @param holdings its data in the spaces of one service
   /// @param repairs its single repairs, if the spaces are those of objects
-  public Work add(String device, List<Holding> holdings, Optional<RepairSource> repairs) {
-    return add(device, holdings, repairs, Optional.empty());
-  }
-
-  /// The same for a device that may hold fragments.
+  /// @param fragments if it may hold fragments
   public synchronized Work add(
       String device,
       List<Holding> holdings,

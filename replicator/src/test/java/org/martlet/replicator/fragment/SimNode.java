@@ -30,7 +30,7 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.FragmentWork;
-import org.martlet.replicator.run.NodeWorkers;
+import org.martlet.replicator.run.InlineWorkers;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Prober;
 import org.martlet.replicator.run.ReplicationStatus;
@@ -125,7 +125,7 @@ final class SimNode {
                 bytes -> paid += bytes,
                 Runnable::run),
             new FragmentWork.Node(
-                SimCluster.INTERVAL, this::now, NodeWorkers.inline(), this::health, () -> false));
+                SimCluster.INTERVAL, this::now, InlineWorkers.ofNode(), this::health, () -> false));
     repair.loops().forEach((name, step) -> loops.put(name, new Loop(step)));
     SweptCluster swept =
         new SweptCluster(

@@ -11,10 +11,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
-import org.martlet.common.model.PartitionId;
-import org.martlet.common.ring.RingDevice;
 
 class DigestSetTest {
   @Property(tries = 200)
@@ -37,18 +34,6 @@ class DigestSetTest {
         DigestSet.of(Map.of(new Leaf(3, 5), new Digest(1, 1), new Leaf(3, 2), Digest.ZERO));
     assertThat(digests.nonEmpty()).containsExactly(new Leaf(3, 5));
     assertThat(digests.digest(new Leaf(3, 2))).isEqualTo(Digest.ZERO);
-  }
-
-  @Example
-  void comparesOnlyPartitionsThatBothDevicesShare() {
-    PartitionId shared = new PartitionId(1);
-    PartitionId theirsAlone = new PartitionId(2);
-    RingDevice peer = RingDevice.of(new DeviceId(1), 1, 1, "10.0.0.1", 6200, "d1", 1);
-    PassStep.Compare step = new PassStep.Compare(peer, List.of(shared));
-    DigestSet<PartitionId> peers =
-        DigestSet.of(Map.of(shared, new Digest(1, 0), theirsAlone, new Digest(2, 0)));
-    assertThat(step.differing(DigestSet.<PartitionId>of(Map.of()), peers)).containsExactly(shared);
-    assertThat(step.differing(peers, peers)).isEmpty();
   }
 
   @Provide

@@ -56,10 +56,7 @@ class HashRangeTest {
   }
 
   @Example
-  void leavesAreComparedAtTheCoarserOfBothButNeverCoarserThanPartitions() {
-    assertThat(Leaf.commonBits(10, 14, 12)).isEqualTo(12);
-    assertThat(Leaf.commonBits(10, 12, 14)).isEqualTo(12);
-    assertThat(Leaf.commonBits(10, 8, 14)).isEqualTo(10);
+  void aWholePartitionIsALeaf() {
     assertThat(Leaf.of(new PartitionId(3), 10)).isEqualTo(new Leaf(10, 3));
   }
 

@@ -66,7 +66,7 @@ class LostPrimaryTest {
             new SameEverywhere(),
             new HashMap<>(),
             new HashSet<>(),
-            NodeWorkers.inline(),
+            InlineWorkers.ofNode(),
             () -> now)
         .run(true);
   }

@@ -486,7 +486,7 @@ class ReplicatorTest {
   }
 
   private static PassWorkers noting(String name, List<String> used) {
-    PassWorkers inline = PassWorkers.inline();
+    PassWorkers inline = new InlineWorkers();
     return new PassWorkers() {
       @Override
       public <T> void each(Collection<T> items, Step<T> step) throws LocalFault {

@@ -38,7 +38,7 @@ final class SimNode {
   Replicator replicator;
 
   /// For the next start.
-  NodeWorkers nodeWorkers = NodeWorkers.inline();
+  NodeWorkers nodeWorkers = InlineWorkers.ofNode();
 
   SimNode(SimWorld world, SimDevice device) {
     this.world = world;
@@ -125,7 +125,7 @@ final class SimNode {
                   loops.add(loop);
                   return Optional.empty();
                 }));
-    replicator.add(name, List.of(holding), Optional.of(local));
+    replicator.add(name, List.of(holding), Optional.of(local), Optional.empty());
     for (Replicator.Loop loop : loops) {
       world.every(this, thisLife, loop);
     }
