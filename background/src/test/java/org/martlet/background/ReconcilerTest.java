@@ -42,6 +42,7 @@ import org.martlet.common.work.Page;
 import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.object.PolicyCopier;
@@ -124,7 +125,8 @@ class ReconcilerTest {
             ByteSize.ofMiB(1),
             100,
             SharedMemory.ofHeap(64 << 20),
-            ScopeKeys.NONE)
+            ScopeKeys.NONE,
+            Coding.none(storage, access))
         .copier();
   }
 

@@ -48,24 +48,8 @@ public final class ContainerObjects implements SmallObjects {
   private final int maxBytes;
   private final Optional<SurvivingReplica> survivor;
 
-  /// @param account begins with a dot; clients cannot reach such accounts
+  /// @param container in an account that begins with a dot; clients cannot reach such accounts
   /// @param maxBytes of one object
-  public ContainerObjects(
-      Objects objects,
-      Containers containers,
-      String account,
-      String container,
-      InstantSource clock,
-      int maxBytes) {
-    this(
-        objects,
-        containers,
-        ObjectPath.container(account, container),
-        clock,
-        maxBytes,
-        Optional.empty());
-  }
-
   /// @param survivor for [#readFromEither]
   public ContainerObjects(
       Objects objects,

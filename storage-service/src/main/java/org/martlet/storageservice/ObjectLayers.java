@@ -89,29 +89,6 @@ public record ObjectLayers(
     PartHolds holds,
     Hedging hedging,
     SharedMemory heap) {
-  /// For a cluster with one replicated policy.
-  public static ObjectLayers over(
-      StorageCluster cluster,
-      ListingPages pages,
-      ObjectAccess access,
-      TimestampSource timestamps,
-      ObjectConfig config,
-      ByteSize maxSize,
-      int listingLimit,
-      SharedMemory heap,
-      ScopeKeys keys) {
-    return over(
-        cluster,
-        pages,
-        access,
-        timestamps,
-        config,
-        maxSize,
-        listingLimit,
-        heap,
-        keys,
-        Coding.none(cluster, access));
-  }
 
   /// @param timestamps the only source of timestamps in this process
   /// @param maxSize the largest body that is stored, inclusive

@@ -37,10 +37,10 @@ class ContainerObjectsTest {
     return new ContainerObjects(
         memory,
         new Containers(servers, accounts, info, policies, new AccountLimits(0, Set.of())),
-        account,
-        "things",
+        ObjectPath.container(account, "things"),
         () -> NOW,
-        SmallObjects.MAX_BYTES);
+        SmallObjects.MAX_BYTES,
+        Optional.empty());
   }
 
   private static byte[] bytes(String text) {

@@ -138,11 +138,6 @@ public final class UserApi implements AutoCloseable {
   }
 
   /// Stores a given access key, unless the user has it.
-  public AccessKeys.Change importKey(String login, KeyPair pair, boolean replace) throws Refused {
-    AccessKeys.Wanted wanted = new AccessKeys.Wanted(login, "", Optional.empty(), false);
-    return importKey(new AccessKeys.Import(pair, wanted, replace, false));
-  }
-
   public AccessKeys.Change importKey(AccessKeys.Import key) throws Refused {
     AccessKeys.Wanted wanted = key.wanted();
     NewKey asked =

@@ -62,6 +62,7 @@ import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UpdateBatch;
@@ -136,7 +137,9 @@ final class ObjectDevices implements AutoCloseable {
                 policies(Consistency.STRONG),
                 signature,
                 container -> List.of(listings()),
-                new Roles()),
+                new Roles(),
+                ErasureTimes.DEFAULT,
+                offers -> Map.of()),
             new ObjectServerEnvironment(
                 client,
                 new BodyBudget(ByteSize.ofMiB(32), 100, LONG),

@@ -1,6 +1,5 @@
 package org.martlet.objectserver.server;
 
-import java.util.Map;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.BackendSignature;
@@ -19,15 +18,4 @@ public record ObjectClusterView(
     ContainerRing containers,
     ObjectRings objects,
     ErasureTimes erasureTimes,
-    BodyCheck bodies) {
-  /// For a server without a sweeper: it has the default times, and trusts that bodies exist.
-  public ObjectClusterView(
-      PathHasher hasher,
-      StoragePolicies policies,
-      BackendSignature signature,
-      ContainerRing containers,
-      ObjectRings objects) {
-    this(
-        hasher, policies, signature, containers, objects, ErasureTimes.DEFAULT, offers -> Map.of());
-  }
-}
+    BodyCheck bodies) {}

@@ -43,6 +43,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.objectserver.outbox.AnswerWait;
@@ -198,7 +199,9 @@ public final class ObjectNode implements AutoCloseable {
                   public boolean wasPrimary(int policy, ObjectHash hash, String name) {
                     return rings.wasPrimary(policy, hash, name);
                   }
-                }),
+                },
+                ErasureTimes.DEFAULT,
+                offers -> Map.of()),
             new ObjectServerEnvironment(
                 client, budget, buffers, clock, ticker, new SecureRandom(), metrics),
             (at, name, row) -> own.store(at, name, row));

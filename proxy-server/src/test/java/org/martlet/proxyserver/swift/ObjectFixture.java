@@ -36,6 +36,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.InfoCache;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.rights.Senders;
@@ -108,7 +109,8 @@ final class ObjectFixture {
             constraints.maxFileSize(),
             listingLimit,
             new SharedMemory(1 << 30),
-            keys);
+            keys,
+            Coding.none(fake.cluster, access));
     LargeObjectConfig large = new LargeObjectConfig(5000, ByteSize.ofMiB(1), Duration.ofDays(1));
     ManifestUpload manifests = new ManifestUpload(layers.large(), large, layers.heap());
     controller =

@@ -38,7 +38,8 @@ class ObjectAclsTest {
           ByteSize.ofMiB(8),
           100,
           new SharedMemory(1 << 30),
-          ScopeKeys.NONE);
+          ScopeKeys.NONE,
+          Coding.none(fake.cluster, new ObjectAccess(info)));
 
   /// Somebody may write to an object without owning it.
   @Test

@@ -35,14 +35,4 @@ public record HttpClientConfig(
       throw new IllegalArgumentException("a chunk size is not in 512..1048576: " + chunkSize);
     }
   }
-
-  public HttpClientConfig withConnections(int perEndpoint, int idlePerEndpoint, int waiting) {
-    return new HttpClientConfig(
-        perEndpoint, idlePerEndpoint, maxTotal, waiting, idle, limits, chunkSize);
-  }
-
-  public HttpClientConfig withIdle(Duration other) {
-    return new HttpClientConfig(
-        maxPerEndpoint, maxIdlePerEndpoint, maxTotal, maxWaiting, other, limits, chunkSize);
-  }
 }

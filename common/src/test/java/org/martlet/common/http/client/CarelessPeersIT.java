@@ -48,7 +48,7 @@ class CarelessPeersIT {
   void nothingIsLeftBehind(long seed) throws Exception {
     CompletableFuture<BufferPool> made = new CompletableFuture<>();
     HttpHandler handler = BlockingHandlers.on(THREADS, request -> handle(request, made.join()));
-    HttpClientConfig narrow = HttpClientConfig.DEFAULT.withConnections(16, 8, 100);
+    HttpClientConfig narrow = ClientConfigs.withConnections(16, 8, 100);
     try (Loopback loopback = Loopback.serving(handler, UnaryOperator.identity(), narrow)) {
       BufferPool pool = new BufferPool(loopback.loops(), 64 << 20);
       made.complete(pool);

@@ -67,7 +67,7 @@ class ClientPoolIT {
     return Loopback.serving(
         handler,
         UnaryOperator.identity(),
-        HttpClientConfig.DEFAULT.withConnections(connections, connections, waiting));
+        ClientConfigs.withConnections(connections, connections, waiting));
   }
 
   @Test
@@ -191,7 +191,7 @@ class ClientPoolIT {
   @CsvSource({"2, 64, 2", "2, 1, 1", "16, 64, " + EndpointPool.FEW_IDLE})
   void requestsKeepToTheLoopThatStartedTheirThreadIfThatTakesFewConnections(
       int threads, int kept, int used) throws Exception {
-    HttpClientConfig config = HttpClientConfig.DEFAULT.withConnections(64, kept, 1);
+    HttpClientConfig config = ClientConfigs.withConnections(64, kept, 1);
     try (Loopback server = Loopback.serving(FINE);
         EventLoops loops = EventLoops.start(threads);
         NettyHttpClient client =
@@ -509,9 +509,7 @@ class ClientPoolIT {
   void idleConnectionsAgeOut() throws Exception {
     try (Loopback loopback =
         Loopback.serving(
-            FINE,
-            UnaryOperator.identity(),
-            HttpClientConfig.DEFAULT.withIdle(Duration.ofMillis(100)))) {
+            FINE, UnaryOperator.identity(), ClientConfigs.withIdle(Duration.ofMillis(100)))) {
       assertThat(text(loopback.exchange(get()))).isEqualTo("ok");
       Loopback.await("no connections", () -> loopback.client().connections() == 0);
       assertThat(text(loopback.exchange(get()))).isEqualTo("ok");

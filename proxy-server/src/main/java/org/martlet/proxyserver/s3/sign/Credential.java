@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.s3.sign;
 
-import com.google.common.util.concurrent.Runnables;
 import org.martlet.storageservice.policy.Principal;
 
 /// A key pair and its user.
@@ -16,10 +15,6 @@ public record Credential(
     if (accessKeyId.isEmpty() || secret.isEmpty() || account.isEmpty()) {
       throw new IllegalArgumentException("a key pair has no id, no secret or no account");
     }
-  }
-
-  public Credential(String accessKeyId, String secret, Principal principal, String account) {
-    this(accessKeyId, secret, principal, account, Runnables.doNothing());
   }
 
   /// Leaves out the secret.

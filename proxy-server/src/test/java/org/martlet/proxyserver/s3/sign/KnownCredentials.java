@@ -13,7 +13,7 @@ record KnownCredentials(String accessKeyId, String secret) implements Credential
   public Optional<Credential> find(String id, String token) {
     Principal identity = Senders.owner("test:tester");
     return id.equals(accessKeyId) && token.isEmpty()
-        ? Optional.of(new Credential(id, secret, identity, "AUTH_test"))
+        ? Optional.of(new Credential(id, secret, identity, "AUTH_test", () -> {}))
         : Optional.empty();
   }
 }
