@@ -3,6 +3,7 @@ package org.martlet.jobs;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.job.ListedJob;
@@ -22,7 +23,7 @@ public final class Backfill implements StoredJobs, AutoCloseable {
   private final JobStore store;
   private final Worker worker;
 
-  Backfill(SmallObjects own, Run.Tools tools) {
+  Backfill(SmallObjects own, Passes.Tools tools) {
     this.store = new JobStore(own, NAME, Optional::empty);
     List<JobStore> all = List.of(store);
     this.worker = new Worker(after -> after.isEmpty() ? all : List.of(), tools);
@@ -40,12 +41,12 @@ public final class Backfill implements StoredJobs, AutoCloseable {
             cluster, Encrypter.TRANSACTION, bucket -> Archive.of(cache.containerOf(bucket)));
     return new Backfill(
         own.apply(Job.MAX_BYTES),
-        new Run.Tools(catalog, new EncryptTask(encrypter), clock, Worker.BEAT));
+        new Passes.Tools(catalog, new EncryptTask(encrypter), clock, Runner.BEAT));
   }
 
   /// From now on, this proxy works on the job whenever no other one does.
-  public void resume() {
-    worker.start();
+  public void resume(DoubleSupplier share) {
+    worker.start(share);
   }
 
   public Optional<Job> show() throws InterruptedException {

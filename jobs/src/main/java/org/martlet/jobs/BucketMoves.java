@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -54,7 +55,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   /// @param own opens the container for the records, given the most bytes of one; called only when
   ///     it is needed, because the services that store objects need this one in turn
   public BucketMoves(IntFunction<SmallObjects> own, StoragePolicies policies, InstantSource clock) {
-    this(own, policies, clock, Worker.BEAT);
+    this(own, policies, clock, Runner.BEAT);
   }
 
   BucketMoves(
@@ -65,18 +66,18 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
     this.beat = beat;
     this.revisits =
         new Revisits(
-            this::revisit, beat.dividedBy(2), beat.multipliedBy(Worker.SILENT_BEATS / 2), clock);
+            this::revisit, beat.dividedBy(2), beat.multipliedBy(Runner.SILENT_BEATS / 2), clock);
   }
 
   /// From now on, this proxy takes turns at the jobs. Call it once.
-  public void resume(StorageCluster cluster, Mover mover) {
-    resume(new ClusterCatalog(cluster, MoveTask.NAME, bucket -> Optional.empty()), mover);
+  public void resume(StorageCluster cluster, Mover mover, DoubleSupplier share) {
+    resume(new ClusterCatalog(cluster, MoveTask.NAME, bucket -> Optional.empty()), mover, share);
   }
 
-  void resume(Catalog catalog, Mover mover) {
+  void resume(Catalog catalog, Mover mover, DoubleSupplier share) {
     Task task = new MoveTask(mover, policies);
-    worker = Optional.of(new Worker(this::after, new Run.Tools(catalog, task, clock, beat)));
-    worker.ifPresent(Worker::start);
+    worker = Optional.of(new Worker(this::after, new Passes.Tools(catalog, task, clock, beat)));
+    worker.ifPresent(made -> made.start(share));
   }
 
   /// A page of the records. Where no body can move, it takes no request.

@@ -3,20 +3,17 @@ package org.martlet.jobs;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.storageservice.container.Failure;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ObjectReader;
 
-/// A job, as it is stored.
+/// A job that goes over stored versions, as it is stored.
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Jobs that rewrite stored objects".
 ///
-/// @param worker a random name of the run that works on it; empty if any proxy may take it
-/// @param beat grows with each update, so that other proxies see that the worker lives
 /// @param again the [Order#since] of a walk that must follow this one; 0 for none
 public record Job(
     int format,
@@ -25,21 +22,18 @@ public record Job(
     String worker,
     long beat,
     Progress progress,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long again) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long again)
+    implements StoredJob {
   static final int MAX_BYTES = 256 << 10;
   private static final int FORMAT = 1;
 
   /// The [#worker] before a walk that follows another. Proxies wait as they do for a dead one, and
   /// so give the writes that have asked for the walk the time to end.
   private static final String RESTING = "resting";
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .enable(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .build();
+
+  /// A field that this release does not know may change what the job means.
+  private static final ObjectReader STRICT =
+      Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   public enum State {
     RUNNING,
@@ -57,7 +51,10 @@ public record Job(
       String bucket,
       long bytesPerSecond,
       long objectsPerSecond,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long since) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long since) {
+    /// Devices give up a body that comes too slowly.
+    static final long LEAST_BYTES = 1 << 20;
+
     public Order {
       if (account.startsWith(".")
           || (account + bucket).contains("/")
@@ -65,8 +62,7 @@ public record Job(
         throw new IllegalArgumentException(
             "Name a tenant's account, and optionally one of its buckets.");
       }
-      // Devices give up a body that comes too slowly.
-      if (bytesPerSecond < 1 << 20 || objectsPerSecond < 1) {
+      if (bytesPerSecond < LEAST_BYTES || objectsPerSecond < 1) {
         throw new IllegalArgumentException("The least rates are 1 MiB and 1 object a second.");
       }
     }
@@ -141,6 +137,7 @@ public record Job(
         made.restarted());
   }
 
+  @Override
   @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;
@@ -152,17 +149,14 @@ public record Job(
   }
 
   byte[] encode() {
-    return JSON.writeValueAsBytes(this);
+    return Json.bytes(this);
   }
 
   /// @throws Failure `CONFLICT` if this release does not understand it
   static Job decode(byte[] stored) {
     @Nullable Job job;
     try {
-      JsonNode fields = JSON.readTree(stored);
-      zeroIfAbsent(fields, "again");
-      zeroIfAbsent(fields.path("order"), "since");
-      job = JSON.treeToValue(fields, Job.class);
+      job = Json.read(STRICT, stored, Job.class);
     } catch (JacksonException e) {
       job = null;
     }
@@ -172,11 +166,5 @@ public record Job(
           "This proxy cannot read the job's record. Ask a proxy of the newest release.");
     }
     return job;
-  }
-
-  private static void zeroIfAbsent(JsonNode node, String field) {
-    if (node instanceof ObjectNode fields && !fields.has(field)) {
-      fields.put(field, 0);
-    }
   }
 }

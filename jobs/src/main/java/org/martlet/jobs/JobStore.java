@@ -32,10 +32,16 @@ public record JobStore(SmallObjects objects, String name, Supplier<Optional<Inst
   /// @param change gives the new record, or nothing to keep the old one; may be called again
   /// @return the record afterwards
   Optional<Job> update(UnaryOperator<Optional<Job>> change) throws InterruptedException {
-    return document().update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change::apply);
+    return update(document(), change::apply);
   }
 
-  private StoredDocument<Job> document() {
+  /// The same for a job of any kind.
+  static <J> Optional<J> update(StoredDocument<J> job, StoredDocument.Change<J> change)
+      throws InterruptedException {
+    return job.update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change);
+  }
+
+  StoredDocument<Job> document() {
     return new StoredDocument<>(objects, name, Job::decode, Job::encode)
         .expiring(job -> job.isComplete() ? expiry.get() : Optional.empty());
   }

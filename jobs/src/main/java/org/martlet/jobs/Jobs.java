@@ -1,6 +1,7 @@
 package org.martlet.jobs;
 
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
@@ -28,9 +29,11 @@ public record Jobs(StorageService service, Backfill backfill, BucketMoves moves)
   }
 
   /// Has this process take part in the jobs that rewrite stored objects.
-  public void resume() {
-    service.encryption().ifPresent(any -> backfill.resume());
-    moves.resume(service.storage(), service.layers().mover());
+  ///
+  /// @param share of a job's rates that clients leave now: over 0, at most 1
+  public void resume(DoubleSupplier share) {
+    service.encryption().ifPresent(any -> backfill.resume(share));
+    moves.resume(service.storage(), service.layers().mover(), share);
   }
 
   /// For the operators' list, by their kind.

@@ -1,219 +1,129 @@
 package org.martlet.jobs;
 
+import com.google.common.base.Throwables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
-import org.martlet.common.model.ObjectPath;
-import org.martlet.common.peer.Budget;
-import org.martlet.common.protocol.UploadNames;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FewAtOnce;
-import org.martlet.storageservice.container.KeyFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One turn at a job: from a position until the job is done, must wait, or others get their turn.
+/// One turn of a process at a job: it does the work, and stores a heartbeat meanwhile.
 ///
-/// A job waits while listings, the disk format or devices for fragments are lacking. Any other
-/// failure is counted after a few attempts, so that no object or tenant can hold up the rest.
-///
-/// - Threads: one runs it; any may ask for the progress.
-final class Run implements Runnable {
+/// - Invariant: it changes the job only while that names this run as its worker. So of two
+///   processes that work at once, only one gets further.
+/// - Threads: the work has one of its own. This object's lock orders the changes of the job.
+public final class Run<J extends StoredJob> {
   private static final Logger LOG = LoggerFactory.getLogger(Run.class);
-  private static final int ATTEMPTS = 3;
-  private static final int MAX_AT_ONCE = 16;
 
-  /// The least rate for each body that is under way beside others.
-  private static final long STREAM_BYTES = 4 << 20;
+  /// What a kind of job does in a turn.
+  public interface Work<J> {
+    /// Goes on from the stored position, until the job is done or the turn is over.
+    void run() throws InterruptedException;
 
-  private final Tools tools;
-  private final Job.Order order;
-  private final Budget budget;
-  private final AtomicReference<Progress> progress;
-  private volatile boolean isDone;
-  private volatile boolean isTurnOver;
+    /// The job with its next heartbeat, and any progress that is not stored yet.
+    ///
+    /// @param worker empty at the end of the turn
+    J beat(J stored, String worker);
 
-  /// The last bucket whose key has failed. Its tenant's objects then get only one attempt.
-  private volatile Optional<ObjectPath> keyless = Optional.empty();
+    /// Hears that the work has gone on for another beat.
+    default void lasted(int beats) throws InterruptedException {}
+  }
 
-  /// Ends the turn. A task may throw it.
-  static final class Pause extends RuntimeException {
-    private static final long serialVersionUID = 1;
-    private final String reason;
+  private final StoredDocument<J> store;
+  private final String worker;
+  private final Duration beat;
+  private volatile J job;
 
-    /// @param reason why the job must wait; empty if it need not
-    Pause(String reason) {
-      super(reason, null, false, false);
-      this.reason = reason;
+  /// Whether somebody else has stopped or taken the job.
+  private volatile boolean isLost;
+
+  Run(StoredDocument<J> store, J taken, Duration beat) {
+    this.store = store;
+    this.worker = taken.worker();
+    this.beat = beat;
+    this.job = taken;
+  }
+
+  /// As this run has stored it last.
+  public J job() {
+    return job;
+  }
+
+  /// Stores progress that the work must not pass before it is durable.
+  ///
+  /// @throws Failure `RIVAL` if the job is no longer ours
+  @CanIgnoreReturnValue
+  public synchronized J save(UnaryOperator<J> change) throws InterruptedException {
+    Optional<J> stored =
+        JobStore.update(
+            store,
+            old -> {
+              isLost = old.filter(this::isOurs).isEmpty();
+              return isLost ? Optional.empty() : old.map(change);
+            });
+    if (isLost) {
+      throw new Failure(Failure.Kind.RIVAL, "another machine works on the same job");
     }
+    job = stored.orElseThrow();
+    return job;
   }
 
-  /// @param beat between two updates of the job's record, and between two attempts
-  record Tools(Catalog catalog, Task task, InstantSource clock, Duration beat) {}
-
-  Run(Tools tools, Job job) {
-    this.tools = tools;
-    this.order = job.order();
-    this.budget =
-        new Budget(
-            order.bytesPerSecond(),
-            order.objectsPerSecond(),
-            () -> 1,
-            tools.clock(),
-            Thread::sleep);
-    this.progress = new AtomicReference<>(job.progress());
+  private boolean isOurs(J stored) {
+    return stored.isRunning() && stored.worker().equals(worker);
   }
 
-  Progress progress() {
-    return Objects.requireNonNull(progress.get());
+  private boolean isHeld() {
+    return !isLost && isOurs(job);
   }
 
-  boolean isDone() {
-    return isDone;
-  }
-
-  /// Counts time towards the estimate.
-  void spent(Duration time) {
-    progress.updateAndGet(
-        now ->
-            now.waiting().isEmpty()
-                ? now.after(now.position(), Progress.Tally.ofTime(time.toMillis()))
-                : now);
-  }
-
-  /// Versions that are under way are finished first.
-  void endTurn() {
-    isTurnOver = true;
-  }
-
-  @Override
-  public void run() {
+  /// Does the work, gives the job back, and throws what the work has thrown.
+  ///
+  /// @return false if the job was lost before that
+  @CanIgnoreReturnValue
+  public boolean perform(String name, Work<J> work) throws InterruptedException {
+    FutureTask<Boolean> task =
+        new FutureTask<>(
+            () -> {
+              work.run();
+              return true;
+            });
+    Thread working = Thread.ofVirtual().name(name).start(task);
     try {
-      while (!isDone) {
-        new Walk(tools.catalog(), order, this::visit).after(progress().position());
-        Optional<Progress> next = progress().nextPass();
-        progress.set(next.orElse(progress().waitingFor("")));
-        isDone = next.isEmpty();
-      }
-    } catch (InterruptedException e) {
-      budget.stop();
-    } catch (Pause pause) {
-      waitFor(pause.reason, null);
-    } catch (RuntimeException e) {
-      waitFor(inWords(e), e instanceof Failure ? null : e);
-    }
-  }
-
-  private void waitFor(String reason, @Nullable RuntimeException defect) {
-    boolean isNew = !progress.getAndUpdate(now -> now.waitingFor(reason)).waiting().equals(reason);
-    if (isNew && !reason.isEmpty() && !Thread.currentThread().isInterrupted()) {
-      LOG.warn("{} waits: {}", tools.task().name(), reason, defect);
-    }
-  }
-
-  private void visit(List<Catalog.Entry> page) throws InterruptedException {
-    checkTurn();
-    budget.pay(1, 0);
-    if (progress().pass() == 0) {
-      page.forEach(entry -> advance(entry, Progress.Tally.of(entry, Progress.Amount.ZERO)));
-      return;
-    }
-    Queue<Catalog.Entry> open = new ArrayDeque<>(page);
-    Map<Catalog.Entry, Progress.Tally> ended = new HashMap<>();
-    FewAtOnce.each(
-        page,
-        Math.clamp(order.bytesPerSecond() / STREAM_BYTES, 1, MAX_AT_ONCE),
-        entry -> {
-          Progress.Tally tally = rewrite(entry);
-          synchronized (open) {
-            ended.put(entry, tally);
-            while (!open.isEmpty() && ended.containsKey(open.element())) {
-              Catalog.Entry next = open.remove();
-              advance(next, Objects.requireNonNull(ended.get(next)));
-            }
+      for (int beats = 1; isHeld(); beats++) {
+        boolean hasEnded = working.join(beat);
+        try {
+          if (!hasEnded) {
+            work.lasted(beats);
           }
-        });
-  }
-
-  private void advance(Catalog.Entry entry, Progress.Tally tally) {
-    progress.updateAndGet(now -> now.after(entry.position(), tally).waitingFor(""));
-  }
-
-  private Progress.Tally rewrite(Catalog.Entry entry) throws InterruptedException {
-    int pass = progress().pass();
-    if (entry.modified() < order.since() || tools.task().skips(entry, order, pass)) {
-      return Progress.Tally.of(entry, Progress.Amount.ZERO);
-    }
-    checkTurn();
-    ObjectPath bucket = UploadNames.bucketOf(entry.path());
-    for (int attempt = 1; ; attempt++) {
-      budget.pay(1, 0);
-      try {
-        return Progress.Tally.of(entry, tools.task().rewrite(entry, order, pass, budget));
-      } catch (Pause pause) {
-        throw pause;
-      } catch (RuntimeException problem) {
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
+          beat(work, hasEnded ? "" : worker);
+        } catch (Failure failure) {
+          LOG.debug("{}: cannot store the progress", name, failure);
+          if (isLost || task.state() == Future.State.FAILED) {
+            break;
+          }
+          Thread.sleep(beat);
         }
-        if (concernsAll(problem)) {
-          throw new Pause(bucket + ": " + inWords(problem));
-        }
-        boolean isKnown =
-            problem instanceof KeyFailure
-                && keyless.filter(last -> last.account().equals(bucket.account())).isPresent();
-        if (isKnown || !mayPass(problem) || attempt == ATTEMPTS) {
-          return failed(entry, bucket, problem);
-        }
-        Thread.sleep(tools.beat());
       }
+      return (!isLost || task.state() == Future.State.FAILED) && task.get();
+    } catch (ExecutionException e) {
+      Throwable cause = task.exceptionNow();
+      Throwables.throwIfInstanceOf(cause, InterruptedException.class);
+      Throwables.throwIfUnchecked(cause);
+      throw new IllegalStateException(e);
+    } finally {
+      working.interrupt();
     }
   }
 
-  /// For a key, it names the bucket, once.
-  private Progress.Tally failed(Catalog.Entry entry, ObjectPath bucket, RuntimeException problem) {
-    boolean isOfKey = problem instanceof KeyFailure;
-    String text = (isOfKey ? bucket : entry) + ": " + inWords(problem);
-    if (!isOfKey || !keyless.equals(Optional.of(bucket))) {
-      LOG.warn(
-          "{} fails for {}",
-          tools.task().name(),
-          text,
-          problem instanceof Failure ? null : problem);
+  private synchronized void beat(Work<J> work, String next) throws InterruptedException {
+    if (isHeld()) {
+      save(stored -> work.beat(stored, next));
     }
-    if (isOfKey) {
-      keyless = Optional.of(bucket);
-    }
-    return Progress.Tally.ofFailure(entry, text);
-  }
-
-  private void checkTurn() {
-    if (isTurnOver) {
-      throw new Pause("");
-    }
-  }
-
-  private static boolean concernsAll(RuntimeException problem) {
-    return problem instanceof Failure failure && failure.kind() == Failure.Kind.OLD_FORMAT;
-  }
-
-  private static boolean mayPass(RuntimeException problem) {
-    return problem instanceof Failure failure
-        && (failure.kind() == Failure.Kind.RIVAL || failure.kind() == Failure.Kind.UNAVAILABLE);
-  }
-
-  private static String inWords(RuntimeException problem) {
-    return problem instanceof Failure failure
-        ? Objects.requireNonNullElse(
-            failure.text(), "Too few storage servers answer, or have room. See 'martlet status'.")
-        : "An unexpected error; see the proxy's log.";
   }
 }

@@ -1,18 +1,13 @@
 package org.martlet.jobs;
 
-import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.function.DoubleSupplier;
 import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,11 +19,8 @@ import org.slf4j.event.Level;
 /// - Cost: without jobs, one request every few beats.
 /// - Threads: any; it has its own.
 final class Worker implements AutoCloseable {
-  static final Duration BEAT = Duration.ofSeconds(2);
-  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-  /// After so long without a change of its record, a job's worker counts as dead.
-  static final int SILENT_BEATS = 8;
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
   /// Between two rounds that found nothing to do.
   private static final int REST_BEATS = 5;
@@ -41,32 +33,34 @@ final class Worker implements AutoCloseable {
 
   private static final int RETRY_PASSES = 30;
   private static final int RECORDS_PER_BEAT = 50;
-  private static final int MAX_WATCHED = 100_000;
 
   /// Lists the records of the jobs, page by page. A page is empty only after the last one.
   interface Records {
     List<JobStore> after(String name) throws InterruptedException;
   }
 
-  private record Sight(String worker, long beat, Instant first) {}
-
   private final Records records;
-  private final Run.Tools tools;
-  private final Map<String, Sight> watched =
-      CacheBuilder.newBuilder().maximumSize(MAX_WATCHED).<String, Sight>build().asMap();
+  private final Passes.Tools tools;
+  private final Runner runner;
+
   private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
   private final Thread thread;
+  private volatile DoubleSupplier share = () -> 1;
   private volatile boolean isClosed;
   private volatile boolean isWorking;
 
-  Worker(Records records, Run.Tools tools) {
+  Worker(Records records, Passes.Tools tools) {
+    this.runner = new Runner(tools.clock(), tools.beat());
     this.records = records;
     this.tools = tools;
     this.thread = Thread.ofVirtual().name(tools.task().name()).unstarted(this::serve);
   }
 
   /// It rests first, so that the storage servers can start.
-  void start() {
+  ///
+  /// @param beside the share of a job's rates that clients leave
+  void start(DoubleSupplier beside) {
+    share = beside;
     thread.start();
   }
 
@@ -119,86 +113,73 @@ final class Worker implements AutoCloseable {
   private boolean isFree(JobStore store, Job job) {
     Progress.Tally last = job.progress().tally();
     return switch (job.state()) {
-      case RUNNING -> job.worker().isEmpty() || standsStill(store, job, beats(SILENT_BEATS));
+      case RUNNING -> runner.isFree(store.name(), job);
       case STOPPED -> false;
       case DONE ->
           tools.task().retries()
               && !job.isComplete()
-              && standsStill(
-                  store,
+              && runner.standsStill(
+                  store.name(),
                   job,
                   Comparators.max(
                       beats(RETRY_BEATS), Duration.ofMillis(RETRY_PASSES * last.millis())));
     };
   }
 
-  private boolean standsStill(JobStore store, Job job, Duration time) {
-    Instant now = tools.clock().instant();
-    Sight seen = watched.get(store.name());
-    if (seen == null
-        || seen.beat != job.beat()
-        || !seen.worker.equals(job.worker())
-        || now.isBefore(seen.first)) {
-      watched.put(store.name(), new Sight(job.worker(), job.beat(), now));
-      return false;
-    }
-    return !now.isBefore(seen.first.plus(time));
-  }
-
   /// Takes one turn, unless another proxy is quicker.
   private void take(JobStore store, Job free) throws InterruptedException {
-    Job taken =
-        free.with(
-            Job.State.RUNNING,
-            UUID.randomUUID().toString(),
-            free.isRunning() ? free.progress() : Progress.START);
-    if (!store
-        .update(old -> old.filter(free::equals).map(job -> taken))
-        .equals(Optional.of(taken))) {
+    Progress from = free.isRunning() ? free.progress() : Progress.START;
+    Optional<Run<Job>> run =
+        runner.take(
+            store.document(),
+            Optional.of(free),
+            worker -> free.with(Job.State.RUNNING, worker, from));
+    if (run.isEmpty()) {
       return;
     }
-    watched.remove(store.name());
-    if (taken.progress().equals(Progress.START)) {
-      LOG.info("{} begins for {}", tools.task().name(), taken.order().scope());
+    if (from.equals(Progress.START)) {
+      LOG.info("{} begins for {}", tools.task().name(), free.order().scope());
     }
-    Run run = new Run(tools, taken);
-    Thread working = Thread.ofVirtual().name(tools.task().name()).start(run);
+    Passes passes = new Passes(tools, run.get().job(), share);
     isWorking = true;
     try {
-      attend(store, taken.worker(), run, working);
+      run.get().perform(tools.task().name(), new Turn(passes));
     } finally {
-      working.interrupt();
       isWorking = false;
     }
-    if (run.progress().waiting().isEmpty()) {
+    if (passes.progress().waiting().isEmpty()) {
       wake();
     }
   }
 
-  /// Stores the progress at each beat, until the job is given back or is no longer ours.
-  private void attend(JobStore store, String worker, Run run, Thread working)
-      throws InterruptedException {
-    Predicate<Job> isOurs = job -> job.isRunning() && job.worker().equals(worker);
-    for (int beat = 1; !isClosed; beat++) {
-      boolean hasEnded = working.join(tools.beat());
-      if (!hasEnded) {
-        run.spent(tools.beat());
+  /// Stores the progress with each heartbeat.
+  private final class Turn implements Run.Work<Job> {
+    private final Passes passes;
+
+    Turn(Passes passes) {
+      this.passes = passes;
+    }
+
+    @Override
+    public void run() {
+      passes.run();
+    }
+
+    @Override
+    public Job beat(Job stored, String worker) {
+      return passes.isDone()
+          ? stored.walked(passes.progress())
+          : stored.with(Job.State.RUNNING, worker, passes.progress());
+    }
+
+    @Override
+    public void lasted(int beats) throws InterruptedException {
+      if (isClosed) {
+        throw new InterruptedException();
       }
-      UnaryOperator<Job> report =
-          job ->
-              run.isDone()
-                  ? job.walked(run.progress())
-                  : job.with(Job.State.RUNNING, hasEnded ? "" : worker, run.progress());
-      try {
-        if (store.update(old -> old.filter(isOurs).map(report)).filter(isOurs).isEmpty()) {
-          return;
-        }
-        if (beat % TURN_BEATS == 0 && records.after("").size() > 1) {
-          run.endTurn();
-        }
-      } catch (Failure failure) {
-        log("cannot store the progress", failure);
-        Thread.sleep(tools.beat());
+      passes.spent(tools.beat());
+      if (beats % TURN_BEATS == 0 && records.after("").size() > 1) {
+        passes.endTurn();
       }
     }
   }

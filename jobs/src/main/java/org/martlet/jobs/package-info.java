@@ -1,9 +1,9 @@
-/// The jobs that encrypt what is already stored, or move it to another storage policy: their
-/// records, the walk over listings, and their parts of the JSON API. How one version is rewritten
-/// is in `service.object`.
+/// Work that has an end. A job is a stored object with a worker, a heartbeat and a position; the
+/// `Runner` gives processes their turns at it, and a `Run` is one turn.
 ///
-/// Nothing here decides about the safety of data: any step may run twice, or in two proxies at
-/// once. See `docs/adr/0035-rewrites.md`.
+/// Here are also the kinds that go over a `Catalog` with a `Task`: they encrypt what is stored, or
+/// move it to another storage policy. Any step of these may run twice, or in two proxies at once;
+/// see `docs/adr/0035-rewrites.md`. The reports of inventories are in `inventory`.
 @NullMarked
 package org.martlet.jobs;
 

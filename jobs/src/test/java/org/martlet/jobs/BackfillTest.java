@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
@@ -71,9 +73,9 @@ class BackfillTest {
     proxies.add(
         new Backfill(
             own,
-            new Run.Tools(
+            new Passes.Tools(
                 cluster, new EncryptTask(cluster), InstantSource.system(), Duration.ofMillis(5))));
-    proxies.getLast().resume();
+    proxies.getLast().resume(() -> 1);
     return proxies.getLast();
   }
 
@@ -277,5 +279,31 @@ class BackfillTest {
         assertThat(refused.kind()).isEqualTo(Failure.Kind.CONFLICT);
       }
     }
+  }
+
+  @Test
+  void itsBudgetShrinksBesideClientsButEachBodyKeepsTheLeastRate() throws Exception {
+    AtomicInteger looks = new AtomicInteger();
+    Task task =
+        new Task() {
+          @Override
+          public String name() {
+            return "test";
+          }
+
+          @Override
+          public Progress.Amount rewrite(
+              Catalog.Entry entry, Job.Order order, int pass, Budget budget) {
+            assertThat(budget.lastShare()).isEqualTo(0.25);
+            looks.incrementAndGet();
+            return Progress.Amount.ZERO;
+          }
+        };
+    Job job = Job.of(new Job.Order("", "", 32 << 20, 100_000), Progress.START);
+    new Passes(
+            new Passes.Tools(cluster, task, InstantSource.system(), Duration.ZERO), job, () -> 0.1)
+        .run();
+    assertThat(looks).hasValue(2 * OF_TENANTS.size());
+    assertThat(Passes.leastShare(ALL)).isEqualTo(1);
   }
 }

@@ -120,7 +120,7 @@ class BucketMovesTest {
   }
 
   private BucketMoves proxy() {
-    process().resume(cluster, cluster);
+    process().resume(cluster, cluster, () -> 1);
     return proxies.getLast();
   }
 

@@ -3,6 +3,9 @@ package org.martlet.proxyserver;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.fragment.StripeBuffers;
 import org.martlet.common.audit.AuditLog;
@@ -28,6 +31,8 @@ import org.martlet.storageservice.wiring.ServiceEnvironment;
 /// @param auditSearch finds them again, with those of other processes
 /// @param host the name of this machine
 /// @param version of this software, for `/info`
+/// @param backgroundShare gives the share of their rates that jobs may use, from a count of the
+///     clients' requests
 /// @param front puts handlers for requests outside the API in front of the API's handler
 public record ProxyEnvironment(
     EventLoops loops,
@@ -41,6 +46,7 @@ public record ProxyEnvironment(
     AuditSearch auditSearch,
     String host,
     String version,
+    Function<LongSupplier, DoubleSupplier> backgroundShare,
     UnaryOperator<HttpHandler> front) {
   ServiceEnvironment services() {
     return new ServiceEnvironment(

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -29,6 +31,7 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.Jobs;
 import org.martlet.jobs.inventory.CoverageNote;
+import org.martlet.jobs.inventory.OpenReports;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
@@ -126,7 +129,16 @@ public final class ProxyServer implements AutoCloseable {
                 requests),
             SwiftApi.router(config, cluster, services, jobs.moves(), requests));
     var json = JsonRoutes.of(services, jobs, access, accessLog, requests, process);
-    Dispatcher.Apis apis = apis(config, process, accessLog, access, s3, swift, json);
+    LongAdder clients = new LongAdder();
+    Dispatcher.Apis apis =
+        apis(
+            config,
+            process,
+            accessLog,
+            access,
+            counted(s3, clients),
+            counted(swift, clients),
+            json);
     S3Marks marks = new S3Marks(config.s3().domains(), s3);
     Dispatcher shared = new Dispatcher(config, Dispatcher.Port.SHARED, apis, marks);
     Dispatcher onlyS3 = new Dispatcher(config, Dispatcher.Port.ONLY_S3, apis, marks);
@@ -142,7 +154,7 @@ public final class ProxyServer implements AutoCloseable {
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
       services.encryption().ifPresent(KeyServices::startWatching);
-      jobs.resume();
+      jobs.resume(process.backgroundShare().apply(clients::sum));
       return new ProxyServer(
           ports,
           requests,
@@ -184,12 +196,20 @@ public final class ProxyServer implements AutoCloseable {
         .register(meters);
   }
 
+  /// Jobs make room for these requests.
+  private static Filter.Next counted(Filter.Next api, LongAdder requests) {
+    return request -> {
+      requests.increment();
+      return api.handle(request);
+    };
+  }
+
   private static Dispatcher.Apis apis(
       ProxyServerConfig config,
       ProxyEnvironment process,
       AccessLog log,
       AccessControl access,
-      S3Api s3,
+      Filter.Next s3,
       Filter.Next swift,
       Map<String, Filter.Next> json) {
     Filter httpsOnly = httpsOnly(config, process);
@@ -292,7 +312,9 @@ public final class ProxyServer implements AutoCloseable {
 
   /// The cluster's jobs, by their kind.
   public Map<String, StoredJobs> jobs() {
-    return jobs.listed();
+    Map<String, StoredJobs> all = new HashMap<>(jobs.listed());
+    all.put(OpenReports.KIND, OpenReports.over(jobs.service()));
+    return all;
   }
 
   /// How this proxy's keys are; does not block.

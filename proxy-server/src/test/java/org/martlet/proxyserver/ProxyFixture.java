@@ -147,6 +147,7 @@ final class ProxyFixture implements AutoCloseable {
                             List.of())),
                 "localhost",
                 "test",
+                requests -> () -> 1,
                 new HealthPage(new Readiness(), Optional.empty(), Runnable::run)::before));
   }
 

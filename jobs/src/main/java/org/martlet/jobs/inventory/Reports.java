@@ -1,14 +1,19 @@
 package org.martlet.jobs.inventory;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
-import org.martlet.jobs.inventory.ReportState.Stage;
+import org.martlet.jobs.Run;
+import org.martlet.jobs.Runner;
+import org.martlet.jobs.inventory.ReportJob.Stage;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Objects;
@@ -23,7 +28,11 @@ import org.martlet.storageservice.wiring.StorageService;
 public final class Reports {
   private static final int FILE_BYTES = 8 << 20;
 
+  /// For so many days, a report that was broken off is continued. Later, it would be too old.
+  private static final int MOST_DAYS = 7;
+
   private final Services services;
+  private final Runner runner;
 
   /// When this process last worked on each report that it has not completed: the day.
   private final Map<String, Long> worked = new ConcurrentHashMap<>();
@@ -42,7 +51,8 @@ public final class Reports {
       int fileBytes,
       Budget budget) {}
 
-  Reports(Services services) {
+  Reports(Services services, Runner runner) {
+    this.runner = runner;
     this.services = services;
   }
 
@@ -54,7 +64,8 @@ public final class Reports {
             states(service),
             service.own().clock(),
             FILE_BYTES,
-            budget));
+            budget),
+        new Runner(service.own().clock(), Runner.BEAT));
   }
 
   static SmallObjects states(StorageService service) {
@@ -66,65 +77,133 @@ public final class Reports {
   /// @param stored the inventory as the bucket's attribute has it
   /// @param today the present day
   /// @param counter hears how many more objects the report lists
-  /// @return false if the report needs another turn
+  /// @return false if the report needs another turn, or another process has it
   public boolean write(ObjectPath bucket, String stored, long today, LongConsumer counter)
       throws InterruptedException {
     Inventory inventory = Inventory.parse(stored);
     if (!inventory.enabled()) {
       return true;
     }
-    String name = bucket + " " + inventory.id();
-    boolean isDone = write(bucket, inventory, name, today, counter);
-    if (isDone) {
+    String name = bucket.account() + "/" + bucket.container() + "/" + inventory.id();
+    StoredDocument<ReportJob> store = ReportJob.in(services.states(), name, services.clock());
+    Optional<ReportJob> last = store.read();
+    Optional<ReportJob> open = last.filter(ReportJob::isRunning);
+    if (open.isEmpty() && last.isPresent() && !inventory.isDue(last.get().day(), today)) {
       worked.remove(name);
-    }
-    return isDone;
-  }
-
-  private boolean write(
-      ObjectPath bucket, Inventory inventory, String name, long today, LongConsumer counter)
-      throws InterruptedException {
-    ReportRegister register =
-        new ReportRegister(services.states(), bucket, inventory.id(), services.clock());
-    Optional<ReportState> last = register.read();
-    if (last.isPresent()
-        && last.get().stage() == Stage.DONE
-        && !inventory.isDue(last.get().day(), today)) {
       return true;
     }
-    if (last.isPresent() && last.get().stage() == Stage.LISTED) {
-      publish(bucket, inventory, last.get(), register);
-      return true;
-    }
-    ReportRun run = new ReportRun(services, bucket, inventory, register);
-    Optional<ReportState> open = last.filter(state -> state.stage() == Stage.LISTING);
-    ReportState begun = run.begin(open, worked.getOrDefault(name, 0L), today);
-    worked.put(name, today);
-    Optional<ReportState> listed = run.list(begun, counter);
-    if (listed.filter(state -> state.stage() == Stage.LISTING).isPresent()) {
+    if (open.isPresent() && !runner.isFree(name, open.get())) {
       return false;
     }
-    if (listed.isPresent()) {
-      run.publish(listed.get());
+    Optional<ReportJob> kept =
+        open.filter(left -> goesOn(left, inventory, worked.getOrDefault(name, 0L), today));
+    ReportJob next =
+        kept.map(left -> left.withNext(ReportWork.name()))
+            .orElseGet(() -> ReportJob.begin(inventory.stored(), moment(today), ReportWork.name()));
+    Optional<Run<ReportJob>> run = runner.take(store, last, worker -> next.heldBy(worker, 0));
+    if (run.isEmpty()) {
+      return false;
     }
-    return true;
+    worked.put(name, today);
+    Turn turn = new Turn(run.get(), bucket, inventory, open, kept.isPresent(), counter);
+    if (!run.get().perform("inventory", turn)) {
+      throw new Failure(Failure.Kind.RIVAL, "another machine writes the same report");
+    }
+    if (turn.hasEnded) {
+      worked.remove(name);
+    }
+    return turn.hasEnded;
   }
 
-  /// Publishes a report whose files are there. If the owner has changed the inventory since, and
-  /// the old destination refuses the report, it is given up.
-  private void publish(
-      ObjectPath bucket, Inventory inventory, ReportState listed, ReportRegister register)
-      throws InterruptedException {
-    Inventory before = Inventory.parse(listed.inventory());
-    try {
-      new ReportRun(services, bucket, before, register).publish(listed);
-    } catch (Failure failure) {
-      if (before.equals(inventory)
-          || failure.kind() == Failure.Kind.UNAVAILABLE
-          || failure.kind() == Failure.Kind.RIVAL) {
-        throw failure;
+  /// Whether an open report still makes sense.
+  ///
+  /// @param worked the day on which this process last worked on it; 0 if it has not
+  private static boolean goesOn(ReportJob left, Inventory inventory, long worked, long today) {
+    return left.stage() == Stage.LISTED
+        || (left.inventory().equals(inventory.stored())
+            && today - Math.max(left.day(), worked) <= MOST_DAYS);
+  }
+
+  /// The present moment, or the next one of this day: the machines of a cluster agree on the day,
+  /// so each has one report at most.
+  private Instant moment(long today) {
+    Instant first = Instant.ofEpochSecond(today * Days.SECONDS);
+    Instant last = first.plusSeconds(Days.SECONDS - 1);
+    Instant now = services.clock().instant();
+    return now.isBefore(first) ? first : now.isAfter(last) ? last : now;
+  }
+
+  /// It stores its progress itself, after each file.
+  private final class Turn implements Run.Work<ReportJob> {
+    private final Run<ReportJob> run;
+    private final ObjectPath bucket;
+    private final Inventory inventory;
+    private final Optional<ReportJob> left;
+    private final boolean continues;
+    private final LongConsumer counter;
+
+    /// Whether the report is complete, or no longer wanted.
+    private volatile boolean hasEnded;
+
+    /// @param left the open report that was found
+    Turn(
+        Run<ReportJob> run,
+        ObjectPath bucket,
+        Inventory inventory,
+        Optional<ReportJob> left,
+        boolean continues,
+        LongConsumer counter) {
+      this.run = run;
+      this.bucket = bucket;
+      this.inventory = inventory;
+      this.left = left;
+      this.continues = continues;
+      this.counter = counter;
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+      if (run.job().stage() == Stage.LISTED) {
+        publish(run.job());
+        hasEnded = true;
+        return;
       }
-      register.save(listed.at(Stage.DONE));
+      ReportWork work = workOf(inventory);
+      if (left.isPresent() && continues) {
+        work.remove(left.get().next());
+      } else if (left.isPresent()) {
+        workOf(Inventory.parse(left.get().inventory())).discard(left.get());
+      }
+      Optional<ReportJob> listed = work.list(run.job(), counter);
+      if (listed.isPresent() && listed.get().stage() == Stage.LISTED) {
+        work.publish(listed.get());
+      }
+      hasEnded = listed.isEmpty() || !run.job().isRunning();
+    }
+
+    /// If the owner has changed the inventory since the files were written, and the old destination
+    /// refuses the report, it is given up.
+    private void publish(ReportJob listed) throws InterruptedException {
+      Inventory before = Inventory.parse(listed.inventory());
+      try {
+        workOf(before).publish(listed);
+      } catch (Failure failure) {
+        if (before.equals(inventory)
+            || failure.kind() == Failure.Kind.UNAVAILABLE
+            || failure.kind() == Failure.Kind.RIVAL) {
+          throw failure;
+        }
+        run.save(stored -> stored.at(Stage.DONE));
+      }
+    }
+
+    private ReportWork workOf(Inventory which) {
+      return new ReportWork(services, bucket, which, run);
+    }
+
+    @Override
+    public ReportJob beat(ReportJob stored, String worker) {
+      return stored.heldBy(worker, stored.beat() + 1);
     }
   }
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,7 @@ import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.jobs.Runner;
 import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.MemoryObjects;
 import org.martlet.storageservice.MemorySmallObjects;
@@ -54,6 +56,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// work, and may end it there.
 final class ReportWorld {
   static final ObjectPath BUCKET = ObjectPath.container("AUTH_a", "photos");
+  /// So long that no heartbeat comes between the steps of a test.
+  static final Duration BEAT = Duration.ofMinutes(10);
+
   private static final JsonMapper JSON = new JsonMapper();
 
   /// Hears of each write before and after it is carried out.
@@ -99,11 +104,24 @@ final class ReportWorld {
     return Days.of(now);
   }
 
-  /// What a machine does that has just started, when the inventory's turn comes.
+  /// What a machine does that has just started, when the inventory's turn comes. If another one
+  /// has the report, it waits until that counts as dead.
   ///
   /// @return false if the report needs another turn
   boolean write(String stored, Step step) throws InterruptedException {
-    return write(stored, machine(step));
+    int[] steps = {0};
+    Reports machine =
+        machine(
+            () -> {
+              steps[0]++;
+              step.taken();
+            });
+    boolean isDone = write(stored, machine);
+    if (isDone || steps[0] > 0) {
+      return isDone;
+    }
+    now = now.plus(BEAT.multipliedBy(Runner.SILENT_BEATS));
+    return write(stored, machine);
   }
 
   Reports machine(Step step) {
@@ -116,7 +134,8 @@ final class ReportWorld {
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     return new Reports(
         new Reports.Services(
-            containers, new Watched(step), states(step), () -> now, 1, Budget.unlimited()));
+            containers, new Watched(step), states(step), () -> now, 1, Budget.unlimited()),
+        new Runner(() -> now, BEAT));
   }
 
   boolean write(String stored, Reports machine) throws InterruptedException {

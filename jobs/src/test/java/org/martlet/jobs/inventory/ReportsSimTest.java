@@ -7,12 +7,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.job.JobStatus;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.InventoryAttributes;
+import org.martlet.jobs.Runner;
+import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
@@ -161,7 +168,7 @@ class ReportsSimTest {
         fresh.write(
             DAILY,
             () -> {
-              if (left[0]-- == 0) {
+              if (left[0]-- <= 0) {
                 throw new Crash();
               }
             });
@@ -245,7 +252,7 @@ class ReportsSimTest {
     assertThatThrownBy(() -> world.write(DAILY, refusal)).isInstanceOf(Failure.class);
     String changed = DAILY.replace("prefix=lists", "prefix=new");
     world.inventory(changed);
-    int[] left = {1};
+    int[] left = {3};
     world.write(
         changed,
         () -> {
@@ -347,5 +354,106 @@ class ReportsSimTest {
                 .must(put, ContainerInfo.of(world.attributes));
     write.accept(Encryption.SERVER_KEY);
     assertThatThrownBy(() -> write.accept(Encryption.BY_DEFAULT)).isInstanceOf(Failure.class);
+  }
+
+  private static final String NAME = "AUTH_a/photos/all";
+
+  private ReportJob stored() {
+    return ReportJob.decode(world.states.read(NAME).orElseThrow());
+  }
+
+  /// The stored form of releases that know no worker.
+  private void storeAsOlderRelease(ReportJob job) {
+    String files =
+        job.files().stream()
+            .map(file -> '"' + file.name() + " " + file.size() + " " + file.md5() + '"')
+            .collect(Collectors.joining(","));
+    String text =
+        "{\"version\":1,\"stage\":\"LISTING\",\"begun\":%d,\"inventory\":\"%s\",\"key\":%s,\"key_version\":\"\",\"next\":\"%s\",\"files\":[%s]}"
+            .formatted(
+                job.begun().toEpochMilli(),
+                job.inventory(),
+                Json.text(job.after().key()),
+                job.next(),
+                files);
+    assertThat(job.encode())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith(text.substring(0, text.length() - 1));
+    world.states.write(NAME, text.getBytes(StandardCharsets.UTF_8), Optional.empty());
+  }
+
+  @Test
+  void aReportStopsWhenAnOlderReleaseTakesItAndIsFinishedFromItsState() throws Exception {
+    keys(2500);
+    int[] left = {6};
+    ReportWorld.Step takeover =
+        () -> {
+          if (left[0]-- == 0) {
+            storeAsOlderRelease(stored());
+          }
+        };
+    assertThatThrownBy(() -> world.write(DAILY, takeover)).hasMessageContaining("another machine");
+    ReportJob older = stored();
+    assertThat(older.worker()).isEmpty();
+    assertThat(older.files()).hasSize(1);
+
+    assertThat(world.write(DAILY, world.machine(NOTHING))).isTrue();
+
+    mustBeWhole(true);
+    assertThat(world.reports.all.keySet().toString()).contains(older.files().getFirst().name());
+    assertThat(world.states.read(NAME).orElseThrow())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo(
+            "{\"version\":1,\"stage\":\"DONE\",\"begun\":" + older.begun().toEpochMilli() + "}");
+  }
+
+  @Test
+  void aReportIsLeftToItsWorkerWhileThatHasAHeartbeat() throws Exception {
+    keys(3);
+    ReportJob begun = ReportJob.begin(Inventory.parse(DAILY).stored(), world.now, "next");
+    Reports machine = world.machine(NOTHING);
+    for (int beat = 0; beat < 3; beat++) {
+      world.states.write(NAME, begun.heldBy("other", beat).encode(), Optional.empty());
+      assertThat(world.write(DAILY, machine)).isFalse();
+      world.now = world.now.plus(ReportWorld.BEAT.multipliedBy(Runner.SILENT_BEATS));
+    }
+    assertThat(world.reports.all).isEmpty();
+    assertThat(world.write(DAILY, machine)).isTrue();
+    mustBeWhole(true);
+  }
+
+  @Test
+  void operatorsSeeAReportWhileItIsOpenAndWanted() throws Exception {
+    keys(2500);
+    FixedInfo cache =
+        new FixedInfo().container("AUTH_a", "photos", InventoryAttributes.of("all"), DAILY);
+    OpenReports open = new OpenReports(world.states, cache, () -> world.now);
+    world.write(DAILY, () -> world.now = world.now.plus(Duration.ofMinutes(1)));
+    JobStatus status = open.list().getFirst().status();
+    assertThat(status.name()).isEqualTo("report/" + NAME);
+    assertThat(status.progress().done()).isEqualTo(1000);
+    assertThat(new OpenReports(world.states, new FixedInfo(), () -> world.now).list()).isEmpty();
+    world.write(DAILY, NOTHING);
+    assertThat(open.list()).isEmpty();
+  }
+
+  @Test
+  void aStateWithoutItsFilesIsNotTakenForAnEmptyReport() {
+    String text = "{'version':1,'stage':'LISTED','begun':1,'inventory':'" + DAILY + "','key':''}";
+    world.states.write(
+        NAME, text.replace('\'', '"').getBytes(StandardCharsets.UTF_8), Optional.empty());
+    assertThatThrownBy(() -> world.write(DAILY, NOTHING)).hasMessageContaining("damaged");
+  }
+
+  @Test
+  void theManifestKeepsItsBytes() throws Exception {
+    keys(1);
+    world.write(DAILY, NOTHING);
+    ObjectPath manifest = ObjectPath.object("AUTH_a", "reports", world.manifests().getFirst());
+    assertThat(world.reports.all.get(manifest).bytes())
+        .asString(StandardCharsets.UTF_8)
+        .matches(
+            "\\{'sourceBucket':'photos','destinationBucket':'arn:aws:s3:::reports','version':'2016-11-30','creationTimestamp':'\\d+','fileFormat':'CSV','fileSchema':'Bucket, Key, Size, ETag','files':\\[\\{'key':'\\S+','size':\\d+,'MD5checksum':'\\w+'}]}"
+                .replace('\'', '"'));
   }
 }

@@ -33,6 +33,8 @@ import org.martlet.proxyserver.MetricsConfig;
 import org.martlet.proxyserver.ProxyEnvironment;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.replicator.run.BackgroundShare;
+import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.scope.EncryptionConfig;
@@ -100,6 +102,12 @@ public final class ProxyService {
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
                 ProcessAudit.hostName(),
                 version,
+                requests ->
+                    new BackgroundShare(
+                        ReplicatorConfig.DEFAULT.shareBesideClients(),
+                        requests,
+                        new ProcessorLoad(),
+                        System::nanoTime),
                 front(
                     cluster,
                     runtime,

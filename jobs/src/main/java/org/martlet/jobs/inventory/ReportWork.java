@@ -1,23 +1,24 @@
 package org.martlet.jobs.inventory;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
-import org.martlet.common.lifecycle.Days;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
 import org.martlet.common.protocol.S3Row;
-import org.martlet.jobs.inventory.ReportState.Stage;
+import org.martlet.jobs.Run;
+import org.martlet.jobs.inventory.ReportJob.Stage;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -32,10 +33,9 @@ import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.rights.ReportCaller;
 import org.martlet.storageservice.seal.Encryption;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The work on one report.
-final class ReportRun {
+final class ReportWork {
   private static final int PAGE = 1000;
 
   /// What a row takes in the answer of a server, about.
@@ -54,21 +54,16 @@ final class ReportRun {
   /// After this time, other reports have their turn.
   private static final Duration TURN = Duration.ofMinutes(1);
 
-  /// For so many days, a report that was broken off is continued. Later, it would be too old.
-  private static final int MOST_DAYS = 7;
-
-  private static final JsonMapper JSON = new JsonMapper();
-
   private final Reports.Services services;
   private final ObjectPath bucket;
   private final Inventory inventory;
   private final Caller caller;
   private final ReportKeys keys;
   private final Columns columns;
-  private final ReportRegister register;
+  private final Run<ReportJob> run;
 
-  ReportRun(
-      Reports.Services services, ObjectPath bucket, Inventory inventory, ReportRegister register) {
+  ReportWork(
+      Reports.Services services, ObjectPath bucket, Inventory inventory, Run<ReportJob> run) {
     this.services = services;
     this.bucket = bucket;
     this.inventory = inventory;
@@ -77,60 +72,35 @@ final class ReportRun {
             inventory.user(), inventory.target().encryption(), bucket.account(), services.clock());
     this.keys = ReportKeys.of(bucket, inventory);
     this.columns = Columns.of(bucket, inventory);
-    this.register = register;
+    this.run = run;
   }
 
   /// A name that no other file has.
-  private static String name() {
+  static String name() {
     return UUID.randomUUID().toString();
   }
 
-  /// Continues an open report if it still makes sense; otherwise begins another one.
-  ///
-  /// @param worked the day on which this process last worked on it; 0 if it has not
-  ReportState begin(Optional<ReportState> open, long worked, long today)
-      throws InterruptedException {
-    if (open.isEmpty()) {
-      return register.save(ReportState.begin(inventory.stored(), moment(today), name()));
-    }
-    ReportState left = open.get();
-    boolean isRecent = today - Math.max(left.day(), worked) <= MOST_DAYS;
-    if (left.inventory().equals(inventory.stored()) && isRecent) {
-      ReportState state = register.save(left.withNext(name()));
-      remove(left.next());
-      return state;
-    }
-    ReportState state = register.save(ReportState.begin(inventory.stored(), moment(today), name()));
-    Inventory before = Inventory.parse(left.inventory());
-    new ReportRun(services, bucket, before, register).discard(left);
-    return state;
-  }
-
-  /// The present moment, or the next one of this day: the machines of a cluster agree on the day,
-  /// so each has one report at most.
-  private Instant moment(long today) {
-    Instant first = Instant.ofEpochSecond(today * Days.SECONDS);
-    Instant last = first.plusSeconds(Days.SECONDS - 1);
-    Instant now = services.clock().instant();
-    return now.isBefore(first) ? first : now.isAfter(last) ? last : now;
+  @CanIgnoreReturnValue
+  private ReportJob save(ReportJob changed) throws InterruptedException {
+    return run.save(stored -> changed.heldBy(stored.worker(), stored.beat() + 1));
   }
 
   /// Writes the files that are missing, as many as one turn allows.
   ///
   /// @return the state with these files; empty if the owner no longer wants them
-  Optional<ReportState> list(ReportState begun, LongConsumer counter) throws InterruptedException {
+  Optional<ReportJob> list(ReportJob begun, LongConsumer counter) throws InterruptedException {
     Instant end = services.clock().instant().plus(TURN);
-    ReportState state = begun;
+    ReportJob state = begun;
     do {
       ContainerInfo present = services.containers().fresh(caller, bucket);
       if (!isWanted(present)) {
         // If the owner sets it up again, its report begins anew.
-        register.save(ReportState.begin(inventory.stored(), state.begun(), name()));
+        save(ReportJob.begin(inventory.stored(), state.begun(), name()));
         discard(state);
         return Optional.empty();
       }
       boolean hasLocks = columns.haveLocks() && ObjectLockConfiguration.of(present).isPresent();
-      state = register.save(withAnother(state, hasLocks, counter));
+      state = save(withAnother(state, hasLocks, counter));
     } while (state.stage() == Stage.LISTING && services.clock().instant().isBefore(end));
     return Optional.of(state);
   }
@@ -173,7 +143,7 @@ final class ReportRun {
   }
 
   /// @param hasLocks whether each row takes a request
-  private ReportState withAnother(ReportState state, boolean hasLocks, LongConsumer counter)
+  private ReportJob withAnother(ReportJob state, boolean hasLocks, LongConsumer counter)
       throws InterruptedException {
     // The files grow with their number: the state that names them has a limit.
     long lookups = MOST_LOOKUPS * (1L + state.files().size() / 100);
@@ -195,7 +165,7 @@ final class ReportRun {
         place = WholeListing.Position.after(rows.getLast());
       }
     } while (!isLast && file.size() < services.fileBytes() && lookups > 0);
-    ReportState after = state;
+    ReportJob after = state;
     if (file.rows() > 0) {
       byte[] content = file.content();
       services.budget().pay(1, content.length);
@@ -203,7 +173,10 @@ final class ReportRun {
       counter.accept(file.rows());
       after =
           state.with(
-              new ReportState.File(state.next(), content.length, Md5.hex(content)), place, name());
+              new ReportJob.File(state.next(), content.length, Md5.hex(content)),
+              file.rows(),
+              place,
+              name());
     }
     return isLast ? after.at(Stage.LISTED) : after;
   }
@@ -226,37 +199,48 @@ final class ReportRun {
   }
 
   /// Writes the manifest. If this was broken off before, it writes the same one again.
-  void publish(ReportState state) throws InterruptedException {
+  void publish(ReportJob state) throws InterruptedException {
     byte[] manifest = manifest(state);
     byte[] checksum = Md5.hex(manifest).getBytes(StandardCharsets.US_ASCII);
     store(keys.manifest(state.begun(), "manifest.json"), "application/json", manifest);
     store(keys.manifest(state.begun(), "manifest.checksum"), "text/plain", checksum);
-    register.save(state.at(Stage.DONE));
+    save(state.at(Stage.DONE));
   }
 
-  private byte[] manifest(ReportState state) {
-    List<Map<String, Object>> files = new ArrayList<>();
-    for (ReportState.File file : state.files()) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("key", String.valueOf(keys.data(file.name()).object()));
-      fields.put("size", file.size());
-      fields.put("MD5checksum", file.md5());
-      files.add(fields);
-    }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("sourceBucket", String.valueOf(bucket.container()));
-    fields.put("destinationBucket", "arn:aws:s3:::" + keys.bucket().container());
-    fields.put("version", "2016-11-30");
-    fields.put("creationTimestamp", Long.toString(state.begun().toEpochMilli()));
-    fields.put("fileFormat", "CSV");
-    fields.put("fileSchema", columns.schema());
-    fields.put("files", files);
-    return JSON.writeValueAsBytes(fields);
+  private record Manifest(
+      @JsonProperty("sourceBucket") String sourceBucket,
+      @JsonProperty("destinationBucket") String destinationBucket,
+      @JsonProperty("version") String version,
+      @JsonProperty("creationTimestamp") String creationTimestamp,
+      @JsonProperty("fileFormat") String fileFormat,
+      @JsonProperty("fileSchema") String fileSchema,
+      @JsonProperty("files") List<Listed> files) {}
+
+  @JsonPropertyOrder({"key", "size", "MD5checksum"})
+  private record Listed(String key, long size, @JsonProperty("MD5checksum") String md5) {}
+
+  private byte[] manifest(ReportJob state) {
+    return Json.bytes(
+        new Manifest(
+            String.valueOf(bucket.container()),
+            "arn:aws:s3:::" + keys.bucket().container(),
+            "2016-11-30",
+            Long.toString(state.begun().toEpochMilli()),
+            "CSV",
+            columns.schema(),
+            state.files().stream()
+                .map(
+                    file ->
+                        new Listed(
+                            String.valueOf(keys.data(file.name()).object()),
+                            file.size(),
+                            file.md5()))
+                .toList()));
   }
 
   /// Removes the files of a report that will not be completed.
-  private void discard(ReportState state) throws InterruptedException {
-    for (ReportState.File file : state.files()) {
+  void discard(ReportJob state) throws InterruptedException {
+    for (ReportJob.File file : state.files()) {
       remove(file.name());
     }
     remove(state.next());
@@ -264,7 +248,7 @@ final class ReportRun {
 
   /// Removes a file if it is there. Where versions are kept, deleting nothing would leave a delete
   /// marker.
-  private void remove(String name) throws InterruptedException {
+  void remove(String name) throws InterruptedException {
     ObjectPath file = keys.data(name);
     try {
       services.objects().read(new FollowUp(caller), file, LOOK).discard();
