@@ -8,7 +8,7 @@ import org.martlet.storageservice.wiring.StorageService;
 
 /// The jobs of a process, over its storage service. Any process can ask for work; only proxies
 /// [#resume] it.
-public record Jobs(StorageService service, Backfill backfill, BucketMoves moves)
+public record Jobs(StorageService service, EncryptionJob encryption, BucketMoves moves)
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
@@ -18,32 +18,32 @@ public record Jobs(StorageService service, Backfill backfill, BucketMoves moves)
             service.cluster().policies(),
             own.clock());
     service.misplaced().listen(moves::misplaced);
-    Backfill backfill =
-        Backfill.over(
+    EncryptionJob encryption =
+        EncryptionJob.over(
             service.storage(),
             service.cache(),
             service.layers().encrypter(),
             most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
             own.clock());
-    return new Jobs(service, backfill, moves);
+    return new Jobs(service, encryption, moves);
   }
 
   /// Has this process take part in the jobs that rewrite stored objects.
   ///
   /// @param share of a job's rates that clients leave now: over 0, at most 1
   public void resume(DoubleSupplier share) {
-    service.encryption().ifPresent(any -> backfill.resume(share));
+    service.encryption().ifPresent(any -> encryption.resume(share));
     moves.resume(service.storage(), service.layers().mover(), share);
   }
 
   /// For the operators' list, by their kind.
   public Map<String, StoredJobs> listed() {
-    return Map.of(Backfill.NAME, backfill, BucketMoves.NAME, moves);
+    return Map.of(EncryptionJob.NAME, encryption, BucketMoves.NAME, moves);
   }
 
   @Override
   public void close() {
-    backfill.close();
+    encryption.close();
     moves.close();
   }
 }

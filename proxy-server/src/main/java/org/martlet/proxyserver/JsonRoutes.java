@@ -109,7 +109,7 @@ final class JsonRoutes {
         route(
             BackfillRequests.PATH,
             withSender,
-            new BackfillRequests(jobs.backfill(), services.keys(), services.cache())),
+            new BackfillRequests(jobs.encryption(), services.keys(), services.cache())),
         route(
             BucketRequests.PATH,
             withSender,

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Response;
-import org.martlet.jobs.Backfill;
+import org.martlet.jobs.EncryptionJob;
 import org.martlet.jobs.Job;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
@@ -16,7 +16,7 @@ import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.scope.ScopeKeys;
 
 /// Lets operators show (GET), start (PUT) and stop (DELETE) the job. The sender is known.
-public record BackfillRequests(Backfill backfill, ScopeKeys keys, InfoCache cache)
+public record BackfillRequests(EncryptionJob backfill, ScopeKeys keys, InfoCache cache)
     implements Filter.Next {
   public static final String PATH = "/api/v1/encrypt-stored";
 

@@ -17,20 +17,20 @@ import org.martlet.storageservice.object.Encrypter;
 /// The cluster's one job that encrypts stored objects.
 ///
 /// - Threads: any; calls block.
-public final class Backfill implements StoredJobs, AutoCloseable {
+public final class EncryptionJob implements StoredJobs, AutoCloseable {
   static final String NAME = "encrypt";
 
   private final JobStore store;
   private final Worker worker;
 
-  Backfill(SmallObjects own, Passes.Tools tools) {
+  EncryptionJob(SmallObjects own, Passes.Tools tools) {
     this.store = new JobStore(own, NAME, Optional::empty);
     List<JobStore> all = List.of(store);
     this.worker = new Worker(after -> after.isEmpty() ? all : List.of(), tools);
   }
 
   /// @param own opens the container for the record, given the most bytes of one
-  public static Backfill over(
+  public static EncryptionJob over(
       StorageCluster cluster,
       InfoCache cache,
       Encrypter encrypter,
@@ -39,7 +39,7 @@ public final class Backfill implements StoredJobs, AutoCloseable {
     Catalog catalog =
         new ClusterCatalog(
             cluster, Encrypter.TRANSACTION, bucket -> Archive.of(cache.containerOf(bucket)));
-    return new Backfill(
+    return new EncryptionJob(
         own.apply(Job.MAX_BYTES),
         new Passes.Tools(catalog, new EncryptTask(encrypter), clock, Runner.BEAT));
   }

@@ -29,7 +29,7 @@ import org.martlet.storageservice.object.Encrypter;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The job over a cluster in memory, whose pages have two entries.
-class BackfillTest {
+class EncryptionJobTest {
   private static final Job.Order ALL = order("", "");
   private static final List<String> OF_TENANTS =
       List.of(
@@ -46,7 +46,7 @@ class BackfillTest {
 
   private final Cluster cluster = new Cluster();
   private final MemorySmallObjects own = new MemorySmallObjects();
-  private final List<Backfill> proxies = new ArrayList<>();
+  private final List<EncryptionJob> proxies = new ArrayList<>();
 
   private static final class Cluster extends MemoryCatalog implements Encrypter {
     final CopyOnWriteArrayList<String> encrypted = new CopyOnWriteArrayList<>();
@@ -69,9 +69,9 @@ class BackfillTest {
     return new Job.Order(account, bucket, 1 << 20, 100_000);
   }
 
-  private Backfill proxy() {
+  private EncryptionJob proxy() {
     proxies.add(
-        new Backfill(
+        new EncryptionJob(
             own,
             new Passes.Tools(
                 cluster, new EncryptTask(cluster), InstantSource.system(), Duration.ofMillis(5))));
@@ -81,7 +81,7 @@ class BackfillTest {
 
   @AfterEach
   void stop() {
-    proxies.forEach(Backfill::close);
+    proxies.forEach(EncryptionJob::close);
   }
 
   private Job job() throws InterruptedException {
@@ -93,9 +93,9 @@ class BackfillTest {
     return job().progress();
   }
 
-  private Backfill waitingAt(String object) throws InterruptedException {
+  private EncryptionJob waitingAt(String object) throws InterruptedException {
     cluster.faults.put(object, Failure.ofStatus(501));
-    Backfill proxy = proxy();
+    EncryptionJob proxy = proxy();
     proxy.start(ALL);
     Waiting.await("the wait", () -> job().progress().waiting().contains("finalize"));
     assertThat(job().progress().waiting()).contains(object.substring(0, object.lastIndexOf('/')));
@@ -105,7 +105,7 @@ class BackfillTest {
   @Test
   void encryptsPartsFirstLeavesTheClustersOwnObjectsAndThenRests() throws Exception {
     cluster.stored.add(".users/keys/k");
-    Backfill proxy = proxy();
+    EncryptionJob proxy = proxy();
     proxy.start(ALL);
 
     assertThat(done().allRewritten()).isEqualTo(new Progress.Amount(10, 100));
@@ -185,7 +185,7 @@ class BackfillTest {
 
   @Test
   void anyProxyStopsItAndItGoesOnWhereItWas() throws Exception {
-    Backfill worker = waitingAt("a/c/1");
+    EncryptionJob worker = waitingAt("a/c/1");
     assertThatThrownBy(() -> worker.start(order("y", "")))
         .hasMessageContaining("all accounts is running");
 
@@ -196,14 +196,14 @@ class BackfillTest {
     assertThat(worker.start(ALL).orElseThrow().progress().tally().seen().objects()).isEqualTo(6);
   }
 
-  private static ListedJob listed(Backfill proxy) throws InterruptedException {
+  private static ListedJob listed(EncryptionJob proxy) throws InterruptedException {
     return proxy.find("encrypt").orElseThrow();
   }
 
   @Test
   void theListOfAnotherProxyPausesItLimitsItAndResumesIt() throws Exception {
-    Backfill worker = waitingAt("a/c/1");
-    Backfill other = proxy();
+    EncryptionJob worker = waitingAt("a/c/1");
+    EncryptionJob other = proxy();
     assertThat(listed(other).status().state()).isEqualTo(JobStatus.State.WAITING);
     assertThat(other.find("encrypt/y")).isEmpty();
 
@@ -228,7 +228,7 @@ class BackfillTest {
   @Test
   void aFailedJobIsListedWithItsReasonAndResumingStartsItAgain() throws Exception {
     cluster.faults.put("a/b/1", new Failure(Failure.Kind.RIVAL, "It changes."));
-    Backfill proxy = proxy();
+    EncryptionJob proxy = proxy();
     proxy.start(order("a", "b"));
     done();
 
