@@ -100,33 +100,21 @@ public final class ProxyServer implements AutoCloseable {
       throws IOException {
     ExecutorService requests =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("proxy-", 0).factory());
+    String name = name(config.listen(), process);
     StorageService services =
         StorageService.open(
-            config.service(),
-            config.encryption(),
-            name(config.listen(), process),
-            cluster,
-            process.services());
+            config.service(), config.encryption(), name, cluster, process.services());
     Jobs jobs = Jobs.over(services);
     AccessLog accessLog = accessLog(config.clientApi(), process);
     AccessControl access =
         AccessControl.of(config, cluster, services, environment(process, requests));
-    countFailures(process.meters(), access.users(), "key", ReloadableAuth::wrongKeys);
-    countFailures(process.meters(), access.users(), "token", ReloadableAuth::wrongTokens);
+    countFailures(process.meters(), access.users());
     OperatorRules rules = OperatorRules.of(config, services.cache());
     Reloadable reloadable = new Reloadable(accessLog, rules);
     S3Api s3 = s3(config, cluster, services, access, rules, requests);
     Filter.Next swift =
         Filter.chain(
-            SwiftApi.filters(
-                config,
-                cluster,
-                process,
-                reloadable,
-                access,
-                services.storage(),
-                services,
-                requests),
+            SwiftApi.filters(config, cluster, process, reloadable, access, services, requests),
             SwiftApi.router(config, cluster, services, jobs.moves(), requests));
     var json = JsonRoutes.of(services, jobs, access, accessLog, requests, process);
     LongAdder clients = new LongAdder();
@@ -182,6 +170,11 @@ public final class ProxyServer implements AutoCloseable {
     String port =
         listen.port() == 0 ? UUID.randomUUID().toString() : Integer.toString(listen.port());
     return process.host() + "/" + listen.host() + ":" + port;
+  }
+
+  private static void countFailures(MeterRegistry meters, ReloadableAuth auth) {
+    countFailures(meters, auth, "key", ReloadableAuth::wrongKeys);
+    countFailures(meters, auth, "token", ReloadableAuth::wrongTokens);
   }
 
   private static void countFailures(

@@ -2,7 +2,6 @@ package org.martlet.proxyserver;
 
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.swift.AccountController;
@@ -53,7 +52,6 @@ final class SwiftApi {
       ProxyEnvironment process,
       Reloadable reloadable,
       AccessControl access,
-      StorageCluster storage,
       StorageService services,
       ExecutorService requests) {
     CachedInfo cache = services.cache();
@@ -70,7 +68,7 @@ final class SwiftApi {
         reloadable.rules().names(),
         new OpenExpired(api.allowOpenExpired()),
         new StorageClassHeader(cluster.policies()),
-        new ListEndpoints(rules.endpoints(), storage::placeAny, cache),
+        new ListEndpoints(rules.endpoints(), services.storage()::placeAny, cache),
         new QuotedEtags(cache, api.quotedEtags(), process.clock()),
         new InfoPage(
             () -> InfoSections.of(config, cluster.policies(), services.keys(), process.version()),
