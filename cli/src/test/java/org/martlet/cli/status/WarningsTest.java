@@ -270,6 +270,25 @@ final class WarningsTest {
   }
 
   @Test
+  void aPausedContainerServerGetsTheCommandThatReachesIt() {
+    ClusterStatus.Pass pass = Samples.pass("idle", List.of("paused"), List.of());
+    var node =
+        new ClusterStatus.Node(
+            pass.node(), List.of("container 6201"), true, null, "1", 1L, true, 0.0);
+    ClusterStatus status =
+        judged(
+            Samples.status(
+                List.of(node),
+                List.of(),
+                List.of(),
+                List.of(pass),
+                new ClusterStatus.Outbox(0, 0, 0)));
+    assertThat(status.warnings())
+        .extracting(ClusterStatus.Warning::command)
+        .contains("martlet jobs resume replication");
+  }
+
+  @Test
   void pausedReplicationAndAnOldOutboxAreWarnedOf() {
     ClusterStatus status =
         judged(

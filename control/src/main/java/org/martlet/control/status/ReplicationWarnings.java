@@ -61,12 +61,18 @@ final class ReplicationWarnings {
     peerFaults();
     List<String> paused = nodes(pass -> pass.waiting().contains("paused"));
     if (!paused.isEmpty()) {
+      boolean reachesAll =
+          status.nodes().stream()
+              .filter(node -> paused.contains(node.address()))
+              .allMatch(node -> node.services().stream().anyMatch(one -> one.startsWith("object")));
+      // The shorter command reaches only processes with an object server.
+      String resume = reachesAll ? RESUME : "martlet jobs resume replication";
       found.add(
           Problem.REPLICATION_PAUSED,
           Level.WARNING,
           some(paused),
           "replication is paused",
-          Remedy.anywhere(RESUME, RESUME));
+          Remedy.anywhere(resume, resume));
     }
     heldRecords();
     localFaults();
