@@ -88,7 +88,8 @@ export function Jobs() {
     rateText(job),
     html`<${Actions} job=${job} reload=${state.reload} />`];
   /** @param {string} label @param {Job[]} jobs */
-  const table = (label, jobs) => html`<section><h2>${label}</h2>${jobs.length === 0 && html`<p class="soft">None.</p>`}
+  const table = (label, jobs) => html`<section class="lately"><h2>${label}</h2>
+    ${jobs.length === 0 && html`<p class="soft">None.</p>`}
     <${Table} label=${label} columns=${COLUMNS} rows=${jobs.map(row)} /></section>`;
   return html`<div class="say"><h1>Jobs and services</h1>
       <p>A job has an end. Services run on every server, and most share the limits of replication.</p></div>
