@@ -51,6 +51,14 @@
       <artifactId>martlet-background</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-object-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-container-server</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -9,11 +9,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
-import org.martlet.launcher.disk.DiskCommands;
 import org.openqa.selenium.Keys;
 
 /// Somebody who knows S3 looks at a new server with three directories of one disk.

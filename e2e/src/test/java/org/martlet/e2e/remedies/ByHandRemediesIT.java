@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.device.InitDeviceCommand;
 import org.martlet.cli.ring.RingCommand;
-import org.martlet.launcher.device.InitDeviceCommand;
 
 /// Three storage nodes whose rings are made by hand, on an operator's machine without a server.
 @Tag("remedies")

@@ -20,10 +20,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.cli.where.WhereCommand;
 import org.martlet.e2e.Injected;
-import org.martlet.launcher.disk.DiskCommands;
 
 /// Problems whose causes or remedies change a `martlet serve` for good.
 @Tag("remedies")

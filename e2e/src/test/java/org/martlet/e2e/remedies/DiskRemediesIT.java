@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.where.WhereCommand;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueConfig;
@@ -38,7 +39,6 @@ import org.martlet.common.kv.WriteMode;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.status.Problem;
 import org.martlet.e2e.Injected;
-import org.martlet.launcher.disk.DiskCommands;
 import org.martlet.objectserver.index.ObjectIndex;
 
 /// Disks of one `martlet serve` that fail, fill up or rot.

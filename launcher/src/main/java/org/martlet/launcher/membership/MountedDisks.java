@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.launcher.device.DeviceDirectories;
 
 /// The disks of a machine whose command names none.
 final class MountedDisks {

@@ -16,7 +16,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Response;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
-import org.martlet.launcher.device.LocalDevices;
+import org.martlet.control.device.LocalDevices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

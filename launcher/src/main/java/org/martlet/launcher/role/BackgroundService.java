@@ -56,7 +56,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.tls.Trust;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.RingMoves;
-import org.martlet.launcher.device.DeviceWork;
+import org.martlet.control.device.DeviceWork;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;

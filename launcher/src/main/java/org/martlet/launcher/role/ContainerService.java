@@ -23,14 +23,14 @@ import org.martlet.containerserver.server.ListingServerEnvironment;
 import org.martlet.containerserver.server.RingListings;
 import org.martlet.containerserver.server.report.RingAccountTargets;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.device.DeviceDirectories;
+import org.martlet.control.device.DevicePage;
+import org.martlet.control.device.DeviceWatch;
+import org.martlet.control.device.LocalDevices;
 import org.martlet.control.recon.DiskUses;
 import org.martlet.control.recon.ReconContext;
 import org.martlet.control.recon.ReconPage;
 import org.martlet.control.witness.Witnesses;
-import org.martlet.launcher.device.DeviceDirectories;
-import org.martlet.launcher.device.DevicePage;
-import org.martlet.launcher.device.DeviceWatch;
-import org.martlet.launcher.device.LocalDevices;
 
 /// Running container and account services: their devices, two handlers, two ports.
 final class ContainerService implements AutoCloseable {

@@ -4,8 +4,8 @@ import java.util.function.Predicate;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.launcher.device.DeviceWatch;
-import org.martlet.launcher.device.LocalDevices;
+import org.martlet.control.device.DeviceWatch;
+import org.martlet.control.device.LocalDevices;
 
 /// A service of this process, for the background work of the same process.
 ///

@@ -19,10 +19,10 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.control.audit.OperatorName;
+import org.martlet.control.device.DevicePage;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
-import org.martlet.launcher.device.DevicePage;
 
 /// Records the requests by which commands change the cluster, in front of the pages that answer
 /// them.

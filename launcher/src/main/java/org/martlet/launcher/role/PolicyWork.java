@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.martlet.common.protocol.StoragePolicies;
-import org.martlet.launcher.device.DeviceWork;
+import org.martlet.control.device.DeviceWork;
 
 /// Begins the background work on each device again when the cluster has got another storage policy.
 ///

@@ -2,13 +2,13 @@ package org.martlet.launcher.role;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.martlet.cli.device.DirectoriesCommand;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
 import org.martlet.control.log.ProcessLog;
-import org.martlet.launcher.device.DirectoriesCommand;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.engine.LogDeviceStore;

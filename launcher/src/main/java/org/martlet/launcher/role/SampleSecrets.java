@@ -15,8 +15,8 @@ import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.control.cluster.ClusterConfig;
+import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.machine.Network;
-import org.martlet.launcher.device.DeviceDirectories;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.proxyserver.ProxyServerConfig;
 

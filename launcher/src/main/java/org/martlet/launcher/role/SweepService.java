@@ -24,7 +24,7 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
-import org.martlet.launcher.device.DeviceWork;
+import org.martlet.control.device.DeviceWork;
 import org.martlet.replicator.sweep.HttpHandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;
 import org.martlet.replicator.sweep.Sweeper;

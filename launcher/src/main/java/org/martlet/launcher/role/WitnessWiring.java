@@ -10,11 +10,11 @@ import org.martlet.common.ring.Ring;
 import org.martlet.containerserver.listing.OutdatedMark;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.device.LocalDevices;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.witness.Slots;
 import org.martlet.control.witness.StampedService;
 import org.martlet.control.witness.Witnesses;
-import org.martlet.launcher.device.LocalDevices;
 
 /// Gives each storage service its [Witnesses].
 final class WitnessWiring {

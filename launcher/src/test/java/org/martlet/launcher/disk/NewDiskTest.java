@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.disk.HomeBays;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.control.machine.Home;

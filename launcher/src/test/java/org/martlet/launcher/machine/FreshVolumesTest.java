@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.machine.Disks;
-import org.martlet.launcher.device.DeviceDirectories;
 
 class FreshVolumesTest {
   @TempDir Path volume;

@@ -25,7 +25,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
-import org.martlet.launcher.device.LocalDevices;
+import org.martlet.control.device.LocalDevices;
 
 class AddresseeIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);

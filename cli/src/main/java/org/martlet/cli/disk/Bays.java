@@ -1,0 +1,79 @@
+package org.martlet.cli.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.Endpoint;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.disk.Bay;
+import org.martlet.control.operator.UserMistake;
+
+/// How a machine knows its disks: by its home, or by the directories below its servers' root.
+sealed interface Bays permits HomeBays, RootBays {
+  List<Bay> all() throws IOException;
+
+  /// The object server's address, by which the cluster's record knows the machine.
+  Endpoint machine();
+
+  /// Whether an empty directory without a mount is more likely a missing disk than a new one.
+  boolean expectsMounts() throws IOException;
+
+  /// Makes an empty directory a device that the servers own and find. A device that the machine
+  /// knows stays as it is.
+  ///
+  /// @param instead the bay that it takes; empty for its own, which may be a new one
+  /// @throws UserMistake if the directory cannot be used; nothing was changed then
+  Bay take(Path directory, Optional<Bay> instead) throws IOException;
+
+  /// @throws UserMistake if the servers cannot let go of this disk while they run
+  void checkClosable(Bay bay) throws IOException;
+
+  /// Forgets a disk that is closed, and in no ring.
+  ///
+  /// @return what is left for the operator to do
+  String forget(Bay bay) throws IOException;
+
+  /// The format for a new disk: that of `cluster.toml`, or a later one that all others here have. A
+  /// disk with an older one would make the cluster look as if it were not finalized.
+  default int newFormat(Path clusterFile) throws IOException {
+    int configured = ServerFiles.deviceFormat(clusterFile);
+    if (configured == DeviceIdentity.FORMAT_VERSION) {
+      return configured;
+    }
+    String cluster = ServerFiles.clusterId(clusterFile);
+    return Math.max(
+        configured,
+        all().stream().flatMapToInt(bay -> formatOf(bay, cluster)).min().orElse(configured));
+  }
+
+  private static IntStream formatOf(Bay bay, String cluster) {
+    try {
+      return IntStream.of(
+          DeviceIdentity.read(new RealDisk(), bay.directory(), cluster).formatVersion());
+    } catch (IOException emptyOrDead) {
+      return IntStream.empty();
+    }
+  }
+
+  /// @throws UserMistake if the machine has no disk with this name or directory
+  default Bay called(String disk) throws IOException {
+    List<Bay> all = all();
+    List<Bay> found = all.stream().filter(bay -> bay.isCalled(disk)).toList();
+    if (found.size() != 1) {
+      throw new UserMistake(
+          (found.isEmpty()
+                  ? disk + " is not a disk of this machine, which has "
+                  : "several disks are called " + disk + ", so name a directory: ")
+              + (found.isEmpty() ? all : found)
+                  .stream()
+                      .map(bay -> bay.name() + " (" + bay.directory() + ")")
+                      .collect(Collectors.joining(", ")));
+    }
+    return found.getFirst();
+  }
+}

@@ -1,0 +1,142 @@
+package org.martlet.cli.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.device.DeviceDirectories;
+import org.martlet.control.disk.Bay;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.Machine;
+import org.martlet.control.machine.MachineDisk;
+import org.martlet.control.machine.RingKind;
+import org.martlet.control.operator.UserMistake;
+
+/// The disks of a machine that runs `martlet serve`.
+public record HomeBays(Home home) implements Bays {
+  @Override
+  public List<Bay> all() {
+    Machine machine = home.machine();
+    return machine.disks().stream().map(disk -> bay(machine, disk)).toList();
+  }
+
+  private static Bay bay(Machine machine, MachineDisk disk) {
+    return new Bay(
+        disk.name(),
+        disk.path(),
+        Stream.of(RingKind.OBJECT, RingKind.CONTAINER).map(machine.network()::storage).toList());
+  }
+
+  @Override
+  public Endpoint machine() {
+    return home.machine().network().storage(RingKind.OBJECT);
+  }
+
+  /// Unless the disks that are there are plain directories.
+  @Override
+  public boolean expectsMounts() throws IOException {
+    Machine machine = home.machine();
+    boolean plain = false;
+    for (MachineDisk disk : machine.disks()) {
+      if (Disks.whyMissing(machine, disk).isEmpty()) {
+        if (DeviceDirectories.isMountPoint(disk.path())) {
+          return true;
+        }
+        plain = true;
+      }
+    }
+    return !plain;
+  }
+
+  @Override
+  public Bay take(Path directory, Optional<Bay> instead) throws IOException {
+    Machine before = home.machine();
+    Optional<Bay> there = all().stream().filter(bay -> bay.isAt(directory)).findFirst();
+    Path path = there.map(Bay::directory).orElse(directory);
+    Optional<String> wanted = instead.or(() -> there).map(Bay::name);
+    if (there.isPresent() && !wanted.equals(there.map(Bay::name))) {
+      throw new UserMistake(path + " is the place of the disk " + there.get().name());
+    }
+    checkSeparate(before, path);
+    Disks.checkNew(List.of(path));
+    Optional<String> known =
+        Disks.isDevice(path) ? recognized(before, path, wanted, there.isPresent()) : wanted;
+    UUID device = Disks.make(home, before, path, newFormat(home.clusterFile()));
+    Machine after =
+        home.change(
+            machine -> {
+              String name =
+                  known
+                      .or(() -> Disks.at(machine, path).map(MachineDisk::name))
+                      .orElseGet(() -> machine.nameFor(path));
+              return machine.with(new MachineDisk(name, path, device));
+            });
+    return bay(after, Disks.at(after, path).orElseThrow());
+  }
+
+  private static void checkSeparate(Machine machine, Path path) throws IOException {
+    for (Path place : List.of(path, path.toRealPath())) {
+      for (MachineDisk other : machine.disks()) {
+        if (!place.equals(other.path()) && place.startsWith(other.path())) {
+          throw new UserMistake(path + " lies in the disk " + other.name());
+        }
+      }
+    }
+  }
+
+  /// The name of a device that is there already. One with data from another time or place would
+  /// vote as if it had all that its name has acknowledged.
+  private static Optional<String> recognized(
+      Machine machine, Path path, Optional<String> wanted, boolean isInItsPlace)
+      throws IOException {
+    UUID id = DeviceIdentity.read(new RealDisk(), path, machine.cluster()).device();
+    MachineDisk own =
+        machine.disks().stream().filter(disk -> disk.device().equals(id)).findFirst().orElse(null);
+    if (own == null) {
+      if (!isInItsPlace && DeviceIdentity.isUsed(new RealDisk(), path)) {
+        throw new UserMistake(
+            path
+                + " holds data of a disk that the cluster does not have, or has no more. Nothing"
+                + " was changed. Keep it until martlet status is healthy without it. To use it as a"
+                + " new disk after that, format it first");
+      }
+      return wanted;
+    }
+    boolean isCopy = !own.path().equals(path) && Disks.whyMissing(machine, own).isEmpty();
+    if (isCopy || !wanted.orElse(own.name()).equals(own.name())) {
+      throw new UserMistake(
+          "%s holds the disk %s, whose place is %s. Nothing was changed"
+              .formatted(path, own.name(), own.path()));
+    }
+    return Optional.of(own.name());
+  }
+
+  @Override
+  public void checkClosable(Bay bay) throws IOException {
+    if (home.root().startsWith(bay.directory()) && home.isServed()) {
+      throw new UserMistake(
+          "the running server has its home on %s, in %s. To move the home, start the server again with the directories of all disks and --home NEW_DIRECTORY"
+              .formatted(bay.name(), home.root()));
+    }
+  }
+
+  @Override
+  public String forget(Bay bay) throws IOException {
+    home.change(machine -> machine.withoutDisk(bay.name()));
+    try {
+      HomeCopies.remove(bay.directory());
+      return "You can unmount " + bay.directory() + ".";
+    } catch (IOException e) {
+      return "You can unmount %s. It may still hold the cluster's secrets, in %s: %s"
+          .formatted(bay.directory(), DeviceIdentity.HOME, Failures.inWords(e));
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package org.martlet.control.device;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.DeviceHost;
+import org.martlet.common.device.ServedDevices;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.runtime.FatalErrors;
+import org.martlet.control.witness.Witnesses;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the devices of a running service in step with the directories below its root: every second
+/// each [DeviceSlot] looks at its own. It never makes a device (ADR 4).
+///
+/// - Bound: a thread for each name below the root, so that a disk that hangs stops only itself.
+/// - Threads: any; [#recall], [#openAll], [#serve] and [#close] block.
+public final class DeviceWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DeviceWatch.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration STOP = Duration.ofSeconds(5);
+  private static final int WAITING = 4;
+
+  /// The result of an operator's request.
+  public enum Outcome {
+    DONE,
+    /// The service has no such directory.
+    UNKNOWN,
+    /// The device is still being opened or closed, or its disk hangs.
+    BUSY
+  }
+
+  private record Place(DeviceSlot slot, ThreadPoolExecutor thread) {}
+
+  private final ServedDevices devices;
+  private final Disk disk;
+  private final String cluster;
+  private final DeviceHost host;
+  private final Witnesses witnesses;
+  private final Map<String, Place> places = new ConcurrentHashMap<>();
+  private final Set<String> taken = ConcurrentHashMap.newKeySet();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("devices").factory());
+  private volatile @Nullable DeviceWork background;
+
+  /// @param cluster its id
+  /// @param witnesses are started and closed with this
+  public DeviceWatch(
+      ServedDevices devices, Disk disk, String cluster, DeviceHost host, Witnesses witnesses) {
+    this.devices = devices;
+    this.disk = disk;
+    this.cluster = cluster;
+    this.host = host;
+    this.witnesses = witnesses;
+  }
+
+  /// A view of the names of all devices, whether they are open or not.
+  public Collection<String> names() {
+    return taken;
+  }
+
+  /// Reads what the devices know of each other, and asks the witnesses. This comes first.
+  public void recall() {
+    discover();
+    onAll(DeviceSlot::recall).join();
+    witnesses.exchange();
+  }
+
+  /// Opens the devices that are there, all at once, and waits for that. They get no requests yet.
+  public void openAll() {
+    onAll(DeviceSlot::follow).join();
+  }
+
+  /// Hears the witnesses that have not answered, opens what is not open or must lose its vote, and
+  /// lets requests in. The server must listen by now.
+  public void serve() {
+    witnesses.settle();
+    openAll();
+    witnesses.start();
+  }
+
+  private CompletableFuture<Void> onAll(Consumer<DeviceSlot> step) {
+    Predicate<DeviceSlot> done =
+        slot -> {
+          step.accept(slot);
+          return true;
+        };
+    return CompletableFuture.allOf(
+        places.keySet().stream().map(name -> on(name, done)).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /// The second round stores on each disk what the first has stamped on the others.
+  private void stampForTheLastTime() {
+    for (int round = 0; round < 2; round++) {
+      onAll(DeviceSlot::stamp)
+          .completeOnTimeout(null, Witnesses.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
+    witnesses.exchange();
+  }
+
+  /// Starts the background work on the open devices, and follows all changes from now on. Call this
+  /// once, after [#serve].
+  @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
+  public void follow(DeviceWork work) {
+    places.values().forEach(place -> place.slot().keepWorking(work));
+    background = work;
+    long pause = INTERVAL.toMillis();
+    timer.scheduleWithFixedDelay(this::lookAround, pause, pause, TimeUnit.MILLISECONDS);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
+  private void lookAround() {
+    Set<String> there = discover();
+    places.forEach(
+        (name, place) -> {
+          if (place.thread().getActiveCount() > 0 || !place.thread().getQueue().isEmpty()) {
+            return;
+          }
+          if (there.contains(name) || taken.contains(name)) {
+            look(name);
+          } else {
+            places.remove(name);
+            place.thread().shutdown();
+          }
+        });
+  }
+
+  /// Touches no device: the entries are only listed.
+  private Set<String> discover() {
+    try {
+      Set<String> there = Set.copyOf(disk.list(devices.root()));
+      there.stream()
+          .filter(DeviceDirectories::isDeviceName)
+          .filter(name -> devices.names().isEmpty() || devices.names().contains(name))
+          .forEach(name -> places.computeIfAbsent(name, this::place));
+      return there;
+    } catch (IOException e) {
+      LOG.debug("cannot look for new devices in {} now", devices.root(), e);
+      return Set.of();
+    }
+  }
+
+  private Place place(String name) {
+    return new Place(
+        new DeviceSlot(
+            name,
+            devices.root().resolve(name),
+            new Lookout(devices, name, disk, cluster),
+            host,
+            witnesses.of(name, disk)),
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING),
+            Thread.ofPlatform().daemon().name("watch-" + name).factory()));
+  }
+
+  private CompletableFuture<Outcome> look(String name) {
+    return on(
+        name,
+        slot -> {
+          slot.follow();
+          return true;
+        });
+  }
+
+  /// Opens a device now, also one that has failed, was refused or was closed.
+  public CompletableFuture<Outcome> open(String name) {
+    return asked(name, DeviceSlot::open);
+  }
+
+  /// Closes a device, so that its disk can be unmounted.
+  public CompletableFuture<Outcome> close(String name) {
+    return asked(name, DeviceSlot::close);
+  }
+
+  private CompletableFuture<Outcome> asked(String name, Predicate<DeviceSlot> step) {
+    if (background == null || timer.isShutdown()) {
+      return CompletableFuture.completedFuture(Outcome.BUSY);
+    }
+    return CompletableFuture.runAsync(this::discover, timer).thenCompose(seen -> on(name, step));
+  }
+
+  private CompletableFuture<Outcome> on(String name, Predicate<DeviceSlot> step) {
+    Place place = places.get(name);
+    if (place == null) {
+      return CompletableFuture.completedFuture(Outcome.UNKNOWN);
+    }
+    try {
+      return CompletableFuture.supplyAsync(() -> run(name, place.slot(), step), place.thread());
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.completedFuture(Outcome.BUSY);
+    }
+  }
+
+  private Outcome run(String name, DeviceSlot slot, Predicate<DeviceSlot> step) {
+    try {
+      boolean done = step.test(slot);
+      DeviceWork work = background;
+      if (work != null) {
+        slot.keepWorking(work);
+      }
+      return done ? Outcome.DONE : Outcome.BUSY;
+    } catch (RuntimeException | Error e) {
+      LOG.error("device {} could not be opened or closed", name, e);
+      FatalErrors.passOn(e);
+      return Outcome.BUSY;
+    } finally {
+      if (slot.isTaken()) {
+        taken.add(name);
+      } else {
+        taken.remove(name);
+      }
+    }
+  }
+
+  /// Stops following; the devices stay as they are. No thread is interrupted: that would close the
+  /// files that it uses.
+  @Override
+  public void close() {
+    boolean hasServed = background != null && !timer.isShutdown();
+    timer.shutdown();
+    witnesses.close();
+    if (hasServed) {
+      stampForTheLastTime();
+    }
+    places.values().forEach(place -> place.thread().shutdown());
+    long until = System.nanoTime() + STOP.toNanos();
+    try {
+      for (Place place : places.values()) {
+        if (!place.thread().awaitTermination(until - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          LOG.warn("a device is still being opened or closed");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
