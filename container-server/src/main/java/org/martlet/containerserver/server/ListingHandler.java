@@ -13,6 +13,7 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.PeerPath;
 import org.martlet.containerserver.server.device.Answers;
 import org.martlet.containerserver.server.device.BodyCollector;
 import org.martlet.containerserver.server.device.ListingDevice;
@@ -86,7 +87,7 @@ final class ListingHandler implements HttpHandler {
           Response.empty(200, allow().set("Server", recon.server())));
     }
     signature.check(exchange);
-    ReplicationHandler.@Nullable Target target = ReplicationHandler.Target.of(request.rawPath());
+    @Nullable PeerPath target = PeerPath.of(request.rawPath());
     if (target != null) {
       return replication.handle(request, device(target.device()), target.what());
     }

@@ -19,6 +19,7 @@ import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
+import org.martlet.common.protocol.PeerPath;
 import org.martlet.common.runtime.Pipes;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -220,7 +221,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
               200, Headers.of("Allow", METHODS, "Server", "object-server/" + version())));
     }
     cluster.signature().check(server);
-    ReplicationHandler.@Nullable Target peer = ReplicationHandler.Target.of(path);
+    @Nullable PeerPath peer = PeerPath.of(path);
     if (peer != null) {
       return replication.handle(request, device(peer.device()), peer.what(), this::policy);
     }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.DiskFull;
@@ -53,8 +52,6 @@ import org.martlet.containerserver.server.device.ListingRings;
 ///
 /// - Source: `docs/internals/protocol/replication.md`.
 public final class ReplicationHandler {
-  private static final String PREFIX = "/replication/";
-
   /// The longest time for which one request may scan.
   static final Duration SCAN = Duration.ofSeconds(1);
 
@@ -84,22 +81,6 @@ public final class ReplicationHandler {
     this.rejoin = rejoin;
     this.clock = clock;
     this.work = new ServiceWork(kind);
-  }
-
-  /// A path of this handler.
-  ///
-  /// @param device the device's name
-  /// @param what the rest of the path
-  public record Target(String device, String what) {
-    /// Null if the path belongs to another handler.
-    public static @Nullable Target of(String path) {
-      int end = path.indexOf('/', 1);
-      boolean ours =
-          end > 0 && path.startsWith(PREFIX, end) && path.indexOf('/', end + PREFIX.length()) < 0;
-      return ours
-          ? new Target(path.substring(1, end), path.substring(end + PREFIX.length()))
-          : null;
-    }
   }
 
   public CompletableFuture<Response> handle(Request request, ListingDevice device, String what) {

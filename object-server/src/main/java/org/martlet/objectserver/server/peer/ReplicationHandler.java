@@ -15,8 +15,6 @@ import org.martlet.objectserver.server.device.ReadBuffers;
 /// `/<device>/replication/…`: the requests between replicas,
 /// `docs/internals/protocol/replication.md`.
 public final class ReplicationHandler {
-  private static final String PREFIX = "/replication/";
-
   private final DigestExchange digests;
   private final RecordReads reads;
   private final RecordMerger merger;
@@ -62,22 +60,6 @@ public final class ReplicationHandler {
 
   /// Memory for incoming data.
   public record Incoming(BodyBudget budget, ReadBuffers buffers) {}
-
-  /// A path of this handler.
-  ///
-  /// @param device the device's name
-  /// @param what the rest of the path
-  public record Target(String device, String what) {
-    /// @return null if the path belongs to another handler
-    public static @Nullable Target of(String path) {
-      int end = path.indexOf('/', 1);
-      boolean ours =
-          end > 0 && path.startsWith(PREFIX, end) && path.indexOf('/', end + PREFIX.length()) < 0;
-      return ours
-          ? new Target(path.substring(1, end), path.substring(end + PREFIX.length()))
-          : null;
-    }
-  }
 
   /// Knows the storage policies.
   public interface PolicyCheck {
