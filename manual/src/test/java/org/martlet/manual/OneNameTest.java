@@ -37,7 +37,8 @@ class OneNameTest {
   void pagesAndCommandsShowSizesInPowersOf1024() throws IOException {
     List<String> found = new ArrayList<>();
     for (Path file :
-        Checkout.files("console/src/main/.*\\.js|(cli|control)/src/main/.*/(terminal|operator|status)/.*")) {
+        Checkout.files(
+            "console/src/main/.*\\.js|(cli|control)/src/main/.*/(terminal|operator|status)/.*")) {
       Literals.of(Files.readString(file)).stream()
           .filter(text -> DECIMAL.matcher(text).find())
           .forEach(text -> found.add(file.getFileName() + ": " + text));

@@ -10,6 +10,7 @@ final class MovedLoggers {
       List.of(
           Move.of("launcher", "control"),
           Move.of("launcher", "cli"),
+          Move.of("launcher.admission.Admission", "launcher.serve.Admission"),
           Move.of("proxyserver.service", "storageservice"),
           Move.of("proxyserver.rights", "storageservice.rights"),
           Move.of("proxyserver.s3.inventory.report", "jobs.inventory"),
