@@ -51,6 +51,11 @@ enum Crowding {
     return worst;
   }
 
+  /// A server that names a device but not its state is not trusted to have room.
+  private static String stateOf(DevicesReport.Device device) {
+    return device.state().isEmpty() ? "full" : device.state();
+  }
+
   /// Of the devices of one server, by name.
   private static Map<String, String> states(Backends backends, RingDevice at) throws ReplicaFault {
     Map<String, String> states = new HashMap<>();
@@ -58,7 +63,7 @@ enum Crowding {
       byte[] report = backends.askServer(at, DevicesReport.PATH).body();
       Lenient.read(report, DevicesReport.class)
           .devices()
-          .forEach(device -> states.put(device.device(), device.state()));
+          .forEach(device -> states.put(device.device(), stateOf(device)));
       return states;
     } catch (ReplicaFault e) {
       if (e.kind() == ReplicaFault.Kind.STOPPED) {

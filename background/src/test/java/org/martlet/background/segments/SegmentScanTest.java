@@ -140,6 +140,13 @@ class SegmentScanTest {
   }
 
   @Test
+  void reportsWithoutAStateFreeNoSegments() {
+    listings.states.putAll(Map.of(0, "", 1, "", 2, ""));
+
+    assertThatThrownBy(() -> found(scan())).hasMessageContaining("too full");
+  }
+
+  @Test
   void aLargeObjectIsNoSegmentItself() throws Exception {
     manifest(parts("nested"), WRITTEN, "a/1", "a/2", "a/3");
     put(parts("joined"), WRITTEN);

@@ -84,7 +84,7 @@ final class HandoverProof {
   }
 
   private boolean isDone(Endpoint server, long now) {
-    Optional<Report> said = report(server);
+    Optional<Report> said = report(server, now);
     if (said.isEmpty()) {
       return now - former.getOrDefault(server, now) >= GIVEN_UP.toNanos();
     }
@@ -98,11 +98,15 @@ final class HandoverProof {
         && said.get().settled().containsAll(awaited.getOrDefault(server, Set.of()));
   }
 
-  private Optional<Report> report(Endpoint server) {
+  private Optional<Report> report(Endpoint server, long now) {
     try {
       return Optional.of(reports.of(server, policy))
           .filter(said -> said.version() == ring.version());
     } catch (ReplicaFault e) {
+      if (e.kind() == ReplicaFault.Kind.PROTOCOL) {
+        // It runs, and may still have records.
+        former.replace(server, now);
+      }
       return Optional.empty();
     }
   }

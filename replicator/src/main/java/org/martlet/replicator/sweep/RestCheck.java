@@ -128,6 +128,10 @@ final class RestCheck {
     private final Map<Endpoint, Optional<Report>> reports = new HashMap<>();
     private final List<Endpoint> behind = new ArrayList<>();
     private final Set<Endpoint> silent = new LinkedHashSet<>();
+
+    /// Servers that answer with something else than a whole report. They run, unlike silent ones.
+    private final Set<Endpoint> unreadable = new HashSet<>();
+
     private boolean isComplete = true;
 
     /// No less than the part of any partition's replicas that devices have which are not done.
@@ -168,7 +172,7 @@ final class RestCheck {
       Set<String> open = new HashSet<>(left.devices());
       open.removeIf(name -> isDone(server, name));
       if (left.at().plus(cluster.reclaimAge()).isBefore(clock.instant())) {
-        open.removeIf(name -> report(server).filter(said -> has(said, name)).isEmpty());
+        open.removeIf(name -> isAway(server, name));
       }
       noteIfSilent(server, open);
       return open.isEmpty() || allows(server, left.share());
@@ -190,7 +194,9 @@ final class RestCheck {
       return open.isEmpty()
           || allows(
               server,
-              report(server).isEmpty() ? ring.shareOf(open) : (double) open.size() / ring.rows());
+              report(server).isEmpty() && !unreadable.contains(server)
+                  ? ring.shareOf(open)
+                  : (double) open.size() / ring.rows());
     }
 
     private boolean allows(Endpoint notDone, double itsShare) {
@@ -204,6 +210,11 @@ final class RestCheck {
           .anyMatch(name -> report(server).filter(said -> has(said, name)).isEmpty())) {
         silent.add(server);
       }
+    }
+
+    private boolean isAway(Endpoint server, String device) {
+      return report(server).filter(said -> has(said, device)).isEmpty()
+          && !unreadable.contains(server);
     }
 
     private static boolean has(Report report, String device) {
@@ -230,6 +241,9 @@ final class RestCheck {
       try {
         return Optional.of(cluster.handovers().of(server, policy));
       } catch (ReplicaFault e) {
+        if (e.kind() == ReplicaFault.Kind.PROTOCOL) {
+          unreadable.add(server);
+        }
         return Optional.empty();
       }
     }

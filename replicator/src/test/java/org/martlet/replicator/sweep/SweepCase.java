@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ abstract class SweepCase {
   final RingHolder bodies = new RingHolder(ring(1, 0, 3, 4));
   final Map<Integer, Report> reports =
       new HashMap<>(Map.of(6200, new Report(1, ALL, Set.of(), Set.of())));
+  final Set<Integer> unreadable = new HashSet<>();
   final SweptCluster cluster =
       new SweptCluster(
           policy -> policy == 0 ? Optional.of(records) : Optional.empty(),
@@ -63,6 +65,9 @@ abstract class SweepCase {
 
   private Report report(Endpoint server, int policy) throws ReplicaFault {
     reportsAsked++;
+    if (unreadable.contains(server.port())) {
+      throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, "not the JSON of replication");
+    }
     return Optional.ofNullable(reports.get(server.port()))
         .orElseThrow(() -> new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "away"));
   }

@@ -94,7 +94,7 @@ class SweeperTest extends SweepCase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"moving", "offline", "old ring", "silent", "removed"})
+  @ValueSource(strings = {"moving", "offline", "old ring", "silent", "removed", "unreadable"})
   void newPrimariesAreNotBelievedWhileAnotherDeviceMayHaveTheRecord(String other) {
     local.verdicts.put(withoutNote(), Verdict.NAMED);
     after(10 * MINUTE);
@@ -108,9 +108,14 @@ class SweeperTest extends SweepCase {
         reports.put(6200, new Report(2, ALL, Set.of(), Set.of(new Endpoint("127.0.0.1", 6201))));
         reports.put(6201, new Report(2, Set.of(), Set.of("d9"), Set.of()));
       }
+      case "unreadable" -> {
+        reports.put(6200, new Report(2, ALL, Set.of(), Set.of(new Endpoint("127.0.0.1", 6201))));
+        unreadable.add(6201);
+      }
       default -> {}
     }
     assertThat(after(5 * HOUR)).isEqualTo(3);
+    unreadable.clear();
     reports.put(6200, new Report(2, ALL, Set.of(), Set.of()));
     reports.remove(6201);
     assertThat(after(70 * MINUTE)).isEqualTo(2);
@@ -132,7 +137,7 @@ class SweeperTest extends SweepCase {
 
   /// No server of the ring has ever seen the servers that have the records.
   @ParameterizedTest
-  @ValueSource(strings = {"moving", "old ring", "silent"})
+  @ValueSource(strings = {"moving", "old ring", "silent", "unreadable"})
   void aRingThatReplacesAllPrimariesCostsNoBody(String former) {
     BodyName body = withoutNote();
     replaceAllAfter(departure(6201), departure(6202), departure(6203));
@@ -140,10 +145,12 @@ class SweeperTest extends SweepCase {
       switch (former) {
         case "moving" -> reports.put(port, new Report(2, Set.of(), Set.of("d9"), Set.of()));
         case "old ring" -> reports.put(port, new Report(1, Set.of("d9"), Set.of(), Set.of()));
+        case "unreadable" -> unreadable.add(port);
         default -> {}
       }
     }
     assertThat(after(former.equals("silent") ? 3 * HOUR : 9 * HOUR)).isEqualTo(3);
+    unreadable.clear();
 
     devices.forEach(device -> device.verdicts.put(body, Verdict.NAMED));
     reports.put(6201, new Report(2, Set.of("d9"), Set.of(), Set.of()));
