@@ -37,13 +37,14 @@ public final class ListedRows implements AutoCloseable {
     in.clearCurrentToken();
   }
 
-  /// All rows.
+  /// All rows; nothing may follow them.
   public static List<ListedRow> page(byte[] listing) {
     List<ListedRow> page = new ArrayList<>();
     try (ListedRows rows = new ListedRows(listing)) {
       while (rows.hasNext()) {
         page.add(rows.next());
       }
+      rows.require(rows.in.nextToken() == null);
     }
     return page;
   }

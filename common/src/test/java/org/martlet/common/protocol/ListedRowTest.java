@@ -53,6 +53,7 @@ class ListedRowTest {
         "[",
         "[null]",
         "[{}]",
+        "[]{\"name\":\"a\"}]",
         "[{\"name\":\"\"}]",
         "[{\"name\":\"a\"}",
         "[{\"name\":\"a\",\"bytes\":\"many\"}]"
