@@ -10,8 +10,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.containerserver.server.TestCluster.Answer;
@@ -193,6 +196,16 @@ class ContainerServerIT {
     assertThat(UpdateBatch.decodeResults(answer.body().getBytes(StandardCharsets.UTF_8), 2))
         .containsExactly(201, 404);
     assertThat(cluster.container("GET", CONTAINER).body()).isEqualTo("o\n");
+  }
+
+  /// A listing of buckets that policies filter is written again from its rows.
+  @Test
+  void theRowOfAContainerHasNoFieldThatProxiesWouldDrop() {
+    put("0000000002.00000");
+    String listed = cluster.account("GET", ACCOUNT + "?format=json").body();
+    List<ListedRow> rows = ListedRows.page(listed.getBytes(StandardCharsets.UTF_8));
+    assertThat(rows).hasSize(1);
+    assertThat(Json.text(rows)).isEqualTo(listed);
   }
 
   @Test
