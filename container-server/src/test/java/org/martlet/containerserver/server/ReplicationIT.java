@@ -86,6 +86,22 @@ class ReplicationIT {
   }
 
   @Test
+  void allAnswersInJsonNameTheirCharset() {
+    assertThat(
+            List.of(
+                get("misplaced"),
+                cluster.account("GET", PATH + "accounts"),
+                cluster.unsigned("GET", "/recon/version"),
+                cluster.unsigned("GET", "/recon/quarantined"),
+                cluster.unsigned("GET", "/recon/driveaudit"),
+                cluster.unsigned("GET", "/recon/updater/container"),
+                cluster.unsigned("GET", "/recon/auditor/container"),
+                cluster.unsigned("GET", "/recon/martlet/devices")))
+        .map(answer -> answer.header("Content-Type"))
+        .containsOnly("application/json; charset=utf-8");
+  }
+
+  @Test
   void whatMakesNoSenseIsRefusedWithAReason() {
     assertThat(cluster.unsigned("GET", PATH + "roots?part_power=10").status()).isEqualTo(401);
     for (String bad :

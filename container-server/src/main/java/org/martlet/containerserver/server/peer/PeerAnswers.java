@@ -22,7 +22,7 @@ final class PeerAnswers {
     }
   }
 
-  static Response json(Record message) {
+  static Response json(Object message) {
     return new Response(
         200,
         Headers.of("Content-Type", ListingFormat.JSON.contentType()),

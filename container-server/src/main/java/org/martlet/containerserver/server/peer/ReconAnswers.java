@@ -48,17 +48,17 @@ public final class ReconAnswers {
     Response response =
         switch (path) {
           case "/healthcheck" -> Response.text(200, "OK");
-          case "/recon/version" -> Response.json(new SwiftRecon.Version(version));
-          case "/recon/quarantined" -> Response.json(quarantined());
-          case "/recon/driveaudit" -> Response.json(new SwiftRecon.DriveAudit(failed()));
+          case "/recon/version" -> PeerAnswers.json(new SwiftRecon.Version(version));
+          case "/recon/quarantined" -> PeerAnswers.json(quarantined());
+          case "/recon/driveaudit" -> PeerAnswers.json(new SwiftRecon.DriveAudit(failed()));
           case "/recon/updater/container" ->
-              Response.json(new SwiftRecon.ContainerUpdater(SwiftRecon.sweep(lastSweep.get())));
+              PeerAnswers.json(new SwiftRecon.ContainerUpdater(SwiftRecon.sweep(lastSweep.get())));
           case DevicesReport.PATH ->
-              Response.json(
+              PeerAnswers.json(
                   new DevicesReport(devices.values().stream().map(this::device).toList()));
           default ->
               path.equals("/recon/auditor/" + kind.service())
-                  ? Response.json(SwiftRecon.listingAuditor(kind.service()))
+                  ? PeerAnswers.json(SwiftRecon.listingAuditor(kind.service()))
                   : Response.text(404, "No such report\n");
         };
     return request.method().equals("HEAD")

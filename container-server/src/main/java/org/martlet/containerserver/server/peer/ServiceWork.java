@@ -166,7 +166,7 @@ final class ServiceWork {
     ListingWork.UsedAccounts found =
         work(device)
             .accounts(query.hashOr("from", FIRST), limit(query), ReplicationHandler.SCAN, shown);
-    return Response.json(
+    return PeerAnswers.json(
         new AccountsPage(
             found.accounts().stream()
                 .map(
