@@ -1,6 +1,5 @@
 package org.martlet.jobs;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
@@ -138,12 +137,10 @@ public record Job(
   }
 
   @Override
-  @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;
   }
 
-  @JsonIgnore
   public boolean isComplete() {
     return state == State.DONE && progress.tally().failed() == 0;
   }

@@ -1,6 +1,7 @@
 package org.martlet.common.json;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.exc.MismatchedInputException;
@@ -9,6 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Writes and reads messages, which are records.
 ///
 /// - Names: a component `bytesPerSecond` is the field `bytes_per_second`; the order stays.
+/// - Methods: an `isX()` or `getX()` of a record is a field only with `@JsonProperty`.
 /// - Missing fields: a field that is missing or null is refused, unless its component is
 ///   `@Nullable`, `Optional` or [OrEmpty]. So a reader must say what an older writer's silence
 ///   means.
@@ -21,6 +23,7 @@ public final class Json {
   public static final JsonMapper MAPPER =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
           .annotationIntrospector(new RequiredComponents())
           .addModule(Scalars.module())
           .build();

@@ -1,6 +1,5 @@
 package org.martlet.common.protocol;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.martlet.common.http.Response;
 import tools.jackson.databind.EnumNamingStrategies;
 import tools.jackson.databind.annotation.EnumNaming;
@@ -38,7 +37,6 @@ public record FullCompaction(
     return new FullCompaction(State.FAILED, 0, 0, 0, problem);
   }
 
-  @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;
   }

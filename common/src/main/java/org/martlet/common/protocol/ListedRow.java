@@ -1,6 +1,5 @@
 package org.martlet.common.protocol;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDateTime;
@@ -22,7 +21,6 @@ import org.martlet.common.model.Timestamp;
 /// @param created the time of a container's creation
 /// @param versionSymlink whether `symlinkPath` only leads to the object's current version
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-@JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
 public record ListedRow(
     Optional<String> subdir,
     @JsonProperty("name") Optional<String> item,

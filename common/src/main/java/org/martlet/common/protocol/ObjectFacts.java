@@ -1,5 +1,6 @@
 package org.martlet.common.protocol;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,6 +119,7 @@ public record ObjectFacts(
   public record Check(String what, boolean good, String detail) {}
 
   /// Whether all checks succeeded.
+  @JsonProperty("sound")
   public boolean isSound() {
     return checks.stream().allMatch(Check::good);
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,26 @@ class JsonTest {
         .isEqualTo(
             "{'complete':true,'ring_names':['a'],'age':null,'fault':'x','gaps':null}"
                 .replace('\'', '"'));
+  }
+
+  record Asked(int failed) {
+    public boolean isComplete() {
+      return failed == 0;
+    }
+
+    public int getLeft() {
+      return failed;
+    }
+
+    @JsonProperty("sound")
+    public boolean isSound() {
+      return true;
+    }
+  }
+
+  @Test
+  void aMethodOfARecordIsAFieldOnlyIfItSaysSo() {
+    assertThat(Json.text(new Asked(0))).isEqualTo("{\"failed\":0,\"sound\":true}");
   }
 
   @Test

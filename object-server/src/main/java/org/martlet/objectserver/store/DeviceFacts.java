@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
@@ -155,6 +156,7 @@ public record DeviceFacts(
       boolean indexRebuilt, long records, long cutBytes, long damagedBytes, long sweptBlobs) {}
 
   /// Whether there are no problems for the operator to solve.
+  @JsonProperty("sound")
   public boolean isSound() {
     return problems.isEmpty();
   }
