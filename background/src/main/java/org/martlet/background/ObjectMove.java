@@ -292,8 +292,9 @@ final class ObjectMove {
   /// Whether a majority in the right policy now has the copy, with the newest metadata.
   private boolean isCopied(ObjectHead original, Route route, ObjectView there) throws ReplicaFault {
     leavePartsToScan(original);
-    if (copies(there, route, original).count() < route.to.majority()) {
-      copy(original, route);
+    if (copies(there, route, original).count() < route.to.majority() && !copy(original, route)) {
+      // An older object may be there, which must not get this metadata.
+      return false;
     }
     if (original.metadata().isAfter(after(original.data(), COPIED))) {
       post(original, route);
@@ -322,8 +323,8 @@ final class ObjectMove {
         .filter(head -> head.isLive() && !after(original.data(), REMOVED).isAfter(head.data()));
   }
 
-  /// Only the heads of the devices tell afterwards whether it has worked.
-  private void copy(ObjectHead original, Route route) throws ReplicaFault {
+  /// @return false if it has failed. That it has worked, only the heads of the devices tell
+  private boolean copy(ObjectHead original, Route route) throws ReplicaFault {
     backends.paid(route.to.primaries().size());
     try {
       copier
@@ -334,8 +335,10 @@ final class ObjectMove {
               route.to.policy(),
               after(original.data(), COPIED),
               backends.budget());
+      return true;
     } catch (Failure failure) {
       LOG.debug("{} is not copied yet", route.from.path(), failure);
+      return false;
     } catch (InterruptedException e) {
       throw ReplicaFault.stopped(e);
     }

@@ -196,6 +196,26 @@ class ReconcilerTest {
   }
 
   @Test
+  void anOlderObjectDoesNotGetTheMetadataOfACopyThatHasFailed() {
+    cluster.put(PRIMARIES, RIGHT, OBJECT, seconds(900), 0);
+    cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
+    cluster.post(PRIMARIES, WRONG, OBJECT, seconds(1_100), 20_000);
+    cluster.before =
+        (device, request) -> {
+          if (request.method().equals("PUT")) {
+            throw new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, "it breaks off");
+          }
+        };
+    on(0).pass();
+    assertThat(PRIMARIES).allMatch(device -> right(device).deleteAt() == 0);
+
+    cluster.before = (device, request) -> {};
+    on(0).pass();
+    assertMoved();
+    assertThat(right(0).deleteAt()).isEqualTo(20_000);
+  }
+
+  @Test
   void aManifestOfPartsIsNotMovedBehindTheBackOfItsLedger() {
     int unknownPolicy = 7;
     LedgerMark mark =
