@@ -72,6 +72,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
   }
 
   private void reap(LocalDevice<?> device, Deleted account) throws ReplicaFault {
+    progress().endIfPaused();
     Instant due = account.deleted().toInstant().plus(config.delayReaping());
     if (clock().instant().isBefore(due)) {
       progress().left();
@@ -150,6 +151,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     boolean complete = reapContent(place);
     // Without their records, open multipart uploads are aborted, and lose their parts.
     complete &= reapContent(backends.place(UploadNames.uploads(path)));
+    progress().endIfPaused();
     if (complete) {
       Timestamp now = Timestamp.of(clock().instant());
       Deletion.Result result = deletion.send(place, now);
@@ -183,6 +185,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     ListingPager<ReplicaFault> versions =
         listings.versions(device, place, Backends.ofPolicy(policy));
     while (versions.hasNext()) {
+      progress().endIfPaused();
       workers.each(
           versions.nextPage(),
           version -> {
@@ -199,6 +202,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
         ObjectPath.object(
             container.account(), String.valueOf(container.container()), version.name());
     try {
+      progress().endIfPaused();
       Place place = backends.place(path, policy);
       Timestamp now = Timestamp.of(clock().instant());
       if (deletion.outbid(place, version.version(), now)) {

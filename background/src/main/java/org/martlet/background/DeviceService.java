@@ -53,6 +53,11 @@ public abstract class DeviceService<S> implements Service {
   }
 
   @Override
+  public Duration untilNext() {
+    return progress.isCutShort() ? Duration.ZERO : interval;
+  }
+
+  @Override
   public final ServiceStatus status() {
     return progress.status();
   }

@@ -5,9 +5,11 @@ package org.martlet.background;
 /// - Threads: any.
 public final class Gate {
   private boolean isClosed;
+  private boolean wasClosed;
 
   synchronized void close() {
     isClosed = true;
+    wasClosed = true;
   }
 
   synchronized void open() {
@@ -17,6 +19,15 @@ public final class Gate {
 
   synchronized boolean isClosed() {
     return isClosed;
+  }
+
+  synchronized void mark() {
+    wasClosed = isClosed;
+  }
+
+  /// At any time since the last [#mark].
+  synchronized boolean wasClosed() {
+    return wasClosed;
   }
 
   /// Waits until it is open, or the thread is interrupted.

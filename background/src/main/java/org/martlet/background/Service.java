@@ -21,7 +21,7 @@ public interface Service {
     return interval();
   }
 
-  /// No pass begins while it is closed, and a long one waits at it between two pieces of work.
+  /// No pass begins while it is closed, and a long one waits or ends between two pieces of work.
   Gate gate();
 
   /// Empty if operators may pause it.

@@ -20,6 +20,7 @@ public final class ServiceProgress {
   private long left;
   private long errors;
   private boolean running;
+  private volatile boolean isCutShort;
   private Instant began = Instant.EPOCH;
   private long doneBefore;
   private long lastDone;
@@ -32,6 +33,8 @@ public final class ServiceProgress {
   }
 
   synchronized void begun(Instant now) {
+    gate.mark();
+    isCutShort = false;
     began = now;
     doneBefore = done;
     left = 0;
@@ -57,6 +60,21 @@ public final class ServiceProgress {
       done += count;
     }
     gate.pass();
+  }
+
+  /// Ends a pass that an operator has paused: its reasons to delete may be weeks old afterwards.
+  ///
+  /// @throws ReplicaFault of kind STOPPED
+  public void endIfPaused() throws ReplicaFault {
+    if (gate.wasClosed()) {
+      isCutShort = true;
+      throw new ReplicaFault(ReplicaFault.Kind.STOPPED, "it was paused");
+    }
+  }
+
+  /// Whether a pause has ended the last pass.
+  boolean isCutShort() {
+    return isCutShort;
   }
 
   Gate gate() {

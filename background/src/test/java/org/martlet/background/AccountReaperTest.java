@@ -144,6 +144,22 @@ class AccountReaperTest {
   }
 
   @Test
+  void stopsWithinAContainerAtAPauseAndAsksAgainWhetherTheAccountIsDeleted() {
+    AccountReaper reaper = on(0);
+    cluster.before =
+        (device, request) -> {
+          if (request.method().equals("DELETE") && listings.existing.isEmpty()) {
+            Pauses.during(reaper, () -> listings.existing.addAll(PRIMARIES));
+            listings.deleted.clear();
+          }
+        };
+    reaper.pass();
+    reaper.pass();
+    assertThat(deletes()).isEqualTo(PRIMARIES.size());
+    assertThat(reaper.status().errors()).isZero();
+  }
+
+  @Test
   void leavesAnAccountThatNoMajorityHasAsDeleted() {
     listings.deleted.removeAll(List.of(1, 2));
     AccountReaper reaper = on(0);

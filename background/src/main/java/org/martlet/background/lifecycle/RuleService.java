@@ -100,6 +100,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
   }
 
   private void apply(LocalDevice<AgedSource> device, Task task) throws ReplicaFault {
+    progress().endIfPaused();
     try {
       RuledContainer container = RuledContainer.of(backends, task.container);
       int share = container.shareOf(device.isIt());
@@ -173,6 +174,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
 
     /// Handles those whose names are in this share, several at once.
     <T> void each(List<T> all, Function<T, String> name, Step<T> step) throws ReplicaFault {
+      progress().endIfPaused();
       workers.each(
           all.stream().filter(one -> round.isMine(name.apply(one))).toList(),
           one -> run(step, one, name.apply(one)));
@@ -180,6 +182,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
 
     private <T> void run(Step<T> step, T listed, String name) {
       try {
+        progress().endIfPaused();
         Outcome outcome = step.run(listed);
         if (outcome == Outcome.DONE) {
           progress().done();

@@ -201,6 +201,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
   }
 
   private void clear(List<SegmentContainer> group) throws ReplicaFault {
+    progress().endIfPaused();
     Instant now = clock().instant();
     Instant written = now.minus(config.unreferencedFor());
     Map<ObjectPath, FoundSegments> found = new HashMap<>();
@@ -227,6 +228,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
     if (known.isEmpty()) {
       return;
     }
+    progress().endIfPaused();
     // The scan may have taken long, and owners may have changed their minds.
     List<SegmentContainer> still = wanted(known.keySet());
     Predicate<SegmentScan.Segment> isKnown =

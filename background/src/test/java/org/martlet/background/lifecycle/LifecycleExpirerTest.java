@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.martlet.background.Pauses;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -65,6 +66,25 @@ class LifecycleExpirerTest {
     world.full.remove(0);
     passOnAll();
     assertThat(IntStream.range(0, 30)).noneMatch(i -> world.isThere("tmp/" + i));
+  }
+
+  @Test
+  void aRuleThatIsCorrectedDuringAPauseRemovesNothingMore() {
+    IntStream.range(0, 30).forEach(i -> world.put("tmp/" + i, LifecycleWorld.PRIMARIES));
+    world.now = world.now.plus(Duration.ofDays(3));
+    LifecycleExpirer service = world.service(0);
+    world.before(
+        request -> request.method().equals("DELETE"),
+        () -> Pauses.during(service, () -> world.rules(AFTER_A_DAY + "00")));
+    service.pass();
+    assertThat(service.status().done()).isEqualTo(1);
+    assertThat(service.status().errors()).isZero();
+    assertThat(service.untilNext()).isZero();
+
+    world.rules(AFTER_A_DAY);
+    service.pass();
+    assertThat(service.status().done()).isGreaterThan(4);
+    assertThat(service.untilNext()).isEqualTo(service.interval());
   }
 
   @Test

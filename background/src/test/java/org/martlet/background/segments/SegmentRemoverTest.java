@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.background.FakeClock;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.FakeListings;
+import org.martlet.background.Pauses;
 import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
@@ -107,6 +108,18 @@ class SegmentRemoverTest {
     passes(remover, 1);
     assertThat(there()).containsExactly("a");
     assertThat(remover.status().done()).isEqualTo(2);
+  }
+
+  @Test
+  void aScanThatIsPausedRemovesNothing() {
+    SegmentRemover remover = on(0);
+    passes(remover, 2);
+    cluster.before = (device, request) -> Pauses.during(remover, () -> {});
+    passes(remover, 1);
+    assertThat(there()).containsExactly("a", "b", "c");
+    cluster.before = (device, request) -> {};
+    passes(remover, 1);
+    assertThat(there()).containsExactly("a");
   }
 
   @Test
