@@ -218,10 +218,13 @@ class ClusterRemediesIT extends RemedyCase {
   /// An installation of this build that has another number.
   private Path earlierVersion() throws IOException {
     Path release = Files.createDirectory(third.root().resolve("release"));
-    Path jar = release.resolve("lib/martlet.jar");
     third.paste(
-        "cp '%1$s/martlet' '%2$s' && cd '%1$s/launcher/target/dist' && cp -rs \"$PWD/lib\" \"$PWD/native\" '%2$s' && cp --remove-destination lib/martlet.jar '%3$s'"
-            .formatted(MartletProcess.home(), release, jar));
+        "cp '%1$s/martlet' '%2$s' && cd '%1$s/launcher/target/dist' && cp -rs \"$PWD/lib\" \"$PWD/native\" '%2$s' && cp --remove-destination lib/martlet.jar lib/martlet-common-*.jar '%2$s/lib'"
+            .formatted(MartletProcess.home(), release));
+    Path jar;
+    try (var found = Files.newDirectoryStream(release.resolve("lib"), "martlet-common-*.jar")) {
+      jar = found.iterator().next();
+    }
     try (FileSystem files = FileSystems.newFileSystem(jar)) {
       Path manifest = files.getPath("META-INF/MANIFEST.MF");
       Files.writeString(
