@@ -310,6 +310,15 @@ class PartRemovalProbeIT {
         ends.set(true);
       }
     }
+    // A remover waits an hour for a manifest that a killed proxy had entered and not yet sent,
+    // unless its name gets a later record.
+    for (int n = 1; n <= next.get(); n++) {
+      for (String name : List.of("k" + n, "k" + n + "-b")) {
+        if (!acknowledged.contains(name) && swift.head("/kills/" + name).statusCode() == 404) {
+          expect(404, swift.delete("/kills/" + name));
+        }
+      }
+    }
     awaitRemovers();
     List<String> listed = swift.list("kills");
     assertThat(listed).containsAll(acknowledged);
@@ -324,7 +333,7 @@ class PartRemovalProbeIT {
       s3.abortMultipartUpload(of -> of.bucket("kills").key(open.key()).uploadId(open.uploadId()));
     }
     awaitRemovers();
-    // A manifest that a killed proxy had entered and not yet sent is left to the scan.
+    // What a kill has left without a note is left to the scan.
     Waiting.await(
         "the command to free the rest",
         PATIENCE,
