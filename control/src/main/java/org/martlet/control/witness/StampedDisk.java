@@ -109,6 +109,7 @@ final class StampedDisk implements Continuity {
       witness.servesNowhere(name);
     } else {
       witness.serves(name, slot.key(), history);
+      witness.isIn(name, here.stream().map(Slot::key).toList());
     }
   }
 
@@ -141,7 +142,7 @@ final class StampedDisk implements Continuity {
   }
 
   private List<Stamp> missed() {
-    return slot == null ? List.of() : witness.missed(slot.key(), history);
+    return slot == null ? List.of() : witness.missed(name, slot.key(), history);
   }
 
   @Override
@@ -158,6 +159,7 @@ final class StampedDisk implements Continuity {
     boolean isDue = ++looks >= LOOKS_PER_STAMP || runsKnown != witness.runs();
     if (slot != null && isDue) {
       slot = asInRings(slot).orElse(null);
+      witness.isIn(name, candidates().stream().map(Slot::key).toList());
     }
     if (slot == null) {
       findSlot();

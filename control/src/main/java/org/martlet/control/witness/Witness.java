@@ -23,6 +23,10 @@ final class Witness {
   private final Slots slots;
   private final Map<String, Serving> own = new HashMap<>();
   private final Map<String, List<Stamp>> seen = new HashMap<>();
+
+  /// For the name of each disk: the slots of its place, one in each ring that has it.
+  private final Map<String, List<String>> places = new HashMap<>();
+
   private long runs;
   private volatile Map<String, Boolean> outdated = Map.of();
 
@@ -59,6 +63,7 @@ final class Witness {
   /// The disk with this name has no slot.
   synchronized void servesNowhere(String name) {
     own.remove(name);
+    places.remove(name);
     judge();
   }
 
@@ -81,8 +86,23 @@ final class Witness {
     return runs;
   }
 
-  /// The stamps of a slot that a disk with this history has not had.
-  synchronized List<Stamp> missed(String slot, History history) {
+  /// The rings have the disk with this name in these slots. It is stamped in one of them, but
+  /// another disk in its place may have taken another.
+  synchronized void isIn(String name, List<String> slotsOfPlace) {
+    if (!slotsOfPlace.equals(places.put(name, slotsOfPlace))) {
+      judge();
+    }
+  }
+
+  /// The stamps of its place that a disk with this name, slot and history has not had.
+  synchronized List<Stamp> missed(String name, String slot, History history) {
+    return Stream.concat(Stream.of(slot), places.getOrDefault(name, List.of()).stream())
+        .distinct()
+        .flatMap(one -> missed(one, history).stream())
+        .toList();
+  }
+
+  private List<Stamp> missed(String slot, History history) {
     return seen.getOrDefault(slot, List.of()).stream().filter(s -> !history.covers(s)).toList();
   }
 
@@ -108,7 +128,8 @@ final class Witness {
   private void judge() {
     outdated =
         Map.copyOf(
-            Maps.transformValues(own, disk -> !missed(disk.slot(), disk.history()).isEmpty()));
+            Maps.transformEntries(
+                own, (name, disk) -> !missed(name, disk.slot(), disk.history()).isEmpty()));
   }
 
   private void accept(String slot, History history) {

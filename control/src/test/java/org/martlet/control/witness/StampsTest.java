@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
@@ -30,6 +30,7 @@ class StampsTest {
   private final List<String> withdrawn = new ArrayList<>();
   private long changes;
   private Ring ring = ring("a/d1", "a/d2", "b/d1");
+  private Optional<Ring> secondRing = Optional.empty();
 
   private static Ring ring(String... places) {
     List<RingDevice> devices = new ArrayList<>();
@@ -41,8 +42,14 @@ class StampsTest {
   }
 
   private Slots slots(String host) {
-    return new Slots(
-        () -> new LinkedHashMap<>(Map.of("object", ring)), server -> server.host().equals(host));
+    return new Slots(this::rings, server -> server.host().equals(host));
+  }
+
+  private SequencedMap<String, Ring> rings() {
+    SequencedMap<String, Ring> rings = new LinkedHashMap<>();
+    rings.put("object", ring);
+    secondRing.ifPresent(other -> rings.put("object-1", other));
+    return rings;
   }
 
   private final class Server {
@@ -125,6 +132,46 @@ class StampsTest {
     assertThat(withdrawn).containsExactly("a/d2");
     alone("a", first, replacement);
     assertThat(withdrawn).containsExactly("a/d2", "a/d2");
+  }
+
+  @Test
+  void aReplacedDiskIsKnownThoughItHadItsSlotInAnotherRing() throws IOException {
+    CrashDisk first = empty();
+    CrashDisk old = empty();
+    CrashDisk replacement = empty();
+    ring = ring("a/d1");
+    secondRing = Optional.of(ring("a/d1", "a/d2"));
+    Server growing = alone("a", first, old).run(10);
+    ring = ring("a/d1", "a/d2");
+    growing.run(60);
+    alone("a", first, old).run(10);
+    assertThat(withdrawn).isEmpty();
+    alone("a", first, replacement).run(10);
+    withdrawn.clear();
+    alone("a", first, replacement).run(10);
+    assertThat(withdrawn).isEmpty();
+
+    alone("a", first, old).run(10);
+    alone("a", first, old).run(10);
+    assertThat(withdrawn).containsExactly("a/d2");
+    alone("a", first, replacement);
+    assertThat(withdrawn).containsExactly("a/d2", "a/d2");
+  }
+
+  @Test
+  void aNeighbourRefusesAReplacedDiskThatHadItsSlotInAnotherRing() throws IOException {
+    CrashDisk old = empty();
+    ring = ring("a/d1");
+    secondRing = Optional.of(ring("a/d1", "b/d1"));
+    Server a = alone("a", empty());
+    alone("b", old).run(10).meet(a);
+    ring = ring("a/d1", "b/d1");
+    new Server("b", Optional.of(a), empty()).run(10).meet(a);
+
+    Server returned = alone("b", old);
+    returned.meet(a);
+
+    assertThat(returned.witness.outdated()).containsEntry("d1", true);
   }
 
   @Test
