@@ -41,7 +41,7 @@ final class NodeCluster implements AutoCloseable {
   /// The checkout whose samples are copied, and whose processes are started.
   private Path release = MartletProcess.home();
 
-  private int format = 4;
+  private int format = 5;
 
   /// The tables of `cluster.toml`, and the rings that they need beside `object`.
   private String policies = "";

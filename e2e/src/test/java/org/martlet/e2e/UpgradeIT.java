@@ -85,7 +85,7 @@ class UpgradeIT {
       underLoad(
           () -> {
             roll("node1-listings", "node3");
-            assertThat(martlet("finalize")).contains("format 4");
+            assertThat(martlet("finalize")).contains("format 5");
             addErasurePolicy();
           });
       roll("proxy");
@@ -238,7 +238,7 @@ class UpgradeIT {
         .contains("container server is of an older", "nothing was changed");
     cluster.restartFrom(NEW, "node1-listings");
     must(501, client.put("/c/secret", BODY));
-    assertThat(martlet("finalize")).contains("format 4");
+    assertThat(martlet("finalize")).contains("format 5");
     assertThat(martlet("status")).doesNotContain("martlet finalize");
     Waiting.await(
         "the proxy to ask again", () -> client.put("/c/small", new byte[1]).statusCode() != 501);
@@ -276,7 +276,7 @@ class UpgradeIT {
   private void anOldNodeRefusesItsDevice() {
     cluster
         .launchFrom(old, "node3")
-        .await(Pattern.compile("has format 4; this program knows up to 2"));
+        .await(Pattern.compile("has format 5; this program knows up to 2"));
     cluster.kill("node3");
   }
 

@@ -29,7 +29,11 @@ public record DeviceIdentity(
     @JsonProperty("cluster") String clusterId,
     @JsonProperty("format") int formatVersion) {
   /// The newest format that this program reads and writes.
-  public static final int FORMAT_VERSION = 4;
+  public static final int FORMAT_VERSION = 5;
+
+  /// The first format with the structures that keep background work independent of the number of
+  /// objects. Earlier releases would not maintain them.
+  public static final int SCALE_FORMAT = 5;
 
   /// The first format that only releases open which keep the ledgers of multipart uploads.
   public static final int LEDGER_FORMAT = 4;

@@ -44,7 +44,7 @@ final class FormatWarnings {
           "an older disk format than the other devices: it refuses encrypted writes"
               + (hasClasses ? " and fragments" : ""),
           Remedy.anywhere(
-              "set format = 4 in cluster.toml for new devices, and raise it", FINALIZE));
+              "set format = 5 in cluster.toml for new devices, and raise it", FINALIZE));
     }
   }
 }

@@ -526,7 +526,7 @@ class VersionsIT {
           .containsOnlyOnce(MergeResult.Outcome.MERGED)
           .contains(MergeResult.Outcome.TRY_LATER);
       assertThat(other.send("GET", "/a/c/o").text()).isEqualTo("one");
-      assertThat(ask(other, "POST", "format", new byte[0]).text()).contains("\"format\":4");
+      assertThat(ask(other, "POST", "format", new byte[0]).text()).contains("\"format\":5");
       assertThat(merge(other, frames)).containsOnly(MergeResult.Outcome.MERGED);
       Answer current = other.send("GET", "/a/c/o");
       assertThat(current.text()).isEqualTo("two");

@@ -29,7 +29,7 @@ final class DeviceFormat {
     return identity.formatVersion();
   }
 
-  /// The version of new volumes. Those of formats 3 and 4 are the same as those of format 2.
+  /// The version of new volumes. Those of formats 3 to 5 are the same as those of format 2.
   int volumeVersion() {
     return Math.min(version(), 2);
   }
