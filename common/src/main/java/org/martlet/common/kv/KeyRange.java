@@ -5,14 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /// A range of keys in the order of unsigned bytes, with or without ends.
 public final class KeyRange {
-  private static final KeyRange ALL = new KeyRange(null, null);
+  private static final KeyRange ALL = new KeyRange(null, null, false);
 
   private final byte @Nullable [] lower;
   private final byte @Nullable [] upper;
+  private final boolean isReadOnce;
 
-  private KeyRange(byte @Nullable [] lower, byte @Nullable [] upper) {
+  private KeyRange(byte @Nullable [] lower, byte @Nullable [] upper, boolean isReadOnce) {
     this.lower = lower;
     this.upper = upper;
+    this.isReadOnce = isReadOnce;
   }
 
   public static KeyRange all() {
@@ -21,12 +23,23 @@ public final class KeyRange {
 
   /// From `lower`, inclusive, to `upper`, exclusive. Null is no bound.
   public static KeyRange of(byte @Nullable [] lower, byte @Nullable [] upper) {
-    return new KeyRange(lower == null ? null : lower.clone(), upper == null ? null : upper.clone());
+    return new KeyRange(
+        lower == null ? null : lower.clone(), upper == null ? null : upper.clone(), false);
   }
 
   /// All keys that begin with these bytes.
   public static KeyRange startingWith(byte[] prefix) {
-    return new KeyRange(prefix.clone(), successor(prefix));
+    return new KeyRange(prefix.clone(), successor(prefix), false);
+  }
+
+  /// The same keys, for a scan that does not come back soon, or for one page of it. A cursor then
+  /// uses the cache but adds nothing to it, so that lookups keep their blocks.
+  public KeyRange readOnce() {
+    return new KeyRange(lower, upper, true);
+  }
+
+  boolean isReadOnce() {
+    return isReadOnce;
   }
 
   /// The least key above every key that begins with these bytes; null if there is none.

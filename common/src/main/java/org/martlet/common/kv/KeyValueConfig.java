@@ -2,12 +2,12 @@ package org.martlet.common.kv;
 
 import org.martlet.common.model.ByteSize;
 
-/// The memory that up to sixteen databases share (the next sixteen get as much again, and so on),
-/// and the limits of each database.
+/// The memory that the databases of a process share, and the limits of each database.
 ///
 /// @param cache for blocks, indexes and filters of table files; includes the write buffers
-/// @param writeBuffers for writes that are not in tables yet; beyond it, the writing database
-///     flushes. Must be less than the cache
+/// @param writeBuffers for writes that are not in tables yet, of up to sixteen databases; the next
+///     sixteen get as much again. Beyond it, the writing database flushes. Must be less than the
+///     cache
 /// @param jobsPerDatabase flushes and compactions at the same time, for each database: at least one
 ///     of each
 /// @param maxOpenFiles how many table files one database keeps open

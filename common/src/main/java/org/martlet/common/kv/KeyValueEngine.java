@@ -9,7 +9,7 @@ import org.rocksdb.Env;
 import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 
-/// Opens RocksDB databases that share block caches and budgets for write buffers.
+/// Opens RocksDB databases that share a block cache, and budgets for write buffers.
 ///
 /// - Make one per JVM, and close it last: it closes the databases that are still open.
 /// - A device that hangs must not stop the others. So there are threads for the jobs of every
@@ -55,7 +55,7 @@ public final class KeyValueEngine implements KeyValueOpener, AutoCloseable {
   }
 
   private RocksOpening opening(Path directory, SharedMemory.Part part) {
-    return new RocksOpening(directory, config, part.cache(), part.writeBuffers());
+    return new RocksOpening(directory, config, memory.cache(), part.writeBuffers());
   }
 
   private interface Opening {
@@ -94,7 +94,7 @@ public final class KeyValueEngine implements KeyValueOpener, AutoCloseable {
         .incBackgroundThreadsIfNeeded(open.size() * compactions, Priority.LOW);
   }
 
-  /// The used bytes of the caches, including write buffers.
+  /// The used bytes of the cache, including write buffers.
   public long cacheBytes() {
     return memory.usedBytes();
   }

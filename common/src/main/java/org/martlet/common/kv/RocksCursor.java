@@ -36,6 +36,9 @@ final class RocksCursor implements KeyValueCursor {
     this.siblings = siblings;
     this.lower = slice(range.lower());
     this.upper = slice(range.upper());
+    if (range.isReadOnce()) {
+      options.setFillCache(false);
+    }
     if (snapshot != null) {
       options.setSnapshot(snapshot);
     }

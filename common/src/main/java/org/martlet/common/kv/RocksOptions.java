@@ -38,6 +38,9 @@ final class RocksOptions {
         .setSstFileManager(files)
         .setMaxBackgroundJobs(config.jobsPerDatabase())
         .setMaxOpenFiles(config.maxOpenFiles())
+        // Each shard gets an equal part of that limit. The default of 64 shards closes tables long
+        // before it is reached, and to open one again takes several reads.
+        .setTableCacheNumshardbits(config.maxOpenFiles() < 1024 ? 0 : 2)
         // Cuts the log off at the first incomplete record: the only mode that works with recycled
         // logs.
         .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -104,7 +107,8 @@ final class RocksOptions {
   }
 
   /// Indexes and filters are in the shared cache, in pieces, so that memory does not grow with the
-  /// number of keys.
+  /// number of keys. They have about 2 % of the bytes of the tables. While the cache holds them, a
+  /// lookup takes one read, and none for most absent keys.
   private static BlockBasedTableConfig table(Cache cache) {
     return new BlockBasedTableConfig()
         .setBlockCache(cache)
@@ -115,6 +119,8 @@ final class RocksOptions {
         .setIndexType(IndexType.kTwoLevelIndexSearch)
         .setPartitionFilters(true)
         .setMetadataBlockSize(4 * KIB)
+        // Entries of the index store only how they differ from the one before: half the memory.
+        .setIndexBlockRestartInterval(8)
         .setFilterPolicy(new BloomFilter(BLOOM_BITS_PER_KEY))
         .setOptimizeFiltersForMemory(true);
   }

@@ -6,40 +6,42 @@ import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
-/// The native memory of all databases of an engine, which grows with their number.
+/// The native memory of all databases of an engine: one cache, whatever their number.
 ///
-/// Up to [#SHARERS] databases share one cache and one budget for write buffers. Further databases
-/// get another such part. RocksDB counts the memory of an empty database as write buffer, too, and
-/// flushes at every write when the budget is used up. So any number of databases cannot share one
-/// budget.
+/// Write buffers take their memory from it. Up to [#SHARERS] databases share one budget for them,
+/// and further databases get another. RocksDB counts the memory of an empty database as write
+/// buffer, too, and flushes at every write when the budget is used up. So any number of databases
+/// cannot share one budget.
 ///
 /// Threads: any.
 final class SharedMemory implements AutoCloseable {
   /// Enough for eight devices, each with an index and its listings.
   static final int SHARERS = 16;
 
-  private static final double HIGH_PRIORITY_SHARE = 0.5; // of a cache, for indexes and filters
+  /// How much of the cache indexes, filters and blocks that were read twice may take. Blocks that
+  /// were read once cannot evict these, and the system's page cache has them, too.
+  private static final double HIGH_PRIORITY_SHARE = 0.9;
 
   private final KeyValueConfig config;
+  private final Cache cache;
   private final List<Part> parts = new ArrayList<>();
 
   SharedMemory(KeyValueConfig config) {
     this.config = config;
+    this.cache = new LRUCache(config.cache().bytes(), -1, false, HIGH_PRIORITY_SHARE);
   }
 
-  /// The memory that some databases share.
+  Cache cache() {
+    return cache;
+  }
+
+  /// The budget for write buffers that some databases share.
   static final class Part {
-    private final Cache cache;
     private final WriteBufferManager writeBuffers;
     private int sharers; // guarded by the SharedMemory
 
-    private Part(KeyValueConfig config) {
-      cache = new LRUCache(config.cache().bytes(), -1, false, HIGH_PRIORITY_SHARE);
+    private Part(KeyValueConfig config, Cache cache) {
       writeBuffers = new WriteBufferManager(config.writeBuffers().bytes(), cache, false);
-    }
-
-    Cache cache() {
-      return cache;
     }
 
     WriteBufferManager writeBuffers() {
@@ -49,6 +51,9 @@ final class SharedMemory implements AutoCloseable {
 
   /// The memory for one more database, until [#leave].
   synchronized Part join() {
+    if (!cache.isOwningHandle()) {
+      throw new IllegalStateException("the engine of the databases is closed");
+    }
     Part part =
         parts.stream().filter(one -> one.sharers < SHARERS).findFirst().orElseGet(this::another);
     part.sharers++;
@@ -56,7 +61,7 @@ final class SharedMemory implements AutoCloseable {
   }
 
   private Part another() {
-    Part part = new Part(config);
+    Part part = new Part(config, cache);
     parts.add(part);
     return part;
   }
@@ -66,18 +71,16 @@ final class SharedMemory implements AutoCloseable {
     part.sharers--;
   }
 
-  /// The used bytes of the caches, including write buffers.
+  /// The used bytes of the cache, including write buffers.
   synchronized long usedBytes() {
-    return parts.stream().mapToLong(part -> part.cache.getUsage()).sum();
+    return cache.isOwningHandle() ? cache.getUsage() : 0;
   }
 
   /// Call this after every database is closed.
   @Override
   public synchronized void close() {
-    for (Part part : parts) {
-      part.writeBuffers.close();
-      part.cache.close();
-    }
+    parts.forEach(part -> part.writeBuffers.close());
     parts.clear();
+    cache.close();
   }
 }

@@ -37,7 +37,7 @@ final class DigestRebuild {
     batch.deleteRange(Keys.DIGESTS, new byte[0], behindAll);
     byte[] current = new byte[0];
     Digest digest = Digest.ZERO;
-    try (EntryCursor cursor = new EntryCursor(store, KeyRange.all())) {
+    try (EntryCursor cursor = new EntryCursor(store, KeyRange.all().readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         ObjectKey key = cursor.key();
         IndexEntry entry = cursor.entry();

@@ -51,7 +51,7 @@ final class FragmentCheck {
   void finish(ObjectIndex.Pace pace) throws IOException {
     close(leaf -> true);
     long keys = 0;
-    try (KeyValueCursor cursor = snapshot.cursor(Keys.META, FragmentKeys.ALL)) {
+    try (KeyValueCursor cursor = snapshot.cursor(Keys.META, FragmentKeys.ALL.readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         if (++keys % PACE_KEYS == 0) {
           pace.bytes(PACE_KEYS * (long) cursor.key().length);

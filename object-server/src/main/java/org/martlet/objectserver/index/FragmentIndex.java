@@ -43,7 +43,8 @@ public final class FragmentIndex {
             .map(key -> Arrays.copyOf(key, key.length + 1))
             .orElseGet(() -> FragmentKeys.listed(policy, range.first()));
     return list(
-        KeyRange.of(from, KeyRange.successor(FragmentKeys.listed(policy, range.last()))), limit);
+        KeyRange.of(from, KeyRange.successor(FragmentKeys.listed(policy, range.last()))).readOnce(),
+        limit);
   }
 
   public List<ListedFragment> of(int policy, BodyName body) throws KeyValueFault {

@@ -48,8 +48,8 @@ final class IndexCheck {
   record Result(long records, List<String> differences) {}
 
   Result run() throws IOException {
-    try (KeyValueCursor leaves = snapshot.cursor(Keys.DIGESTS, KeyRange.all());
-        EntryCursor objects = new EntryCursor(snapshot, KeyRange.all())) {
+    try (KeyValueCursor leaves = snapshot.cursor(Keys.DIGESTS, KeyRange.all().readOnce());
+        EntryCursor objects = new EntryCursor(snapshot, KeyRange.all().readOnce())) {
       LeafWalk walk = new LeafWalk(leaves);
       NameCheck names = new NameCheck(this::differs);
       objects.onNames(names::kept);
@@ -95,7 +95,7 @@ final class IndexCheck {
   /// Checks that every entry has its expiry. If the numbers are equal, there are no others.
   private void compareExpiries() throws IOException {
     long kept = 0;
-    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, KeyRange.all())) {
+    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, KeyRange.all().readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         if (++kept % PACE_RECORDS == 0) {
           pace.bytes(PACE_RECORDS * (long) cursor.key().length);

@@ -41,7 +41,7 @@ public final class LeafRefinement implements AutoCloseable {
     this.snapshot = snapshot;
     this.digests = digests;
     this.form = form;
-    this.cursor = new EntryCursor(snapshot, KeyRange.all());
+    this.cursor = new EntryCursor(snapshot, KeyRange.all().readOnce());
   }
 
   LeafForm form() {

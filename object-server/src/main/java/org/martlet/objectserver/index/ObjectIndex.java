@@ -424,7 +424,7 @@ public final class ObjectIndex implements AutoCloseable {
     if (from.compareTo(to) > 0) {
       return found;
     }
-    try (EntryCursor cursor = new EntryCursor(store, Keys.objects(policy, from, to))) {
+    try (EntryCursor cursor = new EntryCursor(store, Keys.objects(policy, from, to).readOnce())) {
       for (boolean on = cursor.first(); on && found.size() < limit; on = cursor.next()) {
         IndexEntry entry = cursor.entry();
         if (entry.isPresent()) {
@@ -452,7 +452,10 @@ public final class ObjectIndex implements AutoCloseable {
       throws KeyValueFault {
     List<KeyedEntry> found = new ArrayList<>();
     int looked = 0;
-    try (EntryCursor cursor = new EntryCursor(store, Keys.shared(policy, range))) {
+    KeyRange keys = Keys.shared(policy, range);
+    boolean isOfOneName =
+        range.until() != null && range.until().hash().equals(range.first().hash());
+    try (EntryCursor cursor = new EntryCursor(store, isOfOneName ? keys : keys.readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         ObjectKey key = cursor.key();
         if (key.facet().isQueued()) {
@@ -485,7 +488,7 @@ public final class ObjectIndex implements AutoCloseable {
 
   /// Visits all entries, including gone ones, as they were at one moment.
   public void forEach(EntryVisitor visitor) throws IOException {
-    forEachIn(KeyRange.all(), visitor);
+    forEachIn(KeyRange.all().readOnce(), visitor);
   }
 
   /// The same for the records of one name that replicas share.
