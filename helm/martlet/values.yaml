@@ -30,6 +30,11 @@ disks:
   count: 1
   size: 10Gi
   storageClass: ""
+# With a size, a claim on an SSD for indexes and listings (docs/run/ssd.md). "drain" moves them back to the disks.
+fast:
+  size: ""
+  storageClass: ""
+  drain: false
 # Secrets, rings and certificates.
 home:
   size: 1Gi

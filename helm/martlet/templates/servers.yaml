@@ -4,6 +4,7 @@
 {{- $disks := untilStep 1 (int (add1 .Values.disks.count)) 1 }}
 {{- $stopWait := include "martlet.stopWait" . }}
 {{- $zones := .Values.zones | default dict }}
+{{- $fast := .Values.fast | default dict }}
 {{- $ownPods := dict "matchLabels" (include "martlet.serverLabels" . | fromYaml) }}
 # The pods' template does not depend on "replicas" or on what is declared: changing these restarts no pod.
 apiVersion: apps/v1
@@ -71,6 +72,9 @@ spec:
             {{- end }}
             {{- range $disks }}
             - --disk=/srv/martlet/d{{ . }}
+            {{- end }}
+            {{- if $fast.size }}
+            - {{ $fast.drain | default false | ternary "--no-fast" "--fast=/mnt/fast" }}
             {{- end }}
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
@@ -143,6 +147,9 @@ spec:
             {{- range $disks }}
             - {name: d{{ . }}, mountPath: /srv/martlet/d{{ . }}}
             {{- end }}
+            {{- if $fast.size }}
+            - {name: fast, mountPath: /mnt/fast}
+            {{- end }}
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             {{- range .Values.extraVolumeMounts }}
@@ -166,4 +173,8 @@ spec:
     {{- range $disks }}
     - metadata: {name: d{{ . }}}
       spec: {{- include "martlet.claim" $.Values.disks | nindent 8 }}
+    {{- end }}
+    {{- if $fast.size }}
+    - metadata: {name: fast}
+      spec: {{- include "martlet.claim" $fast | nindent 8 }}
     {{- end }}

@@ -52,6 +52,19 @@ class HelmChartIT {
   }
 
   @Test
+  void onlyASizeGivesPodsAFastDrive() {
+    assertThat(succeeds(helm("template", "fast=null"))).doesNotContain("/mnt/fast");
+    assertThat(succeeds(helm("template", "fast.size=5Gi,fast.storageClass=nvme")))
+        .contains(
+            "- --fast=/mnt/fast",
+            "{name: fast, mountPath: /mnt/fast}",
+            "metadata: {name: fast}",
+            "\"nvme\"");
+    assertThat(succeeds(helm("template", "fast.size=5Gi,fast.drain=true")))
+        .contains("- --no-fast", "{name: fast, mountPath: /mnt/fast}");
+  }
+
+  @Test
   void theJobReadsKeysFromTheirSecrets() {
     assertThat(succeeds(helm("template", "replicas=3," + DECLARED)))
         .contains(

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
@@ -20,7 +21,15 @@ final class StaleDevice {
 
   /// The files of the services; all others stay.
   private static final List<String> DATA =
-      List.of("volumes", "blobs", "index", "index.damaged", "listings", "listings.corrupt");
+      List.of(
+          "volumes",
+          "blobs",
+          "index",
+          "index.damaged",
+          "listings",
+          "listings.corrupt",
+          Database.INDEX.placeName(),
+          Database.LISTINGS.placeName());
 
   private final Disk disk;
   private final Path root;
@@ -85,7 +94,7 @@ final class StaleDevice {
     List<DiskLock> locks = new ArrayList<>();
     try {
       locks.add(lock(root.resolve("object.lock")));
-      Path listings = root.resolve("listings");
+      Path listings = Database.LISTINGS.place(disk, root).orElse(root).resolve("listings");
       if (disk.exists(listings)) {
         // The database's own lock, which is held while the database is open.
         locks.add(lock(listings.resolve("LOCK")));

@@ -14,7 +14,8 @@ import picocli.CommandLine.Spec;
       AddDiskCommand.class,
       ReplaceDiskCommand.class,
       RemoveDiskCommand.class,
-      CloseDiskCommand.class
+      CloseDiskCommand.class,
+      FastDiskCommand.class
     })
 public final class DiskCommands implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
@@ -47,6 +48,8 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.device.DeviceWatch;
+import org.martlet.control.fast.FastDrives;
+import org.martlet.control.fast.SharedListings;
 import org.martlet.control.witness.Slots;
 import org.martlet.control.witness.StampedService;
 import org.martlet.control.witness.Witnesses;
@@ -167,7 +170,15 @@ class OldDiskTest implements HttpClient {
               cluster.ringSeal());
       ServedDevices devices =
           new ServedDevices(root.resolve(host), List.of(), false, RejoinRule.DEFAULT);
-      watch = new DeviceWatch(devices, new RealDisk(), cluster.id(), this, witnesses);
+      watch =
+          new DeviceWatch(
+              devices,
+              new RealDisk(),
+              cluster.id(),
+              this,
+              witnesses,
+              new FastDrives(
+                  Database.INDEX, List.of(), new SharedListings(List.of()), new RealDisk()));
       handler = witnesses.before(request -> CompletableFuture.completedFuture(answer()));
       servers.add(this);
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.martlet.control.cluster.HealthConfig;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.ClusterStatus.Device;
@@ -232,6 +234,25 @@ class OneCauseTest {
     directories.put("m2:6200 d1", new Clues.Directory("/srv/d1", false));
     assertThat(theOne(Level.CRITICAL, "m2:6200 d1", "offline").problem())
         .isEqualTo("it is offline, because it is not mounted on /srv/d1");
+  }
+
+  @Test
+  void aFastDriveThatIsMissingOrFullIsNotTakenForTheDisk() {
+    disk("m2", "refused", "refused", 0.1);
+    directories.put("m2:6200 d1", withFastDrive(true, 1));
+    assertThat(theOne(Level.CRITICAL, "m2:6200 d1", "SSD").localCommand())
+        .isEqualTo("martlet disk fast --lost");
+    disk("m2", "low_space", "online", 0.1);
+    directories.put("m2:6200 d1", withFastDrive(false, 0.995));
+    theOne(Level.CRITICAL, "m2:6200 d1", "listings is 99.5 % full, so it accepts no more");
+    disk("m2", "online", "online", 0.1);
+    directories.put("m2:6200 d1", withFastDrive(false, 0.97));
+    theOne(Level.WARNING, "m2:6200 d1", "listings is 97.0 % full");
+  }
+
+  private static Clues.Directory withFastDrive(boolean isMissing, double fill) {
+    return new Clues.Directory(
+        "/srv/d1", false, Optional.of(new NodeReport.FastDrive(isMissing, fill)));
   }
 
   @Test

@@ -43,15 +43,22 @@ public final class SpaceGauge {
   /// @param reserve with `hard`: in bytes
   /// @param isExhausted whether a write has found no space since
   /// @param space null before the first measure
+  /// @param fast of the drive with the device's database, if that is another one
   private record Measure(
-      long takenAt, long reserve, long hard, boolean isExhausted, @Nullable DiskSpace space) {
+      long takenAt,
+      long reserve,
+      long hard,
+      boolean isExhausted,
+      @Nullable DiskSpace space,
+      @Nullable Measure fast) {
     Measure of(long moment, boolean exhausted) {
-      return new Measure(moment, reserve, hard, exhausted, space);
+      return new Measure(moment, reserve, hard, exhausted, space, fast);
     }
 
     /// Negative if less is free than this use must leave.
     long room(SpaceUse use) {
-      return space == null ? Long.MAX_VALUE : space.usable() - use.floor(reserve, hard);
+      long room = space == null ? Long.MAX_VALUE : space.usable() - use.floor(reserve, hard);
+      return fast != null && fast.room(use) < 0 ? Math.min(room, -1) : room;
     }
 
     Level level() {
@@ -74,6 +81,7 @@ public final class SpaceGauge {
   private final AtomicLong takenSince = new AtomicLong();
   private volatile Measure last;
   private volatile boolean measured;
+  private volatile @Nullable Path fastDrive;
   private volatile @Nullable Lack lack;
 
   /// @param root a directory of the device
@@ -83,7 +91,13 @@ public final class SpaceGauge {
     this.root = root;
     this.marks = marks;
     this.nanos = nanos;
-    this.last = new Measure(nanos.getAsLong(), 0, 0, false, null);
+    this.last = new Measure(nanos.getAsLong(), 0, 0, false, null, null);
+  }
+
+  /// From now on, a use also has no room if it has none on this drive, which has the database.
+  public void alsoWatch(Path directory) {
+    fastDrive = directory;
+    foundMore();
   }
 
   public Level level() {
@@ -183,13 +197,32 @@ public final class SpaceGauge {
     Measure before = last;
     takenSince.set(0);
     try {
-      DiskSpace space = disk.space(root);
-      return new Measure(
-          now, part(space, marks.reserve()), part(space, marks.reserveHard()), false, space);
+      return measure(now, root, measureFast(now, before.fast()));
     } catch (IOException e) {
       LOG.warn("the space on {} cannot be measured", root, e);
       return before.of(now, before.isExhausted());
     }
+  }
+
+  private Measure measure(long now, Path directory, @Nullable Measure fast) throws IOException {
+    DiskSpace space = disk.space(directory);
+    return new Measure(
+        now, part(space, marks.reserve()), part(space, marks.reserveHard()), false, space, fast);
+  }
+
+  private @Nullable Measure measureFast(long now, @Nullable Measure before) throws IOException {
+    Path directory = fastDrive;
+    if (directory == null) {
+      return null;
+    }
+    Measure fast = measure(now, directory, null);
+    if (fast.level() != Level.AMPLE && (before == null || before.level() == Level.AMPLE)) {
+      LOG.warn(
+          "{} counts as full, because the fast drive with {} is: free space there, or see martlet disk fast",
+          root,
+          directory);
+    }
+    return fast;
   }
 
   /// This many ten-thousandths of the total.

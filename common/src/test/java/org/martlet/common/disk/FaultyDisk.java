@@ -6,7 +6,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -16,6 +18,7 @@ import java.util.function.Predicate;
 /// Threads: any; faults may be injected while others use it.
 public final class FaultyDisk implements Disk {
   private final Disk inner;
+  private final Map<Path, DiskSpace> spaces = new ConcurrentHashMap<>();
   private final List<DiskInjection> injections = new CopyOnWriteArrayList<>();
 
   public FaultyDisk(Disk inner) {
@@ -40,6 +43,11 @@ public final class FaultyDisk implements Disk {
     List<DiskInjection> all = List.copyOf(injections);
     injections.removeAll(all);
     all.forEach(DiskInjection::release);
+  }
+
+  /// Lets a directory seem to be on a file system of its own.
+  public void showSpace(Path directory, DiskSpace space) {
+    spaces.put(directory, space);
   }
 
   /// What goes wrong.
@@ -137,7 +145,8 @@ public final class FaultyDisk implements Disk {
   @Override
   public DiskSpace space(Path directory) throws DiskFault, NoSuchFileException {
     meet(DiskOperation.SPACE, directory);
-    return inner.space(directory);
+    DiskSpace other = spaces.get(directory);
+    return other == null ? inner.space(directory) : other;
   }
 
   @Override

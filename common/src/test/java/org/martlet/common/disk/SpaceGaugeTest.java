@@ -31,6 +31,22 @@ class SpaceGaugeTest {
   }
 
   @Test
+  void aFastDriveStopsEachUseAtItsOwnMarkButLimitsNoBody() {
+    Path fast = Path.of("/fast");
+    disk.showSpace(fast, new DiskSpace(5_000, 10_000));
+    gauge.alsoWatch(fast);
+    assertThat(gauge.level()).isEqualTo(Level.AMPLE);
+    assertThat(gauge.hasRoom(SpaceUse.DATA, 8_000)).isTrue();
+
+    disk.showSpace(fast, new DiskSpace(500, 10_000));
+    clock.advance(SECOND);
+    assertThat(gauge.level()).isEqualTo(Level.LOW);
+    assertThat(gauge.hasRoom(SpaceUse.DATA, 1)).isFalse();
+    assertThat(gauge.hasRoom(SpaceUse.DELETION, 100)).isTrue();
+    assertThat(gauge.lastSpace()).contains(new DiskSpace(9_000, 10_000));
+  }
+
+  @Test
   void showsTheLastMeasureAndNothingBeforeIt() {
     assertThat(gauge.lastSpace()).isEmpty();
     assertThat(gauge.level()).isEqualTo(Level.AMPLE);

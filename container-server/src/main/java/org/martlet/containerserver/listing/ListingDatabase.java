@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.martlet.common.device.Database;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueOpener;
@@ -39,8 +40,12 @@ final class ListingDatabase {
 
   /// @param device the device's directory, which must exist
   KeyValueStore open(Path device) throws IOException {
-    Path directory = device.resolve(DIRECTORY);
+    Path base = Database.LISTINGS.base(disk, device);
+    Path directory = base.resolve(DIRECTORY);
     removeOld(device);
+    if (!base.equals(device)) {
+      removeOld(base);
+    }
     CorruptionMark mark = new CorruptionMark(disk, device);
     if (mark.isSet()) {
       if (disk.exists(directory)) {
@@ -61,7 +66,7 @@ final class ListingDatabase {
 
   /// How many databases that were moved aside are still on a device.
   static int movedAside(Disk disk, Path device) throws IOException {
-    return aside(disk, device).size();
+    return aside(disk, Database.LISTINGS.base(disk, device)).size();
   }
 
   private static List<String> aside(Disk disk, Path device) throws IOException {

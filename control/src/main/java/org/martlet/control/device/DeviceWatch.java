@@ -20,6 +20,7 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.control.fast.FastDrives;
 import org.martlet.control.witness.Witnesses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ public final class DeviceWatch implements AutoCloseable {
   private final String cluster;
   private final DeviceHost host;
   private final Witnesses witnesses;
+  private final FastDrives fast;
   private final Map<String, Place> places = new ConcurrentHashMap<>();
   private final Set<String> taken = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService timer =
@@ -61,7 +63,13 @@ public final class DeviceWatch implements AutoCloseable {
   /// @param cluster its id
   /// @param witnesses are started and closed with this
   public DeviceWatch(
-      ServedDevices devices, Disk disk, String cluster, DeviceHost host, Witnesses witnesses) {
+      ServedDevices devices,
+      Disk disk,
+      String cluster,
+      DeviceHost host,
+      Witnesses witnesses,
+      FastDrives fast) {
+    this.fast = fast;
     this.devices = devices;
     this.disk = disk;
     this.cluster = cluster;
@@ -163,7 +171,7 @@ public final class DeviceWatch implements AutoCloseable {
             devices.root().resolve(name),
             new Lookout(devices, name, disk, cluster),
             host,
-            witnesses.of(name, disk)),
+            fast.before(witnesses.of(name, disk), name, cluster)),
         new ThreadPoolExecutor(
             1,
             1,

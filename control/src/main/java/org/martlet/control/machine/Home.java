@@ -248,7 +248,7 @@ public final class Home {
     }
     makeDirectories();
     link(machine.disks());
-    new HomeSettings(this, machine.network()).write();
+    new HomeSettings(this, machine).write();
     write(machineFile(), MachineFile.text(machine));
   }
 

@@ -1,6 +1,8 @@
 package org.martlet.control.machine;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.control.machine.Network.Https;
@@ -9,10 +11,12 @@ import org.martlet.control.machine.Network.Https;
 final class HomeSettings {
   private final Home home;
   private final Network network;
+  private final List<String> fast;
 
-  HomeSettings(Home home, Network network) {
+  HomeSettings(Home home, Machine machine) {
     this.home = home;
-    this.network = network;
+    this.network = machine.network();
+    this.fast = machine.fastDirectories().stream().map(Path::toString).toList();
   }
 
   void write() throws IOException {
@@ -63,6 +67,11 @@ final class HomeSettings {
         .set("devices", "root", home.devices().toString())
         .set("devices", "mount_check", false)
         .set("devices", "rejoin_check", !home.isAlone(network));
+    if (fast.isEmpty()) {
+      file.remove("devices", "fast");
+    } else {
+      file.set("devices", "fast", fast);
+    }
     if (home.hasAuthority()) {
       certificate(file);
     }

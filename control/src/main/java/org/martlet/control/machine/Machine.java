@@ -11,21 +11,43 @@ import java.util.UUID;
 /// @param id stays when the address changes
 /// @param cluster the id of the cluster, as on its devices
 /// @param zone empty if the machine is a zone of its own
+/// @param fast the drives for indexes and listings, as the operator has named them
 public record Machine(
-    UUID id, String cluster, Network network, Optional<String> zone, List<MachineDisk> disks) {
+    UUID id,
+    String cluster,
+    Network network,
+    Optional<String> zone,
+    List<MachineDisk> disks,
+    List<Path> fast) {
   public Machine {
+    fast = List.copyOf(fast);
     disks = List.copyOf(disks);
     if (disks.stream().map(MachineDisk::name).distinct().count() != disks.size()) {
       throw new IllegalArgumentException("two disks have the same name");
     }
   }
 
+  /// Without a fast drive.
+  public Machine(
+      UUID id, String cluster, Network network, Optional<String> zone, List<MachineDisk> disks) {
+    this(id, cluster, network, zone, disks, List.of());
+  }
+
+  public Machine withFast(List<Path> other) {
+    return new Machine(id, cluster, network, zone, disks, other);
+  }
+
+  /// Its own directory on each fast drive, which other machines may share.
+  public List<Path> fastDirectories() {
+    return fast.stream().map(drive -> drive.resolve("martlet-" + id)).toList();
+  }
+
   public Machine with(Network other) {
-    return new Machine(id, cluster, other, zone, disks);
+    return new Machine(id, cluster, other, zone, disks, fast);
   }
 
   public Machine inZone(Optional<String> other) {
-    return new Machine(id, cluster, network, other, disks);
+    return new Machine(id, cluster, network, other, disks, fast);
   }
 
   public Optional<MachineDisk> disk(String name) {
@@ -49,7 +71,7 @@ public record Machine(
     if (!all.contains(disk)) {
       all.add(disk);
     }
-    return new Machine(id, cluster, network, zone, all);
+    return new Machine(id, cluster, network, zone, all, fast);
   }
 
   /// The same for a disk that may be in the directory of another one. That gets the directory which
@@ -67,7 +89,12 @@ public record Machine(
 
   public Machine withoutDisk(String name) {
     return new Machine(
-        id, cluster, network, zone, disks.stream().filter(d -> !d.name().equals(name)).toList());
+        id,
+        cluster,
+        network,
+        zone,
+        disks.stream().filter(d -> !d.name().equals(name)).toList(),
+        fast);
   }
 
   /// A name for a new disk in a directory: that of the directory, with a number if it is taken.

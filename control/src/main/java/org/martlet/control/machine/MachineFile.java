@@ -26,7 +26,8 @@ record MachineFile(
     String https,
     Network.Ports ports,
     Optional<String> zone,
-    List<StoredDisk> disks) {
+    List<StoredDisk> disks,
+    Optional<List<String>> fast) {
   static final int FORMAT = 1;
 
   private record Head(int format) {}
@@ -53,7 +54,9 @@ record MachineFile(
             network.https().name().toLowerCase(Locale.ROOT),
             network.ports(),
             machine.zone(),
-            machine.disks().stream().map(StoredDisk::of).toList());
+            machine.disks().stream().map(StoredDisk::of).toList(),
+            Optional.of(machine.fast().stream().map(Path::toString).toList())
+                .filter(drives -> !drives.isEmpty()));
     return Json.indented(file) + "\n";
   }
 
@@ -82,6 +85,7 @@ record MachineFile(
         cluster,
         new Network(address, listen, ports, Network.Https.valueOf(https.toUpperCase(Locale.ROOT))),
         zone,
-        disks.stream().map(StoredDisk::disk).toList());
+        disks.stream().map(StoredDisk::disk).toList(),
+        fast.orElse(List.of()).stream().map(Path::of).toList());
   }
 }

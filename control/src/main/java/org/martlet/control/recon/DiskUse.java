@@ -1,5 +1,6 @@
 package org.martlet.control.recon;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The file system of one device.
@@ -20,8 +21,8 @@ record DiskUse(
 
   /// @param directory where the device is, behind a link to it; empty if unknown
   /// @param isEmpty whether it is certain that no device is there
-  record Place(String directory, boolean isEmpty) {
-    static final Place UNKNOWN = new Place("", false);
+  record Place(String directory, boolean isEmpty, Optional<NodeReport.FastDrive> fast) {
+    static final Place UNKNOWN = new Place("", false, Optional.empty());
   }
 
   static DiskUse failed(String device, String fault, Place place) {
@@ -50,6 +51,7 @@ record DiskUse(
   }
 
   NodeReport.Disk described() {
-    return new NodeReport.Disk(usage(), fileSystem, place.directory(), place.isEmpty());
+    return new NodeReport.Disk(
+        usage(), fileSystem, place.directory(), place.isEmpty(), place.fast().orElse(null));
   }
 }

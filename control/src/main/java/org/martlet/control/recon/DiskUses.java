@@ -6,15 +6,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskSpace;
 
 /// Measures the file systems of a service's devices.
@@ -88,7 +92,9 @@ public final class DiskUses {
     try {
       Path directory =
           Files.isSymbolicLink(device) ? root.resolve(Files.readSymbolicLink(device)) : device;
-      place = new DiskUse.Place(directory.toAbsolutePath().normalize().toString(), false);
+      place =
+          new DiskUse.Place(
+              directory.toAbsolutePath().normalize().toString(), false, Optional.empty());
       if (!check.isMounted(device)) {
         return DiskUse.notMounted(name, place);
       }
@@ -102,10 +108,32 @@ public final class DiskUses {
           space.usable(),
           fileSystem,
           new DiskUse.Place(
-              place.directory(), Files.notExists(device.resolve(DeviceIdentity.FILE))));
+              place.directory(),
+              Files.notExists(device.resolve(DeviceIdentity.FILE)),
+              fastDrive(device)));
     } catch (IOException e) {
       return DiskUse.failed(name, String.valueOf(e), place);
     }
+  }
+
+  private Optional<NodeReport.FastDrive> fastDrive(Path device) {
+    List<NodeReport.FastDrive> drives = new ArrayList<>();
+    for (Database database : Database.values()) {
+      try {
+        Optional<Path> base = database.place(disk, device);
+        if (base.isPresent()) {
+          DiskSpace space = disk.space(base.get());
+          drives.add(
+              new NodeReport.FastDrive(
+                  false, 1 - (double) space.usable() / Math.max(1, space.total())));
+        }
+      } catch (DiskFault e) {
+        // Either drive may have failed; the device's own state says so.
+      } catch (IOException e) {
+        return Optional.of(new NodeReport.FastDrive(true, 1));
+      }
+    }
+    return drives.stream().max(Comparator.comparingDouble(NodeReport.FastDrive::fill));
   }
 
   /// Measures one device; concurrent callers share the result.

@@ -1,5 +1,6 @@
 package org.martlet.control.recon;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
@@ -25,9 +26,17 @@ public record NodeReport(
   /// @param fileSystem identifies it on its machine, because two devices may share one
   /// @param directory where the device is; empty if unknown
   /// @param empty whether it is certain that no device is there
+  /// @param fast the worse one of the drives with its index and its listings, if it uses any
   @JsonPropertyOrder("usage")
   public record Disk(
-      @JsonUnwrapped Usage usage, String fileSystem, String directory, boolean empty) {}
+      @JsonUnwrapped Usage usage,
+      String fileSystem,
+      String directory,
+      boolean empty,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FastDrive fast) {}
+
+  /// @param fill from 0 to 1; 1 if it is missing
+  public record FastDrive(boolean missing, double fill) {}
 
   /// An entry of Swift's `/recon/diskusage`. The sizes are empty texts unless it is mounted.
   ///

@@ -85,7 +85,8 @@ record ClueReading(Survey survey, Cluster cluster) {
             name(device),
             new Clues.Directory(
                 path.matches(HARMLESS_PATH) ? path : Clues.Directory.UNKNOWN.path(),
-                disk.filter(NodeReport.Disk::empty).isPresent()));
+                disk.filter(NodeReport.Disk::empty).isPresent(),
+                disk.map(NodeReport.Disk::fast)));
       }
     }
     return found;

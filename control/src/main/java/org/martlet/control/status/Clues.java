@@ -2,7 +2,9 @@ package org.martlet.control.status;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
@@ -59,7 +61,12 @@ public record Clues(
   /// Where a disk is mounted on its machine.
   ///
   /// @param isEmpty whether no device is there
-  public record Directory(String path, boolean isEmpty) {
+  /// @param fast the drive with its index or its listings, if that is another one
+  public record Directory(String path, boolean isEmpty, Optional<NodeReport.FastDrive> fast) {
+    public Directory(String path, boolean isEmpty) {
+      this(path, isEmpty, Optional.empty());
+    }
+
     static final Directory UNKNOWN = new Directory("DIR", false);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
+import org.martlet.control.recon.NodeReport;
 import org.martlet.control.status.ClusterStatus.Device;
 import org.martlet.control.status.ClusterStatus.Level;
 import org.martlet.control.status.ClusterStatus.ListingDevice;
@@ -174,6 +175,15 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           "it is offline: " + directory(disk).path() + " holds no data of Martlet",
           mount);
     }
+    if (directory(disk).fast().filter(NodeReport.FastDrive::missing).isPresent()) {
+      return critical(
+          Problem.DISK_REFUSED,
+          disk,
+          "it is offline, because the SSD with its index or listings is missing",
+          Remedy.locally(
+              "mount the SSD. If it is lost, run this on " + named(disk).host(),
+              "martlet disk fast --lost"));
+    }
     return switch (state) {
       // The server's reason has remedies of its own, and only an older one does not name the place.
       case "not_mounted" ->
@@ -254,6 +264,29 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
   }
 
   private Optional<Symptom> shortage(Disk disk) {
+    double fast = directory(disk).fast().map(NodeReport.FastDrive::fill).orElse(0.0);
+    return fast > disk.fill() ? fastShortage(disk, fast) : ownShortage(disk);
+  }
+
+  private Optional<Symptom> fastShortage(Disk disk, double fill) {
+    boolean isOut = isOutOfSpace(disk);
+    if (!isOut && fill <= health.fillWarningPercent() / 100) {
+      return ownShortage(disk);
+    }
+    return Optional.of(
+        new Symptom(
+            isOut ? Problem.DISK_NEARLY_FULL : Problem.DISK_FILLS_UP,
+            disk,
+            isOut ? Level.CRITICAL : Level.WARNING,
+            "the SSD with its index or listings is %s full%s"
+                .formatted(Words.percent(fill), isOut ? ", so it accepts no more objects" : ""),
+            Remedy.locally(
+                "free space there, or mount a larger SSD, run this on %s, and restart"
+                    .formatted(named(disk).host()),
+                "martlet disk fast DIR")));
+  }
+
+  private Optional<Symptom> ownShortage(Disk disk) {
     Remedy remedy = clues.remedies().moreSpace();
     if (disk.state().equals("full")) {
       return Optional.of(

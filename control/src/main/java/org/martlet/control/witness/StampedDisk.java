@@ -56,17 +56,21 @@ final class StampedDisk implements Continuity {
   @Override
   public void recall(Path directory) {
     try {
-      witness.recall(new StampFiles(disk, directory, service.name()).read());
+      witness.recall(filesOf(directory).read());
     } catch (IOException e) {
       LOG.debug("the stamps in {} cannot be read", directory, e);
     }
+  }
+
+  private StampFiles filesOf(Path device) throws IOException {
+    return new StampFiles(disk, service.place().of(disk, device), service.name());
   }
 
   @Override
   public void admit(Path directory) throws IOException {
     wasMisplaced = false;
     changesKnown = 0;
-    files = new StampFiles(disk, directory, service.name());
+    files = filesOf(directory);
     stored = files.read();
     witness.recall(stored);
     findSlot();

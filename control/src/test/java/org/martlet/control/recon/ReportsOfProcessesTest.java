@@ -22,6 +22,14 @@ final class ReportsOfProcessesTest {
   }
 
   @Test
+  void aDiskHasAFastDriveOnlyIfItSaysSo() {
+    byte[] json = "{\"disks\":[{},{\"fast\":{\"missing\":true,\"fill\":1.0}}]}".getBytes(UTF_8);
+    assertThat(Lenient.read(json, NodeReport.class).disks())
+        .extracting(NodeReport.Disk::fast)
+        .containsExactly(null, new NodeReport.FastDrive(true, 1));
+  }
+
+  @Test
   void aDiskThatIsNotMountedHasNoSize() {
     byte[] json =
         "[{\"device\":\"d1\",\"mounted\":false,\"size\":\"\",\"used\":\"\",\"avail\":\"\"}]"

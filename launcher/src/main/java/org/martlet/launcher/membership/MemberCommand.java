@@ -63,6 +63,7 @@ abstract class MemberCommand implements Callable<Integer> {
       }
       NewMember member = NewMember.of(named, options, out);
       Finish finish = setUp(member, secret);
+      options.fast().applyTo(member.home());
       if (options.serve()) {
         requireNonNull(server).get().run(member.home(), verbose, out);
       } else {

@@ -3,6 +3,7 @@ package org.martlet.launcher.membership;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.FastOption;
 import org.martlet.cli.options.HomeOption;
 import org.martlet.cli.options.NetworkOptions;
 import picocli.CommandLine.Mixin;
@@ -31,6 +32,7 @@ final class MemberOptions {
       description = "Go on as the server, for containers. What is set up already stays as it is.")
   private boolean serve;
 
+  @Mixin private FastOption fast = new FastOption();
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private HomeOption homes = new HomeOption();
 
@@ -40,6 +42,10 @@ final class MemberOptions {
 
   List<String> names() {
     return names;
+  }
+
+  FastOption fast() {
+    return fast;
   }
 
   boolean serve() {

@@ -41,6 +41,7 @@ record NewMember(
     Home home = options.homes().of(disks);
     if (!home.exists()) {
       Disks.checkNew(disks);
+      options.fast().check(disks);
     }
     return new NewMember(
         home, disks, options, options.serve() ? Optional.empty() : ServiceUnit.of(home), out);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.HttpServer;
@@ -27,6 +28,8 @@ import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.device.DevicePage;
 import org.martlet.control.device.DeviceWatch;
 import org.martlet.control.device.LocalDevices;
+import org.martlet.control.fast.FastDrives;
+import org.martlet.control.fast.SharedListings;
 import org.martlet.control.recon.DiskUses;
 import org.martlet.control.recon.ReconContext;
 import org.martlet.control.recon.ReconPage;
@@ -83,8 +86,15 @@ final class ContainerService implements AutoCloseable {
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
     ContainerServer server = server(config, cluster, runtime, containersHere, accountsHere, logs);
     Witnesses witnesses = WitnessWiring.ofListings(cluster, runtime, containersHere);
+    SharedListings shared =
+        new SharedListings(
+            List.of(
+                new SharedListings.Served(cluster.containerRing(), containersHere),
+                new SharedListings.Served(cluster.accountRing(), accountsHere)));
+    FastDrives fast =
+        new FastDrives(Database.LISTINGS, config.devices().fast(), shared, runtime.disk());
     DeviceWatch watch =
-        new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses);
+        new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses, fast);
     DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
     HttpHandler ofContainers =
         new DevicePage(watch, cluster.signature(runtime.clock()))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpHandler;
@@ -30,6 +31,8 @@ import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.device.DevicePage;
 import org.martlet.control.device.DeviceWatch;
 import org.martlet.control.device.LocalDevices;
+import org.martlet.control.fast.FastDrives;
+import org.martlet.control.fast.SharedListings;
 import org.martlet.control.recon.ReconContext;
 import org.martlet.control.recon.ReconPage;
 import org.martlet.control.witness.Witnesses;
@@ -94,7 +97,12 @@ final class ObjectService implements AutoCloseable {
             runtime.disk(),
             cluster.id(),
             new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)),
-            witnesses);
+            witnesses,
+            new FastDrives(
+                Database.INDEX,
+                config.devices().fast(),
+                new SharedListings(List.of()),
+                runtime.disk()));
     ReconPage recon =
         new ReconPage(
             context,

@@ -1,10 +1,15 @@
 package org.martlet.launcher.role;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.LastPass;
+import org.martlet.common.disk.Disk;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.containerserver.listing.OutdatedMark;
@@ -22,10 +27,19 @@ final class WitnessWiring {
 
   static Witnesses ofObjects(Cluster cluster, SharedRuntime runtime, LocalDevices here) {
     return of(
-        new StampedService("object", (disk, root) -> LastPass.forgetWhole(disk, root, "object")),
+        new StampedService("object", WitnessWiring::withdrawObjects),
         new Slots(() -> objectRings(cluster), here::isKnownHere),
         cluster,
         runtime);
+  }
+
+  /// An index on a fast drive has not gone back together with an old image of its disk.
+  private static void withdrawObjects(Disk disk, Path device) throws IOException {
+    LastPass.forgetWhole(disk, device, "object");
+    Optional<Path> base = Database.INDEX.place(disk, device);
+    if (base.isPresent()) {
+      Database.INDEX.removeFrom(disk, base.get());
+    }
   }
 
   private static SequencedMap<String, Ring> objectRings(Cluster cluster) {
@@ -39,7 +53,10 @@ final class WitnessWiring {
   /// Accounts share the database of the containers.
   static Witnesses ofListings(Cluster cluster, SharedRuntime runtime, LocalDevices here) {
     return of(
-        new StampedService("container", (disk, root) -> new OutdatedMark(disk, root).set()),
+        new StampedService(
+            "container",
+            (disk, root) -> new OutdatedMark(disk, root).set(),
+            Database.LISTINGS::base),
         new Slots(
             () -> new LinkedHashMap<>(Map.of(Layout.CONTAINER, cluster.containerRing().current())),
             here::isKnownHere),

@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigRole;
@@ -16,6 +17,7 @@ import org.martlet.common.tls.TlsFiles;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.FastDirectories;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
 import org.martlet.control.machine.Machine;
@@ -99,6 +101,7 @@ public final class MachineServer {
               + " the disks: run it as that user",
           Files.getOwner(home.root()).getName());
     }
+    FastDirectories.tidy(home.machine(), Instant.now());
     HomeCopies.started(home);
     for (MachineService service : services) {
       service.prepare(home);

@@ -51,7 +51,8 @@ final class ServeBanner {
                 ? ", and at all other addresses"
                 : "",
             console + user.key().map(key -> "\n  user        " + signIn(user, key)).orElse(""),
-            machine.disks().stream().map(disk -> disk(machine, disk)).collect(joining(", ")),
+            machine.disks().stream().map(disk -> disk(machine, disk)).collect(joining(", "))
+                + fast(machine),
             replicas(home, cluster.containerRing().current())
                 + cluster.layout().map(ServeBanner::erasure).orElse(""),
             home.root(),
@@ -111,6 +112,21 @@ final class ServeBanner {
       return disk.path() + " (MISSING)";
     }
     return disk.path() + (isPassing(disk.path()) ? " (NOT KEPT: mount a volume there)" : "");
+  }
+
+  /// A line for each fast drive.
+  private static String fast(Machine machine) {
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < machine.fast().size(); i++) {
+      Path drive = machine.fast().get(i);
+      lines.append("\n  fast        ").append(drive);
+      if (!Files.isDirectory(machine.fastDirectories().get(i))) {
+        lines.append(" (MISSING: see martlet disk fast)");
+      } else if (isPassing(drive)) {
+        lines.append(" (NOT KEPT: mount a volume there)");
+      }
+    }
+    return lines.toString();
   }
 
   /// Whether a directory is in memory, or ends with its container.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.FastOption;
 import org.martlet.cli.options.HomeOption;
 import org.martlet.cli.options.NetworkOptions;
 import org.martlet.cli.terminal.SchemeOption;
@@ -53,6 +54,7 @@ public final class ServeCommand implements Callable<Integer> {
           "A directory for each disk, or a range such as d{1...4}; empty at the first start.")
   private List<Path> disks = List.of();
 
+  @Mixin private FastOption fast = new FastOption();
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private HomeOption homes = new HomeOption();
 
@@ -95,6 +97,7 @@ public final class ServeCommand implements Callable<Integer> {
       }
       if (!home.exists()) {
         Disks.checkNew(disks);
+        fast.check(disks);
         home.makeDirectories();
       }
       home.serve();
@@ -105,6 +108,7 @@ public final class ServeCommand implements Callable<Integer> {
         home.write(home.firstKeyDue(), "");
         Setup.found(home, first, Optional.empty(), disks, Optional.ofNullable(erasure));
       }
+      fast.applyTo(home);
       server.run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {

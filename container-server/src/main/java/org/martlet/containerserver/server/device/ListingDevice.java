@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
@@ -127,6 +128,7 @@ public final class ListingDevice {
       if (!disk.exists(directory)) {
         throw new IOException("the directory " + directory + " is missing");
       }
+      Database.LISTINGS.place(disk, directory).ifPresent(space::alsoWatch);
       DeviceState.Online online = opener.open(directory);
       store = online.store();
       movedAside = ListingStore.movedAside(disk, directory);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskSpace;
@@ -125,9 +126,9 @@ final class DeviceInspection {
     return survey.volumes();
   }
 
-  /// The size of the files in a directory, without those in its subdirectories.
-  long bytesIn(Path directory) {
-    Long bytes = reading(root.relativize(directory).toString(), () -> sum(directory));
+  /// The size of the index, wherever it lies.
+  long indexBytes() {
+    Long bytes = reading("index", () -> sum(Database.INDEX.directory(disk, root)));
     return bytes == null ? -1 : bytes;
   }
 

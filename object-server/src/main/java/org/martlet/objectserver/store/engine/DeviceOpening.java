@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
@@ -151,8 +152,12 @@ final class DeviceOpening {
 
   /// After a crash in its middle, repeating it gives the same result, because the mark goes last.
   private void moveIndexAside() throws IOException {
-    Path path = config.root().resolve(INDEX);
-    if (disk.exists(path)) {
+    Path base = Database.INDEX.base(disk, config.root());
+    Path path = base.resolve(INDEX);
+    if (!base.equals(config.root())) {
+      LOG.warn("the index in {} cannot be used again: a new one is built from the log", base);
+      Database.INDEX.removeFrom(disk, base);
+    } else if (disk.exists(path)) {
       oldIndexes.remove();
       Path aside = quarantine.resolve(INDEX + "-" + environment.clock().millis());
       LOG.warn(
@@ -166,7 +171,7 @@ final class DeviceOpening {
   }
 
   private ObjectIndex openIndex() throws IOException {
-    Path path = config.root().resolve(INDEX);
+    Path path = Database.INDEX.directory(disk, config.root());
     KeyValueStore store = environment.databases().open(path, ObjectIndex.families());
     byte[] secret = environment.clusterSecret().getBytes(StandardCharsets.UTF_8);
     return new ObjectIndex(store, format.device(), secret);

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.LastPass;
@@ -185,6 +186,7 @@ public final class LogDeviceStore implements DeviceStore {
       SpaceGauge space =
           new SpaceGauge(
               environment.disk(), config.root(), config.space(), environment.ticker()::read);
+      Database.INDEX.place(environment.disk(), config.root()).ifPresent(space::alsoWatch);
       DamagedIndexMark damagedIndex = new DamagedIndexMark(environment.disk(), config.root());
       DeviceHealth health =
           new DeviceHealth(

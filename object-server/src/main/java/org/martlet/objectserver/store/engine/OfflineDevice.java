@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
@@ -117,7 +118,7 @@ public final class OfflineDevice implements AutoCloseable {
   }
 
   private void openIndex(IndexOpener indexes, byte[] secret) throws IOException {
-    Path path = config.root().resolve("index");
+    Path path = Database.INDEX.directory(disk, config.root());
     if (rebuildReason != null) {
       unusable("it is marked to be rebuilt at the next start: " + rebuildReason);
     } else if (!disk.exists(path)) {
@@ -272,7 +273,7 @@ public final class OfflineDevice implements AutoCloseable {
       remarks.add("The counts are those of the index and the log together.");
     }
     Path root = config.root();
-    Path indexPath = root.resolve("index");
+    Path indexPath = Database.INDEX.directory(disk, root);
     return new DeviceFacts(
         identity.device().toString(),
         identity.clusterId(),
@@ -281,7 +282,7 @@ public final class OfflineDevice implements AutoCloseable {
         look.space(),
         log(tail),
         new DeviceFacts.Index(
-            disk.exists(indexPath) ? look.bytesIn(indexPath) : 0,
+            disk.exists(indexPath) ? look.indexBytes() : 0,
             index == null ? 0 : index.leafBits(),
             index == null && !found.isEmpty()),
         look.volumes(directory, found, lastEnd(), number -> counted.live(number)),

@@ -116,8 +116,7 @@ final class StoreInspection {
             position.offset(),
             0,
             0),
-        new DeviceFacts.Index(
-            look.bytesIn(device.root().resolve("index")), index.leafBits(), pending),
+        new DeviceFacts.Index(look.indexBytes(), index.leafBits(), pending),
         look.volumes(directory, look.survey(directory), position.offset(), this::usefulBytes),
         look.blobs(parts.blobs(), index),
         DeviceInspection.policies(index),

@@ -1,0 +1,104 @@
+package org.martlet.cli.disk;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.martlet.cli.options.HomeOption;
+import org.martlet.common.device.Database;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.log.Logging;
+import org.martlet.control.machine.FastDirectories;
+import org.martlet.control.machine.FastDirectories.Lying;
+import org.martlet.control.machine.Home;
+import org.martlet.control.operator.UserMistake;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `martlet disk fast`.
+@Command(
+    name = "fast",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Show or change the SSDs for the indexes and listings of this machine.",
+      "They move when the server starts again. An SSD gets at most one replica of a listing."
+    })
+final class FastDiskCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "DIR", description = "Use these from now on, and no others.")
+  private List<Path> drives = List.of();
+
+  @Option(names = "--none", description = "Move everything back to the disks.")
+  private boolean none;
+
+  @Option(
+      names = "--lost",
+      description = {
+        "Give up what lies on an SSD that is missing. Indexes are built again from the disks, and"
+            + " listings from their other replicas."
+      })
+  private boolean lost;
+
+  @Mixin private HomeOption homes = new HomeOption();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public Integer call() {
+    Logging.quiet();
+    if (none && !drives.isEmpty()) {
+      throw new UserMistake("give directories or --none, not both");
+    }
+    try {
+      run(homes.existing(), new PrintWriter(spec.commandLine().getOut(), true));
+      return 0;
+    } catch (IOException e) {
+      throw new UserMistake(Failures.inWords(e), e);
+    }
+  }
+
+  private void run(Home home, PrintWriter out) throws IOException {
+    List<Lying> all = FastDirectories.survey(home.machine());
+    List<Lying> missing = all.stream().filter(Lying::isMissing).toList();
+    if (lost && missing.isEmpty()) {
+      throw new UserMistake(
+          "no index and no listing is missing. Unmount an SSD that fails first; to leave a sound one, use --none");
+    }
+    List<Path> before = home.machine().fast();
+    if (none || !drives.isEmpty()) {
+      FastDirectories.set(home, drives);
+    }
+    if (lost) {
+      for (Lying database : missing) {
+        FastDirectories.giveUp(database);
+        out.printf(
+            "%s: %s%n",
+            database.disk().name(),
+            database.database() == Database.INDEX
+                ? "the index is built again from the disk"
+                : "the listings are filled again from their other replicas");
+      }
+    } else {
+      all.forEach(database -> out.println(inWords(database)));
+    }
+    if (!home.machine().fast().equals(before)) {
+      out.println("They move when this machine's server starts again.");
+    }
+    if (!home.machine().fast().isEmpty() && FastDirectories.needsFinalize(home.machine())) {
+      out.println("Disks use an SSD only from format 5 on: run martlet finalize first.");
+    }
+  }
+
+  private static String inWords(Lying database) {
+    return "%-12s %-9s %s%s"
+        .formatted(
+            database.disk().name(),
+            database.database().directoryName(),
+            database.drive().orElse(database.disk().path()),
+            database.isMissing() ? " (MISSING)" : "");
+  }
+}
