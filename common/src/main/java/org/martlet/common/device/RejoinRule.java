@@ -1,9 +1,12 @@
 package org.martlet.common.device;
 
+import com.google.common.collect.Comparators;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendSignature;
 
 /// Decides whether a device that was away may come back with its data.
 ///
@@ -20,6 +23,17 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
     if (!reclaimAge.isPositive()) {
       throw new IllegalArgumentException("the reclaim age is not above zero: " + reclaimAge);
     }
+  }
+
+  /// How much longer than the reclaim age deletions are kept: the largest possible difference
+  /// between the clocks of two servers that accept each other's requests.
+  public static Duration clockMargin(Duration reclaimAge) {
+    return Comparators.min(reclaimAge.dividedBy(10), BackendSignature.WINDOW);
+  }
+
+  /// Deletions from before this moment may be forgotten.
+  public Timestamp lapsedBefore(Instant now) {
+    return Timestamp.of(now.minus(reclaimAge).minus(clockMargin(reclaimAge)));
   }
 
   /// Whether a device was away for so long that its data can no longer be trusted.

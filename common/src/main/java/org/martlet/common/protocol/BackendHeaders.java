@@ -191,6 +191,12 @@ public final class BackendHeaders {
   /// digits.
   public static final String NEXT_HASH = "X-Backend-Next-Hash";
 
+  /// Where a list of tombstones goes on.
+  public static final String NEXT_TOMBSTONE = "X-Backend-Next-Tombstone";
+
+  /// Names the present state of a device, for a later list of tombstones.
+  public static final String MARK = "X-Backend-Mark";
+
   /// In answers with digests of partitions that were too long: the partition at which the next
   /// request must begin.
   public static final String NEXT_PARTITION = "X-Backend-Next-Partition";

@@ -1,7 +1,10 @@
 package org.martlet.common.replication;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 
@@ -16,6 +19,16 @@ public record ForgetItem(RecordName name, long sequence) {
   /// For an object's own record.
   public ForgetItem(ObjectHash hash, long sequence) {
     this(RecordName.of(hash), sequence);
+  }
+
+  /// For a tombstone on another device, whose sequence is unknown. A hash takes its place. It
+  /// differs if that device has other clocks, or other primaries in its ring.
+  public static ForgetItem lapsed(RecordName name, RecordClocks clocks, List<DeviceId> primaries) {
+    ByteBuffer state = ByteBuffer.allocate(RecordList.CLOCK_BYTES);
+    ClockCodec.write(clocks, state);
+    Hasher hasher = Hashing.sipHash24().newHasher().putBytes(state.array());
+    primaries.stream().mapToInt(DeviceId::value).sorted().forEach(hasher::putInt);
+    return new ForgetItem(name, hasher.hash().asLong());
   }
 
   public ObjectHash hash() {

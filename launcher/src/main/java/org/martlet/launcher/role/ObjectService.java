@@ -18,6 +18,7 @@ import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.BufferPool;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
@@ -171,6 +172,15 @@ final class ObjectService implements AutoCloseable {
           .map(found -> cluster.objectRing(found).current())
           .map(ring -> ObjectService.replica(ring, hash, device, local))
           .orElse(OptionalInt.empty());
+    }
+
+    @Override
+    public List<DeviceId> primaries(int policy, ObjectHash hash) {
+      return cluster.policies().find(policy).stream()
+          .map(found -> cluster.objectRing(found).current())
+          .flatMap(ring -> ring.primaries(ring.partition(hash)).stream())
+          .map(RingDevice::id)
+          .toList();
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class IndexChange {
   private final List<Long> releasedBlobs = new ArrayList<>();
   private final NameChanges names;
   private final FragmentChanges fragments;
+  private final TombstoneIndex.Changes tombstones;
 
   /// By how much the queue grows.
   private int waiting;
@@ -51,6 +52,7 @@ public final class IndexChange {
     this.batch = store.newBatch();
     this.names = new NameChanges(index, store, new Changed());
     this.fragments = new FragmentChanges(batch);
+    this.tombstones = index.tombstones().new Changes(batch);
   }
 
   /// The keys of this change.
@@ -99,7 +101,11 @@ public final class IndexChange {
   }
 
   public boolean isEmpty() {
-    return entries.isEmpty() && removed.isEmpty() && leaves.isEmpty() && ended == null;
+    return entries.isEmpty()
+        && removed.isEmpty()
+        && leaves.isEmpty()
+        && ended == null
+        && !tombstones.hasProgress();
   }
 
   public int size() {
@@ -119,6 +125,7 @@ public final class IndexChange {
     account(key, after, 1);
     setMarks(key, after);
     names.touch(key);
+    tombstones.replace(key, before, after);
     moveExpiry(key, before == null ? 0 : before.deleteAt(), after.deleteAt());
     moveBlob(key, before == null ? BodyLocation.NONE : before.body(), after.body());
   }
@@ -155,6 +162,21 @@ public final class IndexChange {
   public void add(LeafRefinement refinement, LeafRefinement.Leaves found) {
     checkUnderWay(refinement);
     found.digests().forEach((leaf, digest) -> leaves.merge(leaf, digest, Digest::xor));
+  }
+
+  /// Adds tombstones that a scan has found to the [TombstoneIndex], as they are now.
+  ///
+  /// @param asOf the value of [ObjectIndex#changes] before the scan
+  public void indexTombstones(
+      List<ObjectIndex.KeyedEntry> found, long asOf, TombstoneIndex.Progress reached)
+      throws KeyValueFault {
+    for (ObjectIndex.KeyedEntry one : found) {
+      IndexEntry now = get(one.key(), one.entry(), asOf);
+      if (now != null) {
+        tombstones.replace(one.key(), null, now);
+      }
+    }
+    tombstones.reach(reached);
   }
 
   /// Replaces the digests by finer ones, when all of these were added.
@@ -259,6 +281,7 @@ public final class IndexChange {
     keys.addAll(removed);
     index.committed(position, keys, counts, uses);
     index.waitsFor(waiting);
+    tombstones.written();
     leaves.forEach(index::keepLeaf);
     if (ended != null) {
       index.ended(ended);

@@ -54,6 +54,7 @@ final class IndexCheck {
       NameCheck names = new NameCheck(this::differs);
       objects.onNames(names::kept);
       FragmentCheck fragments = new FragmentCheck(snapshot, this::differs);
+      TombstoneIndex.Check tombstones = new TombstoneIndex.Check(snapshot);
       long bytes = 0;
       for (boolean on = objects.first(); on; on = objects.next()) {
         ObjectKey key = objects.key();
@@ -67,6 +68,7 @@ final class IndexCheck {
         }
         checkExpiry(key, entry);
         names.add(key, entry);
+        tombstones.add(key, entry);
         bytes += objects.bytes();
         if (++records % PACE_RECORDS == 0) {
           pace.bytes(bytes);
@@ -76,6 +78,9 @@ final class IndexCheck {
       walk.finish();
       names.finish();
       fragments.finish(pace);
+      for (int policy : tombstones.differing(pace)) {
+        differs("tombstones by time of policy " + policy, "some", "others");
+      }
     }
     compareExpiries();
     compareMeta();
@@ -95,7 +100,7 @@ final class IndexCheck {
   /// Checks that every entry has its expiry. If the numbers are equal, there are no others.
   private void compareExpiries() throws IOException {
     long kept = 0;
-    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, KeyRange.all().readOnce())) {
+    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, TombstoneIndex.OTHERS.readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         if (++kept % PACE_RECORDS == 0) {
           pace.bytes(PACE_RECORDS * (long) cursor.key().length);

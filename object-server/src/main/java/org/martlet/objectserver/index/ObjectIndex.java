@@ -55,6 +55,7 @@ public final class ObjectIndex implements AutoCloseable {
   private static final byte[] VERSIONS = {1};
 
   private final CachedStore store;
+  private final TombstoneIndex tombstones;
   private final UUID device;
   private final byte[] digestSecret;
   private final StateDigest digests;
@@ -85,6 +86,7 @@ public final class ObjectIndex implements AutoCloseable {
   /// @param digestSecret the cluster's secret
   public ObjectIndex(KeyValueStore store, UUID device, byte[] digestSecret) {
     this.store = new CachedStore(store, List.of(Keys.OBJECTS), CACHED_ENTRIES);
+    this.tombstones = new TombstoneIndex(this.store);
     this.device = device;
     this.digestSecret = digestSecret.clone();
     this.digests = new StateDigest(digestSecret);
@@ -109,6 +111,7 @@ public final class ObjectIndex implements AutoCloseable {
     hasVersions = !Arrays.equals(store.get(Keys.META, Keys.NAMES), NO_VERSIONS);
     try {
       loadAll(bytes);
+      tombstones.load();
     } catch (BufferUnderflowException e) {
       throw new KeyValueFault(KeyValueFault.Kind.CORRUPT, "the index cannot be read", e);
     }
@@ -154,6 +157,7 @@ public final class ObjectIndex implements AutoCloseable {
     store.write(batch, WriteMode.NO_LOG);
     hasVersions = false;
     counts.clear();
+    tombstones.clear();
     uses.clear();
     waiting.set(0);
     changedLeaves.clear();
@@ -657,6 +661,10 @@ public final class ObjectIndex implements AutoCloseable {
     }
     leaves.values().removeIf(Digest.ZERO::equals);
     return leaves;
+  }
+
+  public TombstoneIndex tombstones() {
+    return tombstones;
   }
 
   public FragmentIndex fragmentIndex() {

@@ -157,7 +157,8 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new DigestExchange(primaries, whole),
         new RecordReads(primaries, whole, buffers, readChunk, surroundings.ticker()::read),
         new RecordMerger(cluster.hasher(), primaries, listings, surroundings.clock(), late),
-        new ForgetHandler(primaries, whole, late),
+        new ForgetHandler(
+            primaries, whole, late, () -> rejoin.lapsedBefore(surroundings.clock().instant())),
         new ReplicationHandler.DeviceQueries(
             new RepairHandler(whole),
             new ExpiringHandler(surroundings.ticker()::read),

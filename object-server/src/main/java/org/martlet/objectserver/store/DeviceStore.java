@@ -120,6 +120,8 @@ public interface DeviceStore extends AutoCloseable {
 
   NamedBodies bodies();
 
+  Tombstones tombstones();
+
   /// The full record, verified, also for tombstones; empty if the device has nothing.
   Optional<StoredObject> read(ObjectKey key) throws StoreFault;
 

@@ -39,6 +39,7 @@ import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.ownrows.OwnListings;
@@ -183,6 +184,11 @@ public final class ObjectNode implements AutoCloseable {
                   @Override
                   public OptionalInt replica(int policy, ObjectHash hash, String name) {
                     return rings.replica(policy, hash, name);
+                  }
+
+                  @Override
+                  public List<DeviceId> primaries(int policy, ObjectHash hash) {
+                    return List.of(new DeviceId(0), new DeviceId(1));
                   }
 
                   @Override

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
@@ -561,6 +563,45 @@ class ReplicationIT {
       next = page.headers().get("X-Backend-Next-Hash");
     }
     assertThat(found).hasSize(10).isSorted().doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aPeerForgetsOnlyTheSameTombstoneWithTheSamePrimariesWhenItsOwnClockAgrees()
+      throws Exception {
+    int now = Math.toIntExact(to.clock.instant().getEpochSecond() - 1_700_000_000);
+    for (String name : List.of("same", "later", "written")) {
+      delete(from, name, now);
+    }
+    delete(to, "same", now);
+    delete(to, "later", now + 1);
+    put(to, "written", now + 1, bytes(1));
+    String wanted = "tombstones?limit=9&before=" + timestamp(now + 1) + "&mark=";
+    assertThat(get(from, wanted + "0").status()).isEqualTo(400);
+    String mark = get(from, "mark").headers().get("X-Backend-Mark");
+    List<RecordEntry> lapsed = RecordList.decode(get(from, wanted + mark).body());
+    assertThat(lapsed).hasSize(3);
+
+    to.clock.advance(Duration.ofDays(7).plusMinutes(4));
+    assertThat(forgottenAmong(lapsed, 0, 1)).isEmpty();
+    to.clock.advance(Duration.ofMinutes(2));
+    assertThat(forgottenAmong(lapsed, 0, 2)).isEmpty();
+    assertThat(forgottenAmong(lapsed, 1, 0)).containsExactly(hash("same"));
+  }
+
+  private List<ObjectHash> forgottenAmong(List<RecordEntry> lapsed, int primary, int other)
+      throws Exception {
+    List<DeviceId> primaries = List.of(new DeviceId(primary), new DeviceId(other));
+    byte[] items =
+        ForgetItem.encode(
+            lapsed.stream()
+                .map(one -> ForgetItem.lapsed(one.name(), one.clocks(), primaries))
+                .toList());
+    List<ForgetItem.Outcome> outcomes =
+        ForgetItem.decodeOutcomes(ask(to, "POST", "forget?reason=lapsed", items).body());
+    return IntStream.range(0, lapsed.size())
+        .filter(i -> outcomes.get(i) == ForgetItem.Outcome.FORGOTTEN)
+        .mapToObj(i -> lapsed.get(i).hash())
+        .toList();
   }
 
   @Test

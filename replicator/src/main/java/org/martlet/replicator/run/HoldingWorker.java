@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
@@ -26,8 +27,7 @@ import org.slf4j.LoggerFactory;
 final class HoldingWorker {
   private static final Logger LOG = LoggerFactory.getLogger(HoldingWorker.class);
 
-  /// How often per reclaim age to look for tombstones past their time, which is a scan over all
-  /// records.
+  /// How often per reclaim age to look for tombstones past their time.
   private static final int RECLAIMS_PER_AGE = 100;
 
   private static final Duration RECLAIM_INTERVAL_MAX = Duration.ofHours(1);
@@ -173,7 +173,9 @@ final class HoldingWorker {
     progress.end(complete);
     pause = pause(isNew);
     lastFault = "";
-    if (reclaim) {
+    if (reclaim && holding.exchange().hasMoreToReclaim()) {
+      wanted = true;
+    } else if (reclaim) {
       lastReclaim = lastPass;
     }
   }
@@ -220,7 +222,8 @@ final class HoldingWorker {
         ring,
         holding.idIn(ring),
         new Pass.Ages(
-            Timestamp.of(heldBefore), Timestamp.of(heldBefore.minus(config.clockMargin()))),
+            Timestamp.of(heldBefore),
+            Timestamp.of(heldBefore.minus(RejoinRule.clockMargin(config.reclaimAge())))),
         holding::hasOnlyNewPrimaries,
         health,
         progress,

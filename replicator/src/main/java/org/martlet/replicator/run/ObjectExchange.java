@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -58,10 +59,18 @@ public final class ObjectExchange implements SpaceExchange {
   private final Function<RingDevice, ObjectReplica> peers;
   private final Pusher pusher;
   private final Orphans orphans;
+  private final TombstoneReclaim tombstones;
 
   /// @param local the local device, used like any other
   /// @param peers finds a device; sends nothing yet
   public ObjectExchange(ObjectReplica local, Function<RingDevice, ObjectReplica> peers) {
+    this(local, peers, PassWorkers.of(new Semaphore(TombstoneReclaim.DEVICES_AT_ONCE)));
+  }
+
+  /// @param purges runs the requests to the devices that forget a page of tombstones
+  ObjectExchange(
+      ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers purges) {
+    this.tombstones = new TombstoneReclaim(local, peers, purges);
     this.local = local;
     this.peers = peers;
     this.pusher = new Pusher(local);
@@ -244,7 +253,12 @@ public final class ObjectExchange implements SpaceExchange {
 
   @Override
   public Reclaim beginReclaim(Pass pass) throws LocalFault {
-    return TombstoneReclaim.begin(local, pass);
+    return tombstones.begin(pass);
+  }
+
+  @Override
+  public boolean hasMoreToReclaim() {
+    return tombstones.hasMore();
   }
 
   /// Pushes single records of the local device, a primary of theirs, to the other primaries.
@@ -566,43 +580,6 @@ public final class ObjectExchange implements SpaceExchange {
           case CHANGED, LISTING_DUE, TRY_LATER -> staying.add(some.get(i).name());
         }
       }
-    }
-  }
-
-  /// The tombstones that were past the reclaim age before comparisons began.
-  private record TombstoneReclaim(ObjectReplica local, Pass pass, List<RecordEntry> lapsed)
-      implements Reclaim {
-    /// The most tombstones that are noted; all others wait for the next time.
-    private static final int MOST = 100_000;
-
-    static TombstoneReclaim begin(ObjectReplica local, Pass pass) throws LocalFault {
-      List<RecordEntry> lapsed = new ArrayList<>();
-      Optional<RecordRange> rest = Optional.of(RecordRange.of(new Leaf(0, 0).range()));
-      while (rest.isPresent() && lapsed.size() < MOST && pass.isCurrent().getAsBoolean()) {
-        RecordRange from = rest.get();
-        ObjectReplica.Tombstones found =
-            LocalFault.in(() -> local.tombstones(from, pass.lapsedBefore(), PAGE));
-        lapsed.addAll(found.entries());
-        rest = found.rest();
-      }
-      return new TombstoneReclaim(local, pass, lapsed);
-    }
-
-    @Override
-    public Reclaimed finish(Set<PartitionId> clean) throws LocalFault {
-      List<ForgetItem> purge = new ArrayList<>();
-      for (RecordEntry tombstone : lapsed) {
-        if (clean.contains(pass.ring().partition(tombstone.hash()))) {
-          purge.add(new ForgetItem(tombstone.name(), tombstone.sequence()));
-        }
-      }
-      Set<RecordName> staying = new HashSet<>();
-      if (!pass.isCurrent().getAsBoolean()) {
-        return new Reclaimed(0, lapsed.size());
-      }
-      forget(local, ObjectReplica.Reason.PURGED, purge, staying);
-      long forgotten = purge.size() - (long) staying.size();
-      return new Reclaimed(forgotten, lapsed.size() - forgotten);
     }
   }
 }

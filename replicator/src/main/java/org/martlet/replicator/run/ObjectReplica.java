@@ -10,6 +10,7 @@ import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.work.Page;
 import org.martlet.replicator.plan.RecordPage;
 
 /// The objects of one policy on one device.
@@ -21,15 +22,6 @@ public interface ObjectReplica extends Replica {
   /// partition in which the range begins.
   record Listed(RecordPage page, boolean isPrimary) {}
 
-  /// The tombstones of a device in the beginning of a range.
-  ///
-  /// @param rest the part of the range that was not searched; empty at its end
-  record Tombstones(List<RecordEntry> entries, Optional<RecordRange> rest) {
-    public Tombstones {
-      entries = List.copyOf(entries);
-    }
-  }
-
   /// The result of copying one record.
   ///
   /// @param head the head from the source
@@ -38,10 +30,16 @@ public interface ObjectReplica extends Replica {
   /// @param limit 1 to [org.martlet.common.replication.RecordList#MAX_ENTRIES]
   Listed records(RecordRange range, int limit) throws ReplicaFault;
 
-  /// The tombstones whose clocks are all older than a moment.
+  /// Names the device's present state.
+  String mark() throws ReplicaFault;
+
+  /// The tombstones whose clocks are all older than a moment, and that have not changed since a
+  /// [#mark].
   ///
+  /// @param from the `next` of the page before, also with another mark; empty for the first
   /// @param limit see [#records]
-  Tombstones tombstones(RecordRange range, Timestamp before, int limit) throws ReplicaFault;
+  Page<RecordEntry> tombstones(Timestamp before, String mark, Optional<String> from, int limit)
+      throws ReplicaFault;
 
   /// Whole records with their bodies, as bytes to pass on. Bodies longer than [#MAX_BATCHED_BODY],
   /// and records that are gone or damaged, are left out. The answer ends early if it would be too
@@ -71,6 +69,8 @@ public interface ObjectReplica extends Replica {
     DROPPED,
     /// A tombstone past its time.
     PURGED,
+    /// The same on another primary: see [ForgetItem#lapsed]. Older servers refuse the request.
+    LAPSED,
     /// A coded record for which a peer has answered [MergeResult.Outcome#BODY_GONE].
     BODY_GONE,
     /// The same, where other primaries have an earlier record. The device has no vote for the name

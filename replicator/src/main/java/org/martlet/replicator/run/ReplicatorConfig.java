@@ -5,7 +5,6 @@ import org.martlet.common.config.ConfigTable;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.peer.Budget;
-import org.martlet.common.protocol.BackendSignature;
 
 /// The settings for a node's replication.
 ///
@@ -49,13 +48,6 @@ public record ReplicatorConfig(
     if (requestsPerSecond < 0 || concurrency < 1) {
       throw new IllegalArgumentException("the budget of requests or the concurrency is too small");
     }
-  }
-
-  /// How much longer than the reclaim age to keep tombstones: the largest possible difference
-  /// between the clocks of two servers that accept each other's requests.
-  Duration clockMargin() {
-    Duration share = reclaimAge.dividedBy(10);
-    return share.compareTo(BackendSignature.WINDOW) < 0 ? share : BackendSignature.WINDOW;
   }
 
   private static int percent(double share) {

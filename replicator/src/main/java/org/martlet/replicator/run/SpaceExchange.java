@@ -109,6 +109,11 @@ public interface SpaceExchange {
     return Reclaim.NOTHING;
   }
 
+  /// Whether the last reclaim has left work for the next pass, so as not to hold up repairs.
+  default boolean hasMoreToReclaim() {
+    return false;
+  }
+
   /// The data that [#beginReclaim] has noted.
   interface Reclaim {
     Reclaim NOTHING = clean -> new Reclaimed(0, 0);

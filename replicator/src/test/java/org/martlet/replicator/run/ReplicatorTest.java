@@ -619,7 +619,7 @@ class ReplicatorTest {
   }
 
   @ParameterizedTest(name = "before {0}")
-  @ValueSource(strings = {"tombstones", "differing"})
+  @ValueSource(strings = {"mark", "differing", "tombstones"})
   void aTombstoneThatComesWhileAPassIsUnderWayIsNotPurgedByIt(String moment) {
     ModelState live = longAgo(4);
     primaries.forEach(node -> node.device.write(HASH, live));

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
@@ -21,6 +22,8 @@ import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.Page;
 import org.martlet.replicator.plan.DigestSet;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.ModelReplica;
@@ -47,6 +50,10 @@ final class SimDevice {
   private long repairIds;
   Ring ring;
   boolean full;
+  int tombstonesPerPage = Integer.MAX_VALUE;
+
+  /// Whether its server is of a release that forgets no tombstone for a peer.
+  boolean isOld;
 
   /// Records that it refuses, because their coded bodies are missing.
   final Set<RecordName> orphans = new HashSet<>();
@@ -239,13 +246,27 @@ final class SimDevice {
         ModelReplica.page(range, entries, most), isPrimaryOf(range.first()));
   }
 
-  ObjectReplica.Tombstones tombstones(RecordRange range, Timestamp before) {
+  String mark() {
+    return Long.toString(sequence);
+  }
+
+  Page<RecordEntry> tombstones(Timestamp before, String mark, Optional<String> from, int most) {
+    int limit = Math.min(most, tombstonesPerPage);
+    RecordName first = from.map(RecordName::parse).orElse(RecordName.of(ObjectHash.MIN));
     List<RecordEntry> found =
-        list(range, Integer.MAX_VALUE).page().entries().stream()
+        records.tailMap(first).entrySet().stream()
+            .map(
+                one ->
+                    new RecordEntry(
+                        one.getKey(), one.getValue().state().clocks(), one.getValue().sequence()))
             .filter(entry -> entry.clocks().data().deleted())
             .filter(entry -> before.isAfter(entry.clocks().newest()))
+            .filter(entry -> entry.sequence() <= Long.parseLong(mark))
+            .limit(limit + 1L)
             .toList();
-    return new ObjectReplica.Tombstones(found, Optional.empty());
+    return Page.of(
+        found.subList(0, Math.min(limit, found.size())),
+        found.stream().skip(limit).findFirst().map(next -> next.name().toString()));
   }
 
   /// @param bodySent whether the body of the state came along
@@ -275,6 +296,12 @@ final class SimDevice {
     return new MergeResult(MergeResult.Outcome.MERGED, merged.clocks());
   }
 
+  private ForgetItem asLapsed(RecordName name, Held held) {
+    List<RingDevice> primaries = ring.primaries(ring.partition(name.hash()));
+    return ForgetItem.lapsed(
+        name, held.state().clocks(), primaries.stream().map(RingDevice::id).toList());
+  }
+
   ForgetItem.Outcome forget(ObjectReplica.Reason reason, ForgetItem item) {
     Held held = records.get(item.name());
     if (held == null) {
@@ -285,8 +312,9 @@ final class SimDevice {
           case DROPPED -> !isPrimaryOf(item.name());
           case BODY_GONE, OUTVOTED, IF_BODY_GONE -> gone.contains(item.name());
           case PURGED -> held.state().data().deleted();
+          case LAPSED -> isPrimaryOf(item.name()) && item.equals(asLapsed(item.name(), held));
         };
-    if (!allowed || held.sequence() != item.sequence()) {
+    if (!allowed || (reason != ObjectReplica.Reason.LAPSED && held.sequence() != item.sequence())) {
       return ForgetItem.Outcome.CHANGED;
     }
     if (held.due()) {

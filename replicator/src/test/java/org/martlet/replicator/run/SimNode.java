@@ -92,7 +92,8 @@ final class SimNode {
             local,
             peer ->
                 peers.computeIfAbsent(
-                    peer.id().value(), id -> new SimReplica(world, this, world.nodes().get(id))));
+                    peer.id().value(), id -> new SimReplica(world, this, world.nodes().get(id))),
+            new InlineWorkers());
     Holding holding =
         new Holding(
             Space.objects(0),

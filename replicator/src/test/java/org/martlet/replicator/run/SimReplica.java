@@ -13,8 +13,10 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
+import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.common.replication.Repairs;
+import org.martlet.common.work.Page;
 import org.martlet.replicator.plan.ModelState;
 
 /// What a node sees of a device over the network of a [SimWorld].
@@ -70,8 +72,14 @@ final class SimReplica implements ObjectReplica, RepairSource {
   }
 
   @Override
-  public Tombstones tombstones(RecordRange range, Timestamp before, int limit) throws ReplicaFault {
-    return call("tombstones", () -> to.device.tombstones(range, before));
+  public String mark() throws ReplicaFault {
+    return call("mark", to.device::mark);
+  }
+
+  @Override
+  public Page<RecordEntry> tombstones(
+      Timestamp before, String mark, Optional<String> from, int limit) throws ReplicaFault {
+    return call("tombstones", () -> to.device.tombstones(before, mark, from, limit));
   }
 
   @Override
@@ -141,6 +149,9 @@ final class SimReplica implements ObjectReplica, RepairSource {
   @Override
   public List<ForgetItem.Outcome> forget(ObjectReplica.Reason reason, List<ForgetItem> items)
       throws ReplicaFault {
+    if (reason == Reason.LAPSED && to.device.isOld) {
+      throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, "it answered 400");
+    }
     return call(
         "forget-" + reason,
         () -> items.stream().map(item -> world.truth().forget(to, reason, item)).toList());

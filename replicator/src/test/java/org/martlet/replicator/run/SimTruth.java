@@ -173,7 +173,7 @@ final class SimTruth {
     if (outcome == ForgetItem.Outcome.FORGOTTEN) {
       switch (reason) {
         case DROPPED -> dropped(at, item.name(), state);
-        case PURGED -> purged(at, item.name(), state);
+        case PURGED, LAPSED -> purged(at, item.name(), state);
       }
     }
     return outcome;

@@ -1,7 +1,9 @@
 package org.martlet.objectserver.server.device;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
+import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.objectserver.store.DueTargets;
 
@@ -11,6 +13,11 @@ public interface ObjectRings {
   /// The number of the replica that a device of this server should have; empty if it is not a
   /// primary of the object, or if the policy has no ring. Quick; any thread.
   OptionalInt replica(int policy, ObjectHash hash, String device);
+
+  /// All primaries of an object; none if the policy has no ring. Quick; any thread.
+  default List<DeviceId> primaries(int policy, ObjectHash hash) {
+    return List.of();
+  }
 
   /// The index of the fragment that a device of this server should have, by the policy's body ring;
   /// empty if it is not a primary there. Quick; any thread.

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.ForgetItem.Outcome;
 import org.martlet.objectserver.server.device.Device;
@@ -29,6 +32,7 @@ public final class ForgetHandler {
   private enum Reason {
     DROPPED,
     PURGED,
+    LAPSED,
     BODY_GONE,
     OUTVOTED,
     IF_BODY_GONE
@@ -37,8 +41,12 @@ public final class ForgetHandler {
   private final Primaries primaries;
   private final WholeBody bodies;
   private final LateRecords late;
+  private final Supplier<Timestamp> lapsedBefore;
 
-  public ForgetHandler(Primaries primaries, WholeBody bodies, LateRecords late) {
+  /// @param lapsedBefore by the clock of this server: older tombstones may be forgotten
+  public ForgetHandler(
+      Primaries primaries, WholeBody bodies, LateRecords late, Supplier<Timestamp> lapsedBefore) {
+    this.lapsedBefore = lapsedBefore;
     this.primaries = primaries;
     this.bodies = bodies;
     this.late = late;
@@ -72,12 +80,14 @@ public final class ForgetHandler {
     return switch (query.required("reason")) {
       case "dropped" -> Reason.DROPPED;
       case "purged" -> Reason.PURGED;
+      case "lapsed" -> Reason.LAPSED;
       case "body-gone" -> Reason.BODY_GONE;
       case "outvoted" -> Reason.OUTVOTED;
       case "if-body-gone" -> Reason.IF_BODY_GONE;
       default ->
           throw new Refused(
-              400, "The reason must be dropped, purged, body-gone, outvoted or if-body-gone");
+              400,
+              "The reason must be dropped, purged, lapsed, body-gone, outvoted or if-body-gone");
     };
   }
 
@@ -86,7 +96,10 @@ public final class ForgetHandler {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (ForgetItem item : items) {
       try {
-        outcomes.add(forget(device, policy, reason, item, orphans));
+        outcomes.add(
+            reason == Reason.LAPSED
+                ? purgeForPeer(device, policy, item)
+                : forget(device, policy, reason, item, orphans));
       } catch (StoreFault e) {
         outcomes.add(CompletableFuture.completedFuture(Outcome.TRY_LATER));
       }
@@ -110,7 +123,7 @@ public final class ForgetHandler {
     boolean isToStay =
         switch (reason) {
           case DROPPED -> primaries.isPrimary(policy, item.hash(), device);
-          case PURGED -> isToStay(device, key);
+          case PURGED, LAPSED -> isToStay(device, key);
           case BODY_GONE, OUTVOTED -> orphan.filter(data -> !data.isCoded()).isPresent();
           case IF_BODY_GONE ->
               !orphans.contains(key) || primaries.isPrimary(policy, item.hash(), device);
@@ -131,6 +144,24 @@ public final class ForgetHandler {
               }
               return outcome(device, key, item, outcome);
             });
+  }
+
+  /// A peer has found a tombstone on all primaries. That counts here if it is the same tombstone,
+  /// these are the primaries of the own ring, and its time is over by the own clock.
+  private CompletableFuture<Outcome> purgeForPeer(Device device, int policy, ForgetItem item)
+      throws StoreFault {
+    IndexedObject here = device.store().lookup(ObjectKey.whole(policy, item.name())).orElse(null);
+    if (here == null) {
+      return CompletableFuture.completedFuture(Outcome.GONE);
+    }
+    List<DeviceId> all = primaries.rings().primaries(policy, item.hash());
+    if (!primaries.isPrimary(policy, item.hash(), device)
+        || !item.equals(ForgetItem.lapsed(item.name(), PeerClocks.of(here.clocks()), all))
+        || !lapsedBefore.get().isAfter(here.clocks().newest())) {
+      return CompletableFuture.completedFuture(Outcome.CHANGED);
+    }
+    return forget(
+        device, policy, Reason.PURGED, new ForgetItem(item.name(), here.sequence()), Set.of());
   }
 
   /// If the object changes between this check and the removal, it gets another sequence.

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -13,6 +14,7 @@ import java.util.zip.CRC32C;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
@@ -33,6 +35,7 @@ import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.PeerRecord;
 import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.Tombstones;
 
 /// Reads records for other devices: `/<device>/replication/records`, `…/fetch` and `GET …/record`.
 public final class RecordReads {
@@ -99,6 +102,37 @@ public final class RecordReads {
                   headers,
                   RecordList.encode(page.objects().stream().map(PeerClocks::entry).toList()));
             });
+  }
+
+  /// Names the device's present state, for [#tombstones].
+  CompletableFuture<Response> mark(Device device) {
+    return CompletableFuture.completedFuture(
+        Response.empty(204, Headers.of(BackendHeaders.MARK, device.store().tombstones().mark())));
+  }
+
+  /// Tombstones past their time that have not changed since a [#mark].
+  CompletableFuture<Response> tombstones(Device device, int policy, ReplicationQuery query) {
+    Tombstones.Wanted wanted =
+        new Tombstones.Wanted(
+            policy, query.parsed("before", Timestamp::parse), query.required("mark"));
+    String from = Objects.requireNonNullElse(query.text("from"), "");
+    int limit = (int) query.number("limit", 1, RecordList.MAX_ENTRIES);
+    return device.lane().call(() -> tombstones(device.store().tombstones(), wanted, from, limit));
+  }
+
+  private Response tombstones(Tombstones stored, Tombstones.Wanted wanted, String from, int limit)
+      throws StoreFault {
+    long began = nanos.getAsLong();
+    Tombstones.Page page;
+    try {
+      page = stored.lapsed(wanted, from, limit, () -> nanos.getAsLong() - began > TIME.toNanos());
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, "The query's mark or from is not understood: " + e.getMessage());
+    }
+    Headers headers = PeerAnswers.binary();
+    page.next().ifPresent(next -> headers.set(BackendHeaders.NEXT_TOMBSTONE, next));
+    return PeerAnswers.of(
+        headers, RecordList.encode(page.tombstones().stream().map(PeerClocks::entry).toList()));
   }
 
   /// Whole records, one frame behind the other.

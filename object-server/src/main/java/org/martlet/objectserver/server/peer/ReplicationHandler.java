@@ -114,6 +114,8 @@ public final class ReplicationHandler {
       case "POST roots" -> digests.differing(device, policy, query, body);
       case "GET leaves" -> digests.leaves(device, policy, query);
       case "GET records" -> reads.records(device, policy, query);
+      case "GET mark" -> reads.mark(device);
+      case "GET tombstones" -> reads.tombstones(device, policy, query);
       case "POST fetch" -> reads.fetch(device, policy, body);
       case "GET record" -> reads.record(device, policy, query);
       case "PUT record" ->
@@ -136,7 +138,7 @@ public final class ReplicationHandler {
     @Nullable String methods =
         switch (what) {
           case "roots", "repairs", "queue", "replaced", "format", "compaction" -> "GET, POST";
-          case "leaves", "records", "expiring" -> "GET";
+          case "leaves", "records", "mark", "tombstones", "expiring" -> "GET";
           case "record" -> "GET, PUT";
           case "fetch", "merge", "forget", "in-touch", "queued", "references" -> "POST";
           default -> null;

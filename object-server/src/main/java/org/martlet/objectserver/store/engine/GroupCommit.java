@@ -118,6 +118,10 @@ final class GroupCommit {
         case Request.Expired expired -> expire(expired);
         case Request.BeginRefinement begin -> answers.add(() -> beginRefinement(begin));
         case Request.Refine refine -> refine(refine);
+        case Request.IndexTombstones piece -> {
+          change.indexTombstones(piece.found(), piece.asOf(), piece.reached());
+          answers.add(() -> piece.answer().complete(true));
+        }
         case Request.EndRefinement end -> answers.add(() -> endRefinement(end));
       }
     }

@@ -70,6 +70,7 @@ import org.martlet.objectserver.store.Scrubber;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
+import org.martlet.objectserver.store.Tombstones;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +102,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final FullCompactor fullCompactor;
   private final Auditor auditor;
   private final LeafRefiner refiner;
+  private final Tombstones tombstones;
   private final Quarantine quarantine;
   private final StoreInspection inspection;
   private final Committer committer;
@@ -144,6 +146,8 @@ public final class LogDeviceStore implements DeviceStore {
             environment.clock(),
             background.audit());
     this.refiner = new LeafRefiner("digests-" + name, parts, queue, flusher, config);
+    this.tombstones =
+        new IndexedTombstones(parts, format, queue, flusher, environment.ticker().read());
     this.quarantine =
         new Quarantine(
             "quarantine-" + name,
@@ -365,6 +369,11 @@ public final class LogDeviceStore implements DeviceStore {
     return query(index -> index.queued(after, limit)).stream()
         .flatMap(found -> indexed(found).stream())
         .toList();
+  }
+
+  @Override
+  public Tombstones tombstones() {
+    return tombstones;
   }
 
   @Override

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LeafRefinement;
+import org.martlet.objectserver.index.ObjectIndex;
+import org.martlet.objectserver.index.TombstoneIndex;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.InlineBody;
@@ -194,6 +196,26 @@ sealed interface Request {
 
   /// Give up the finer digests.
   record EndRefinement(LeafRefinement refinement, CompletableFuture<Boolean> answer)
+      implements Request {
+    @Override
+    public long bytes() {
+      return 0;
+    }
+
+    @Override
+    public void refuse(MutationOutcome.Refusal refusal) {
+      answer.complete(false);
+    }
+  }
+
+  /// Add earlier tombstones to the index by time.
+  ///
+  /// @param asOf how many changes the index had before they were read
+  record IndexTombstones(
+      List<ObjectIndex.KeyedEntry> found,
+      long asOf,
+      TombstoneIndex.Progress reached,
+      CompletableFuture<Boolean> answer)
       implements Request {
     @Override
     public long bytes() {

@@ -18,6 +18,7 @@ import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordList;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.work.Page;
 import org.martlet.replicator.plan.RecordPage;
 import org.martlet.replicator.run.ObjectReplica;
 import org.martlet.replicator.run.RecordFrame;
@@ -53,7 +54,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   public Listed records(RecordRange range, int limit) throws ReplicaFault {
     return calls()
         .get(
-            recordsPath(range, limit, ""),
+            recordsPath(range, limit),
             RecordList.MAX_BYTES,
             answer -> {
               RecordPage page = page(range, limit, answer);
@@ -62,18 +63,32 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   }
 
   @Override
-  public Tombstones tombstones(RecordRange range, Timestamp before, int limit) throws ReplicaFault {
+  public String mark() throws ReplicaFault {
     return calls()
         .get(
-            recordsPath(range, limit, "&deleted_before=" + before.internal()),
-            RecordList.MAX_BYTES,
-            answer -> {
-              RecordPage page = page(range, limit, answer);
-              return new Tombstones(page.entries(), range.after(page.covered()));
-            });
+            path("/replication/mark"),
+            0,
+            answer -> answer.headers().getOr(BackendHeaders.MARK, ""));
   }
 
-  private String recordsPath(RecordRange range, int limit, String more) {
+  @Override
+  public Page<RecordEntry> tombstones(
+      Timestamp before, String mark, Optional<String> from, int limit) throws ReplicaFault {
+    return calls()
+        .get(
+            path("/replication/tombstones", "before", before.internal(), "mark", mark)
+                + "&limit="
+                + limit
+                + "&from="
+                + from.orElse(""),
+            RecordList.MAX_BYTES,
+            answer ->
+                Page.of(
+                    RecordList.decode(answer.body()),
+                    Optional.ofNullable(answer.headers().get(BackendHeaders.NEXT_TOMBSTONE))));
+  }
+
+  private String recordsPath(RecordRange range, int limit) {
     RecordName until = range.until();
     // A server without versions only looks at the hashes, and has only the objects' own records.
     String end = until == null || until.isOwn() ? "" : "&until=" + until;
@@ -85,8 +100,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
             range.lastHash().toString(),
             "limit",
             Integer.toString(limit))
-        + end
-        + more;
+        + end;
   }
 
   /// If a device has more in the range than it lists, it says where to continue. If a full list
@@ -207,6 +221,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
         switch (reason) {
           case DROPPED -> "dropped";
           case PURGED -> "purged";
+          case LAPSED -> "lapsed";
           case BODY_GONE -> "body-gone";
           case OUTVOTED -> "outvoted";
           case IF_BODY_GONE -> "if-body-gone";

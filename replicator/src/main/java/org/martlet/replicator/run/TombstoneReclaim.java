@@ -1,0 +1,151 @@
+package org.martlet.replicator.run;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.PartitionId;
+import org.martlet.common.peer.LocalFault;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.ForgetItem;
+import org.martlet.common.replication.RecordEntry;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.work.Page;
+
+/// Forgets the tombstones of one policy that are past their time, page by page.
+///
+/// It takes a mark of the local device before a pass compares. A tombstone that has not changed
+/// since, in a partition that was equal on all primaries, is one that no primary needs. So all of
+/// them are asked to forget it at once. If each did that in its own hour, their digests would
+/// differ meanwhile, and every pass would compare a whole leaf for each tombstone.
+///
+/// - Source: `docs/internals/tombstones.md`.
+/// - Threads: one pass at a time.
+final class TombstoneReclaim {
+  static final int DEVICES_AT_ONCE = 8;
+
+  private static final int PAGE = 1000;
+
+  /// Each tombstone of a request may cost the device some seeks.
+  private static final int PER_REQUEST = 200;
+
+  /// After so many requests to the local device, another pass comes first.
+  static final int REQUESTS_PER_PASS = 300;
+
+  private final ObjectReplica local;
+  private final Function<RingDevice, ObjectReplica> peers;
+  private final PassWorkers workers;
+
+  /// Where the next pass goes on; empty between two laps.
+  private Optional<String> position = Optional.empty();
+
+  private long keptInLap;
+  private long keptInLastLap;
+
+  TombstoneReclaim(
+      ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers workers) {
+    this.local = local;
+    this.peers = peers;
+    this.workers = workers;
+  }
+
+  SpaceExchange.Reclaim begin(Pass pass) throws LocalFault {
+    String mark = LocalFault.in(local::mark);
+    return clean -> finish(pass, mark, clean);
+  }
+
+  boolean hasMore() {
+    return position.isPresent();
+  }
+
+  private SpaceExchange.Reclaimed finish(Pass pass, String mark, Set<PartitionId> clean)
+      throws LocalFault {
+    Purge purge = new Purge(pass);
+    for (int asked = 0; asked < REQUESTS_PER_PASS && pass.isCurrent().getAsBoolean(); asked++) {
+      Page<RecordEntry> page =
+          LocalFault.in(() -> local.tombstones(pass.lapsedBefore(), mark, position, PAGE));
+      List<RecordEntry> needless =
+          page.items().stream()
+              .filter(tombstone -> clean.contains(pass.ring().partition(tombstone.hash())))
+              .toList();
+      keptInLap += page.items().size() - purge.everywhere(needless);
+      asked += Math.ceilDiv(needless.size(), PER_REQUEST);
+      position = page.next();
+      if (position.isEmpty()) {
+        keptInLastLap = keptInLap;
+        keptInLap = 0;
+        break;
+      }
+    }
+    return new SpaceExchange.Reclaimed(purge.forgotten.get(), Math.max(keptInLap, keptInLastLap));
+  }
+
+  /// The requests of one pass.
+  private final class Purge {
+    private final Pass pass;
+    private final AtomicLong forgotten = new AtomicLong();
+
+    /// The peers that have failed, or are of a release that only forgets by itself.
+    private final Set<RingDevice> leftAlone = ConcurrentHashMap.newKeySet();
+
+    Purge(Pass pass) {
+      this.pass = pass;
+    }
+
+    /// @return how many the local device no longer has
+    long everywhere(List<RecordEntry> tombstones) throws LocalFault {
+      Map<RingDevice, List<ForgetItem>> byDevice = new LinkedHashMap<>();
+      for (RecordEntry one : tombstones) {
+        List<RingDevice> primaries = pass.ring().primaries(pass.ring().partition(one.hash()));
+        List<DeviceId> ids = primaries.stream().map(RingDevice::id).toList();
+        ForgetItem here = new ForgetItem(one.name(), one.sequence());
+        ForgetItem there = ForgetItem.lapsed(one.name(), one.clocks(), ids);
+        for (RingDevice primary : primaries) {
+          byDevice
+              .computeIfAbsent(primary, any -> new ArrayList<>())
+              .add(isLocal(primary) ? here : there);
+        }
+      }
+      long before = forgotten.get();
+      workers.each(byDevice.entrySet(), some -> on(some.getKey(), some.getValue()));
+      return forgotten.get() - before;
+    }
+
+    private boolean isLocal(RingDevice device) {
+      return device.id().equals(pass.self());
+    }
+
+    private void on(RingDevice device, List<ForgetItem> items) throws LocalFault {
+      for (List<ForgetItem> some : Lists.partition(items, PER_REQUEST)) {
+        if (!pass.isCurrent().getAsBoolean()) {
+          return;
+        }
+        if (isLocal(device)) {
+          List<ForgetItem.Outcome> outcomes =
+              LocalFault.in(() -> local.forget(ObjectReplica.Reason.PURGED, some));
+          forgotten.addAndGet(
+              Collections.frequency(outcomes, ForgetItem.Outcome.FORGOTTEN)
+                  + (long) Collections.frequency(outcomes, ForgetItem.Outcome.GONE));
+        } else if (!leftAlone.contains(device)) {
+          tell(device, some);
+        }
+      }
+    }
+
+    private void tell(RingDevice peer, List<ForgetItem> some) {
+      try {
+        peers.apply(peer).forget(ObjectReplica.Reason.LAPSED, some);
+      } catch (ReplicaFault itsOwnPassDoesIt) {
+        leftAlone.add(peer);
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package org.martlet.replicator.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.RecordName;
+import org.martlet.replicator.plan.ModelState;
+
+/// What it costs to forget tombstones, in a [SimWorld] in which nothing goes wrong.
+class TombstoneReclaimTest {
+  private static final long SECOND = 1000;
+
+  private final SimWorld world = SimWorld.calm();
+  private final List<SimNode> primaries =
+      world.ring().primaries(world.ring().partition(ObjectHash.MIN)).stream()
+          .map(device -> world.nodes().get(device.id().value()))
+          .toList();
+
+  @BeforeEach
+  void afterTheFirstPass() {
+    pass(5 * SECOND);
+  }
+
+  private void pass(long millis) {
+    world.runUntil(world.now() + millis);
+  }
+
+  private void deleteLongAgo(int count) {
+    ModelState lapsed =
+        ModelState.tombstone((world.now() - 3 * SimWorld.RECLAIM_AGE.toMillis()) * 100);
+    for (SimNode node : primaries) {
+      for (int i = 0; i < count; i++) {
+        node.device.write(RecordName.of(new ObjectHash(1, i)), lapsed);
+      }
+      node.device.clearDue();
+    }
+    world.calls().clear();
+  }
+
+  @Test
+  void allPrimariesForgetAtOnceSoThatNoPassComparesRecords() {
+    deleteLongAgo(400);
+    primaries.getFirst().replicator.passNow();
+    pass(5 * SECOND);
+    assertThat(primaries).allMatch(node -> node.device.records().isEmpty());
+    pass(90 * SECOND);
+    assertThat(world.calls()).doesNotContainKeys("leaves", "records");
+    assertThat(world.calls().get("forget-PURGED") + world.calls().get("forget-LAPSED"))
+        .isEqualTo(6);
+  }
+
+  @Test
+  void whatOnePassLeavesTheNextTakesWithoutAPause() {
+    deleteLongAgo(TombstoneReclaim.REQUESTS_PER_PASS + 10);
+    SimNode first = primaries.getFirst();
+    first.device.tombstonesPerPage = 1;
+    first.replicator.passNow();
+    pass(24 * SECOND);
+    assertThat(first.device.records().size()).isZero();
+    assertThat(first.replicator.status().holdings().getFirst().pass().number()).isEqualTo(4);
+  }
+
+  @Test
+  void anOlderServerForgetsByItself() {
+    SimNode old = primaries.getLast();
+    old.device.isOld = true;
+    deleteLongAgo(10);
+    primaries.getFirst().replicator.passNow();
+    pass(5 * SECOND);
+    assertThat(primaries).filteredOn(node -> !node.device.records().isEmpty()).containsExactly(old);
+    assertThat(primaries.getFirst().replicator.status().holdings().getFirst().faults()).isEmpty();
+    pass(90 * SECOND);
+    assertThat(old.device.records()).isEmpty();
+  }
+}
