@@ -197,7 +197,8 @@ public record ProxyServerConfig(
     int rounds = table.integer("outbid_rounds", defaults.rounds(), 1, 100);
     Duration hedgeMin = table.duration("hedge_min", defaults.hedgeMin());
     Duration hedgeMax = table.duration("hedge_max", defaults.hedgeMax());
-    return new ObjectConfig(wholeBody, replicaQueue, stall, rounds, hedgeMin, hedgeMax);
+    Duration memoryWait = table.duration("memory_wait", defaults.memoryWait());
+    return new ObjectConfig(wholeBody, replicaQueue, stall, rounds, hedgeMin, hedgeMax, memoryWait);
   }
 
   private static BulkConfig bulk(ConfigTable table) {

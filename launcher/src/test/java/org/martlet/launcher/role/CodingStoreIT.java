@@ -1,6 +1,7 @@
 package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ticker;
 import com.google.common.primitives.Bytes;
@@ -58,6 +59,11 @@ import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.container.MemoryFailure;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.object.WriteCondition;
@@ -224,6 +230,41 @@ class CodingStoreIT extends LayersCase {
     assertThat(bytes(read(Reading.content()))).isEqualTo(BODY);
     assertThat(fragments("GET")).isZero();
     assertThat(misplaced).containsOnlyKeys(path);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUploadWaitsForAStripeAndDoesNotBecomeReplicas(boolean isChunked) throws Exception {
+    var upload = new FutureTask<>(() -> write(clear(), isChunked ? chunked(BODY) : Body.of(BODY)));
+    try (SharedMemory.Part others = heap.part(Payer.writersOf("a"))) {
+      assertThat(others.take(heap.left() / 2)).isTrue();
+      Thread.startVirtualThread(upload);
+      Waiting.await("the upload's wait", () -> heap.waiting() == 1 || upload.isDone());
+      assertThat(upload).isNotDone();
+    }
+    upload.get();
+
+    assertThat(fragments("PUT")).isEqualTo(3);
+    assertThat(misplaced).isEmpty();
+  }
+
+  @Test
+  void anUploadThatWaitsInVainIsRefused() {
+    config =
+        new ObjectConfig(
+            config.wholeBody(),
+            config.replicaQueue(),
+            config.stallTimeout(),
+            config.rounds(),
+            config.hedgeMin(),
+            config.hedgeMax(),
+            Duration.ofMillis(1));
+    layers = layers(world);
+    try (SharedMemory.Part others = heap.part(Payer.writersOf("a"))) {
+      assertThat(others.take(heap.left() / 2)).isTrue();
+      assertThatThrownBy(() -> write(clear(), Body.of(BODY))).isInstanceOf(MemoryFailure.class);
+    }
+    fails(Failure.Kind.MISSING, () -> read(Reading.head()));
   }
 
   @Test

@@ -59,6 +59,7 @@ abstract class LayersCase {
   static final int LARGEST = 200_000;
   static ObjectDevices devices;
   final World world = new World();
+  ObjectConfig config = ObjectConfig.defaults();
   final SharedMemory heap = new SharedMemory(64 << 20);
   StorageCluster cluster;
   ObjectLayers layers;
@@ -124,7 +125,7 @@ abstract class LayersCase {
         cluster::read,
         new ObjectAccess(world),
         new TimestampSource(InstantSource.system()),
-        ObjectConfig.defaults(),
+        config,
         new ByteSize(LARGEST),
         100,
         heap,

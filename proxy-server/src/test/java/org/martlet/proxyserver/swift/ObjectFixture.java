@@ -94,7 +94,7 @@ final class ObjectFixture {
             usual.accountListingLimit(),
             listingLimit);
     ObjectConfig config =
-        new ObjectConfig(ByteSize.ofKiB(64), ByteSize.ofKiB(256), stall, 4, hedge, hedge);
+        new ObjectConfig(ByteSize.ofKiB(64), ByteSize.ofKiB(256), stall, 4, hedge, hedge, stall);
     ObjectAccess access = new ObjectAccess(new FixedContainers(containers));
     ObjectLayers layers =
         ObjectLayers.over(

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.container;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,8 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 
 /// Memory that all requests of a kind share. A request whose [Payer] has used up its share is
-/// refused at once and does not wait: others may keep theirs for as long as their clients take.
+/// refused at once: others may keep theirs for as long as their clients take. Only uploads, which
+/// are costly to send again, wait for a while ([Part#await]).
 ///
 /// - Shares: what a user holds and what the user's tenant holds may together be twice the memory
 ///   that is still free. So one user gets half of the whole, the users of one tenant together get
@@ -22,6 +24,8 @@ public final class SharedMemory {
   private final @Nullable SharedMemory whole;
   private final Map<String, Long> ofTenants = new HashMap<>();
   private final Map<Payer, Long> ofUsers = new HashMap<>();
+  private final MemoryQueue queue;
+  private final long capacity;
   private long left;
 
   /// @param bytes for all requests together; twice as much as the largest request needs, at least
@@ -31,7 +35,9 @@ public final class SharedMemory {
 
   private SharedMemory(long bytes, @Nullable SharedMemory whole) {
     this.left = bytes;
+    this.capacity = bytes;
     this.whole = whole;
+    this.queue = whole == null ? new MemoryQueue() : whole.queue;
   }
 
   /// The memory for all requests of a proxy: a third of its heap. The rest is for caches and
@@ -54,9 +60,23 @@ public final class SharedMemory {
     return left;
   }
 
+  /// Whether a request would get so much if it were the only one.
+  public boolean couldGive(long bytes) {
+    return bytes <= capacity / 2 && (whole == null || whole.couldGive(bytes));
+  }
+
+  /// How many requests wait for this memory, its pools, or the memory that it is a pool of.
+  public int waiting() {
+    return queue.size();
+  }
+
+  synchronized long heldBy(String tenant) {
+    return ofTenants.getOrDefault(tenant, 0L);
+  }
+
   /// Takes memory, or returns false and takes nothing if the share is too small. A negative number
-  /// releases memory.
-  private synchronized boolean take(Payer payer, long bytes) {
+  /// releases memory; the caller must then have the queue served.
+  synchronized boolean take(Payer payer, long bytes) {
     long ofTenant = ofTenants.getOrDefault(payer.tenant(), 0L) + bytes;
     long ofUser = ofUsers.getOrDefault(payer, 0L) + bytes;
     if (bytes > 0 && ofTenant + ofUser > 2 * (left - bytes)) {
@@ -89,7 +109,26 @@ public final class SharedMemory {
       }
       boolean isThere = SharedMemory.this.take(payer, bytes);
       taken += isThere ? bytes : 0;
+      if (bytes < 0) {
+        queue.serve();
+      }
       return isThere;
+    }
+
+    /// Takes more memory when it is this request's turn, see [MemoryQueue].
+    ///
+    /// @return false if that takes too long; then nothing has changed
+    public boolean await(long bytes, Duration patience) throws InterruptedException {
+      if (!queue.await(SharedMemory.this, payer, bytes, patience)) {
+        return false;
+      }
+      synchronized (this) {
+        taken += bytes;
+        if (closed) {
+          close();
+        }
+      }
+      return true;
     }
 
     /// Changes the part to this size; returns false and changes nothing if there is too little
@@ -122,7 +161,10 @@ public final class SharedMemory {
     public synchronized void close() {
       closed = true;
       SharedMemory.this.take(payer, -taken);
-      taken = 0;
+      if (taken > 0) {
+        taken = 0;
+        queue.serve();
+      }
     }
   }
 }

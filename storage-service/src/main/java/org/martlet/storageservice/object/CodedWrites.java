@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.fragment.FragmentUpload;
@@ -16,6 +17,7 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FragmentsAway;
+import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -37,27 +39,39 @@ final class CodedWrites {
 
   private final SharedMemory spare;
 
+  /// For the beginnings of bodies of unknown length. Their uploads keep them while they wait for a
+  /// stripe, so in one pool they could take all that they wait for.
+  private final SharedMemory beginnings;
+
   CodedWrites(Coding coding, ObjectConfig config, TimestampSource timestamps, SharedMemory heap) {
     this.coding = coding;
     this.config = config;
     this.timestamps = timestamps;
     this.needed = heap.pool(heap.left() / 2);
     this.spare = heap.pool(heap.left() / 3);
+    this.beginnings = heap.pool(heap.left() / 3);
   }
 
   PeekedContent peekable(ObjectTarget target, Content content) {
-    return new PeekedContent(content, needed.part(payer(target)));
+    return new PeekedContent(content, beginnings.part(payer(target)));
   }
 
+  /// @param waits whether it waits for memory; otherwise a lack of it is a [FragmentsAway]
   /// @throws FragmentsAway only before any of the content is lost
+  /// @throws MemoryFailure if it has waited in vain
   Stored put(
       BodyStore records,
       ObjectTarget target,
       NewObject object,
       PeekedContent content,
-      StoragePolicy policy)
+      StoragePolicy policy,
+      boolean waits)
       throws InterruptedException {
-    require(content.peek(policy.replicateBelow()), "Too many uploads run at once.");
+    Duration patience = waits ? config.memoryWait() : Duration.ZERO;
+    require(
+        content.length() >= 0 || beginnings.couldGive(PeekedContent.memoryFor(policy.replicateBelow())),
+        "The heap is too small for replicate_below.");
+    requireMemory(content.peek(policy.replicateBelow(), patience), waits);
     if (content.length() >= 0 && content.length() < policy.replicateBelow()) {
       return records.put(target, object, content);
     }
@@ -88,7 +102,7 @@ final class CodedWrites {
                     () ->
                         new FragmentsAway(
                             "The policy " + policy.name() + " has no ring that fits it."))) {
-      require(stripe.take(upload.memory(1)), "Too many uploads run at once.");
+      requireMemory(stripe.await(upload.memory(1), patience), waits);
       long queue = Math.min(config.replicaQueue().bytes(), QUEUED_STRIPES * Scheme.UNIT);
       boolean fits = queues.take(upload.memory(queue) - upload.memory(1));
       require(
@@ -155,6 +169,13 @@ final class CodedWrites {
   private static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new FragmentsAway(otherwise);
+    }
+  }
+
+  private static void requireMemory(boolean isThere, boolean hasWaited) {
+    if (!isThere) {
+      String why = "Too many uploads run at once. Send fewer at a time.";
+      throw hasWaited ? new MemoryFailure(why) : new FragmentsAway(why);
     }
   }
 

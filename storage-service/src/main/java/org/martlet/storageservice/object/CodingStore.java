@@ -144,7 +144,7 @@ public final class CodingStore implements BodyStore {
       throws InterruptedException {
     try (PeekedContent peeked = writes.peekable(target, content)) {
       try {
-        return writes.put(records, target, object, peeked, policy);
+        return writes.put(records, target, object, peeked, policy, fallsBack);
       } catch (FragmentsAway away) {
         if (!fallsBack) {
           throw away;

@@ -13,13 +13,15 @@ import org.martlet.common.model.ByteSize;
 ///     ahead
 /// @param hedgeMin the shortest delay after which a second device is asked for a read
 /// @param hedgeMax the longest
+/// @param memoryWait how long an upload waits for the memory of a stripe
 public record ObjectConfig(
     ByteSize wholeBody,
     ByteSize replicaQueue,
     Duration stallTimeout,
     int rounds,
     Duration hedgeMin,
-    Duration hedgeMax) {
+    Duration hedgeMax,
+    Duration memoryWait) {
   public ObjectConfig {
     if (wholeBody.bytes() > (16 << 20) || replicaQueue.bytes() < 1) {
       throw new IllegalArgumentException("a size is out of range");
@@ -40,6 +42,7 @@ public record ObjectConfig(
         Duration.ofSeconds(3),
         4,
         Duration.ofMillis(20),
-        Duration.ofMillis(500));
+        Duration.ofMillis(500),
+ Duration.ofSeconds(20));
   }
 }

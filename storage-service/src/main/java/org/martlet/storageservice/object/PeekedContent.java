@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.model.ByteSize;
@@ -22,17 +23,22 @@ final class PeekedContent implements Content, AutoCloseable {
 
   /// Makes the [#length] known if it is below a size.
   ///
+  /// @param patience how long to wait for [#memoryFor] that size
   /// @return false if there is no memory for that
-  boolean peek(long size) throws InterruptedException {
+  boolean peek(long size, Duration patience) throws InterruptedException {
     if (content.length() >= 0) {
       return true;
     }
-    // The bytes are copied once when their number is known.
-    if (!memory.take(2 * size)) {
+    if (!memory.await(memoryFor(size), patience)) {
       return false;
     }
     paid = whole(new ByteSize(size)).map(bytes -> (long) bytes.length).orElse(size);
     return memory.resize(Math.min(paid, size));
+  }
+
+  /// The bytes are copied once when their number is known.
+  static long memoryFor(long size) {
+    return 2 * size;
   }
 
   @Override

@@ -17,7 +17,7 @@ class ObjectConfigTest {
                     Duration.ofSeconds(3),
                     4,
                     Duration.ofMillis(501),
-                    Duration.ofMillis(500)))
+                    Duration.ofMillis(500), Duration.ZERO))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("hedge_min");
   }
