@@ -1,16 +1,13 @@
 package org.martlet.jobs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Suppliers;
-import com.google.common.hash.Hashing;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.DoubleSupplier;
-import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -26,6 +23,8 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.object.Mover;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The jobs that move bodies between storage policies: one record for each bucket that has work.
 /// Any process can ask for them; only proxies [#resume] to do the work.
@@ -35,6 +34,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   public static final String ACCOUNT = ".moves";
   static final String NAME = "move";
 
+  private static final Logger LOG = LoggerFactory.getLogger(BucketMoves.class);
   private static final long BYTES_PER_SECOND = 32 << 20;
   private static final long OBJECTS_PER_SECOND = 200;
   private static final int READ_AT_ONCE = 8;
@@ -50,23 +50,39 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   private final InstantSource clock;
   private final Duration beat;
   private final Revisits revisits;
+  private final BodyNotes notes;
+  private final Revisits noting;
+  private final Predicate<ObjectPath> isFinalized;
+  private volatile boolean takesNotes;
   private volatile Optional<Worker> worker = Optional.empty();
 
-  /// @param own opens the container for the records, given the most bytes of one; called only when
-  ///     it is needed, because the services that store objects need this one in turn
-  public BucketMoves(IntFunction<SmallObjects> own, StoragePolicies policies, InstantSource clock) {
-    this(own, policies, clock, Runner.BEAT);
+  /// @param own is opened only when it is needed, because the services that store objects need this
+  ///     one in turn
+  /// @param isFinalized whether an object's devices have disk format 5, so that no release can
+  ///     return that would not read notes
+  public BucketMoves(
+      SmallObjects.Account own,
+      StoragePolicies policies,
+      Predicate<ObjectPath> isFinalized,
+      InstantSource clock) {
+    this(own, policies, isFinalized, clock, Runner.BEAT);
   }
 
   BucketMoves(
-      IntFunction<SmallObjects> own, StoragePolicies policies, InstantSource clock, Duration beat) {
-    this.records = Suppliers.memoize(() -> own.apply(Job.MAX_BYTES));
+      SmallObjects.Account own, StoragePolicies policies, Predicate<ObjectPath> isFinalized, InstantSource clock, Duration beat) {
+    this.records = Suppliers.memoize(() -> own.open("jobs", Job.MAX_BYTES));
+    this.isFinalized = isFinalized;
     this.policies = policies;
     this.clock = clock;
     this.beat = beat;
-    this.revisits =
-        new Revisits(
-            this::revisit, beat.dividedBy(2), beat.multipliedBy(Runner.SILENT_BEATS / 2), clock);
+    Duration lead = beat.multipliedBy(Runner.SILENT_BEATS / 2);
+    this.revisits = new Revisits(this::revisit, beat.dividedBy(2), lead, clock);
+    this.noting = new Revisits(this::note, beat.dividedBy(2), beat, clock);
+    this.notes =
+        new BodyNotes(
+            Suppliers.memoize(() -> own.open("bodies", BodyNotes.MAX_BYTES)),
+            clock,
+            lead.multipliedBy(2));
   }
 
   /// From now on, this proxy takes turns at the jobs. Call it once.
@@ -76,7 +92,8 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
 
   void resume(Catalog catalog, Mover mover, DoubleSupplier share) {
     Task task = new MoveTask(mover, policies);
-    worker = Optional.of(new Worker(this::after, new Passes.Tools(catalog, task, clock, beat)));
+    Passes.Tools tools = new Passes.Tools(catalog, task, clock, beat, Optional.of(notes));
+    worker = Optional.of(new Worker(this::after, tools));
     worker.ifPresent(made -> made.start(share));
   }
 
@@ -116,7 +133,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   }
 
   public JobStore of(ObjectPath bucket) {
-    return named(Hashing.sha256().hashString(bucket.toString(), UTF_8).toString());
+    return named(BodyNotes.digest(bucket));
   }
 
   @Override
@@ -142,7 +159,23 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   /// @param written its date, which after a rewrite may be years ago
   public void misplaced(ObjectPath object, Timestamp written) {
     long second = Math.max(1, written.secondsRoundedUp());
-    revisits.ask(UploadNames.bucketOf(object), second, Math.max(1, second - MARGIN.toSeconds()));
+    noting.ask(object, second, Math.max(1, second - MARGIN.toSeconds()));
+  }
+
+  /// Without a note, only a walk finds the body.
+  private void note(ObjectPath object, long since) throws InterruptedException {
+    ObjectPath bucket = UploadNames.bucketOf(object);
+    try {
+      if (takesNotes || isFinalized.test(object)) {
+        takesNotes = true;
+        notes.add(object, since);
+        revisits.ask(bucket, Job.Order.ONLY_NOTED, Job.Order.ONLY_NOTED);
+        return;
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("cannot note that the body of {} is misplaced", object, e);
+    }
+    revisits.ask(bucket, since, since);
   }
 
   /// It wakes no worker: the devices have only just been away, and more uploads will follow.
@@ -205,6 +238,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
 
   @Override
   public void close() {
+    noting.close();
     revisits.close();
     worker.ifPresent(Worker::close);
   }

@@ -39,6 +39,9 @@ interface Catalog {
   /// The next versions in the position's container.
   List<Entry> versions(Progress.Position after) throws InterruptedException;
 
+  /// The next versions of the position's object.
+  List<Entry> versionsOfName(Progress.Position after) throws InterruptedException;
+
   /// The container to which a bucket moves the objects that are replaced.
   Optional<String> archive(ObjectPath bucket);
 }

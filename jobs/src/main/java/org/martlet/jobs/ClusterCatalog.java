@@ -32,6 +32,7 @@ record ClusterCatalog(
     Function<ObjectPath, Optional<Archive>> archives)
     implements Catalog {
   private static final ListingPart PAGE = ListingPart.first(500);
+  private static final ListingPart SHORT_PAGE = ListingPart.first(20);
 
   ClusterCatalog(
       StorageCluster cluster,
@@ -54,7 +55,22 @@ record ClusterCatalog(
 
   @Override
   public List<Entry> versions(Progress.Position after) throws InterruptedException {
-    String query = PAGE.after(after.name()).query() + ListingPager.versionsAfter(after.version());
+    return versions(after, PAGE.after(after.name()));
+  }
+
+  /// A name comes before all longer ones that begin with it.
+  @Override
+  public List<Entry> versionsOfName(Progress.Position after) throws InterruptedException {
+    ListingPart part =
+        SHORT_PAGE.withPrefix(after.name()).after(after.version().isEmpty() ? "" : after.name());
+    return versions(after, part).stream()
+        .filter(entry -> after.name().equals(entry.path().object()))
+        .toList();
+  }
+
+  private List<Entry> versions(Progress.Position after, ListingPart part)
+      throws InterruptedException {
+    String query = part.query() + ListingPager.versionsAfter(after.version());
     return rows(ObjectPath.container(after.account(), after.container()), query)
         .map(
             row ->

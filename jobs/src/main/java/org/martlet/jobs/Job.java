@@ -54,6 +54,10 @@ public record Job(
     /// Devices give up a body that comes too slowly.
     static final long LEAST_BYTES = 1 << 20;
 
+    /// The [#since] of a job that reads no listing, and covers only the bodies of [BodyNotes]. It
+    /// is later than any other, so a request for a walk always wins.
+    static final long ONLY_NOTED = 9_999_999_999L;
+
     public Order {
       if (account.startsWith(".")
           || (account + bucket).contains("/")

@@ -2,6 +2,8 @@ package org.martlet.jobs;
 
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
@@ -12,10 +14,15 @@ public record Jobs(StorageService service, EncryptionJob encryption, BucketMoves
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
+    StorageCluster storage = service.storage();
+    int policy = service.cluster().policies().byDefault().index();
     BucketMoves moves =
         new BucketMoves(
-            most -> own.in(BucketMoves.ACCOUNT, "jobs", most),
+            (container, most) -> own.in(BucketMoves.ACCOUNT, container, most),
             service.cluster().policies(),
+            object ->
+                storage.formats().isOnMost(
+                    storage.place(object, policy), DeviceIdentity.SCALE_FORMAT),
             own.clock());
     service.misplaced().listen(moves::misplaced);
     EncryptionJob encryption =

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
@@ -42,6 +43,7 @@ final class Passes {
   private final AtomicReference<Progress> progress;
   private volatile boolean isDone;
   private volatile boolean isTurnOver;
+  private volatile boolean leavesNotes;
 
   /// The last bucket whose key has failed. Its tenant's objects then get only one attempt.
   private volatile Optional<ObjectPath> keyless = Optional.empty();
@@ -59,7 +61,13 @@ final class Passes {
   }
 
   /// @param beat between two updates of the job's record, and between two attempts
-  record Tools(Catalog catalog, Task task, InstantSource clock, Duration beat) {}
+  /// @param notes what a job covers in place of a listing, see [Job.Order#ONLY_NOTED]
+  record Tools(
+      Catalog catalog, Task task, InstantSource clock, Duration beat, Optional<BodyNotes> notes) {
+    Tools(Catalog catalog, Task task, InstantSource clock, Duration beat) {
+      this(catalog, task, clock, beat, Optional.empty());
+    }
+  }
 
   /// @param share of the job's rates that clients leave
   Passes(Tools tools, Job job, DoubleSupplier share) {
@@ -92,6 +100,12 @@ final class Passes {
     return isDone;
   }
 
+  /// Whether a walk is done, which has taken the place of a job for notes. That must follow. After
+  /// failures it waits for the walk's next attempt.
+  boolean leavesNotes() {
+    return leavesNotes;
+  }
+
   /// Counts time towards the estimate.
   void spent(Duration time) {
     progress.updateAndGet(
@@ -109,8 +123,15 @@ final class Passes {
   void run() {
     try {
       while (!isDone) {
-        new Walk(tools.catalog(), order, this::visit).after(progress().position());
+        boolean walks = order.since() != Job.Order.ONLY_NOTED || tools.notes().isEmpty();
+        if (walks) {
+          new Walk(tools.catalog(), order, this::visit).after(progress().position());
+        } else {
+          visitNotes(tools.notes().get());
+        }
         Optional<Progress> next = progress().nextPass();
+        leavesNotes =
+            walks && next.isEmpty() && progress().tally().failed() == 0 && !notesAfter("").isEmpty();
         progress.set(next.orElse(progress().waitingFor("")));
         isDone = next.isEmpty();
       }
@@ -134,33 +155,86 @@ final class Passes {
     checkTurn();
     budget.pay(1, 0);
     if (progress().pass() == 0) {
-      page.forEach(entry -> advance(entry, Progress.Tally.of(entry, Progress.Amount.ZERO)));
+      page.forEach(entry -> advance(entry.position(), Progress.Tally.of(entry, Progress.Amount.ZERO)));
       return;
     }
-    Queue<Catalog.Entry> open = new ArrayDeque<>(page);
-    Map<Catalog.Entry, Progress.Tally> ended = new HashMap<>();
+    inOrder(page, Catalog.Entry::position, entry -> rewrite(entry, order.since()));
+  }
+
+  private interface Work<T> {
+    Progress.Tally on(T item) throws InterruptedException;
+  }
+
+  /// Works on a few at once, and advances past those before which all are done.
+  private <T> void inOrder(List<T> page, Function<T, Progress.Position> position, Work<T> work)
+      throws InterruptedException {
+    Queue<T> open = new ArrayDeque<>(page);
+    Map<T, Progress.Tally> ended = new HashMap<>();
     FewAtOnce.each(
         page,
         atOnce(order),
-        entry -> {
-          Progress.Tally tally = rewrite(entry);
+        item -> {
+          Progress.Tally tally = work.on(item);
           synchronized (open) {
-            ended.put(entry, tally);
+            ended.put(item, tally);
             while (!open.isEmpty() && ended.containsKey(open.element())) {
-              Catalog.Entry next = open.remove();
-              advance(next, Objects.requireNonNull(ended.get(next)));
+              T next = open.remove();
+              advance(position.apply(next), Objects.requireNonNull(ended.get(next)));
             }
           }
         });
   }
 
-  private void advance(Catalog.Entry entry, Progress.Tally tally) {
-    progress.updateAndGet(now -> now.after(entry.position(), tally).waitingFor(""));
+  private List<String> notesAfter(String name) throws InterruptedException {
+    return tools.notes().isEmpty()
+        ? List.of()
+        : tools.notes().get().after(ObjectPath.container(order.account(), order.bucket()), name);
   }
 
-  private Progress.Tally rewrite(Catalog.Entry entry) throws InterruptedException {
+  /// Each note counts as one object.
+  private void visitNotes(BodyNotes notes) throws InterruptedException {
+    for (List<String> page = notesAfter(progress().position().name());
+        !page.isEmpty();
+        page = notesAfter(page.getLast())) {
+      checkTurn();
+      budget.pay(1, 0);
+      if (progress().pass() == 0) {
+        page.forEach(name -> advance(Progress.Position.ofNote(name), Progress.Tally.ZERO.ofOne()));
+      } else {
+        inOrder(page, Progress.Position::ofNote, name -> rewriteNoted(notes, name).ofOne());
+      }
+    }
+  }
+
+  private Progress.Tally rewriteNoted(BodyNotes notes, String name) throws InterruptedException {
+    for (checkTurn(); !notes.isRipe(name); checkTurn()) {
+      Thread.sleep(tools.beat());
+    }
+    budget.pay(1, 0);
+    Progress.Tally tally = Progress.Tally.ZERO;
+    Optional<BodyNotes.Note> note = notes.read(name);
+    if (note.isPresent()) {
+      for (List<Catalog.Entry> page = tools.catalog().versionsOfName(note.get().start());
+          !page.isEmpty();
+          page = tools.catalog().versionsOfName(page.getLast().position())) {
+        for (Catalog.Entry entry : page) {
+          tally = tally.plus(rewrite(entry, note.get().since()));
+        }
+      }
+    }
+    if (tally.failed() == 0) {
+      notes.delete(name);
+    }
+    return tally;
+  }
+
+  private void advance(Progress.Position position, Progress.Tally tally) {
+    progress.updateAndGet(now -> now.after(position, tally).waitingFor(""));
+  }
+
+  private Progress.Tally rewrite(Catalog.Entry entry, long since) throws InterruptedException {
     int pass = progress().pass();
-    if (entry.modified() < order.since() || tools.task().skips(entry, order, pass)) {
+    if (entry.modified() < since || tools.task().skips(entry, order, pass)) {
       return Progress.Tally.of(entry, Progress.Amount.ZERO);
     }
     checkTurn();

@@ -31,6 +31,11 @@ public record Progress(
   /// The last version that is done, with all before it.
   record Position(String account, String container, String name, String version) {
     static final Position START = new Position("", "", "", "");
+
+    /// In a job that goes over [BodyNotes].
+    static Position ofNote(String name) {
+      return new Position("", "", name, "");
+    }
   }
 
   /// Versions, and their bytes.
@@ -72,6 +77,11 @@ public record Progress(
 
     static Tally ofFailure(Catalog.Entry entry, String text) {
       return new Tally(new Amount(1, entry.bytes()), Amount.ZERO, 1, List.of(text), 0);
+    }
+
+    /// The same, as that of one object whose size is unknown.
+    Tally ofOne() {
+      return new Tally(new Amount(1, 0), rewritten, failed, failures, millis);
     }
 
     Tally plus(Tally other) {

@@ -167,9 +167,11 @@ final class Worker implements AutoCloseable {
 
     @Override
     public Job beat(Job stored, String worker) {
-      return passes.isDone()
-          ? stored.walked(passes.progress())
-          : stored.with(Job.State.RUNNING, worker, passes.progress());
+      if (!passes.isDone()) {
+        return stored.with(Job.State.RUNNING, worker, passes.progress());
+      }
+      Job asked = passes.leavesNotes() ? stored.revisiting(Job.Order.ONLY_NOTED) : stored;
+      return asked.walked(passes.progress());
     }
 
     @Override

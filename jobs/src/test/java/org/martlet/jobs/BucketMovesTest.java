@@ -22,6 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Headers;
 import org.martlet.common.job.StoredJobs;
@@ -60,8 +62,10 @@ class BucketMovesTest {
 
   private final Cluster cluster = new Cluster();
   private final MemorySmallObjects own = new MemorySmallObjects();
+  private final MemorySmallObjects notes = new MemorySmallObjects();
   private final List<BucketMoves> proxies = new ArrayList<>();
   private final BucketMoves node = process();
+  private volatile boolean isFinalized;
   private volatile Duration ahead = Duration.ZERO;
   private volatile Optional<Instant> stopped = Optional.empty();
 
@@ -112,8 +116,9 @@ class BucketMovesTest {
     var policies = new StoragePolicies(List.of(ONE.byDefault().withErasure(new Scheme(4, 2))));
     proxies.add(
         new BucketMoves(
-            most -> own,
+            (container, most) -> container.equals("jobs") ? own : notes,
             policies,
+            object -> isFinalized,
             () -> stopped.orElseGet(Instant::now).plus(ahead),
             Duration.ofMillis(5)));
     return proxies.getLast();
@@ -277,6 +282,100 @@ class BucketMovesTest {
     assertThat(cluster.asked).containsOnly(".uploads_a/b~parts-0/big", "a/b/big1", "a/b/big2");
   }
 
+  private void defer(String name) {
+    cluster.stored.add("a/b/" + name);
+    node.misplaced(ObjectPath.object("a", "b", name), Timestamp.of(Instant.now()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 20, 104", "false, 200, 824", "true, 20, 1", "true, 200, 1"})
+  void fromFormat5OnADeferredBodyIsFoundByItsName(boolean finalized, int others, int rows) {
+    isFinalized = finalized;
+    IntStream.range(0, others).forEach(i -> cluster.stored.add("a/b/small-" + i));
+    defer("big-late");
+    proxy();
+
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsKey("a/b/big-late");
+    assertThat(cluster.rowsRead.get()).isBetween(rows, finalized ? rows : 2 * rows);
+    assertThat(notes.all).isEmpty();
+  }
+
+  @Test
+  void aNoteOutlastsAJobThatComesBeforeTheCommit() throws Exception {
+    isFinalized = true;
+    stopped = Optional.of(Instant.now());
+    node.misplaced(ObjectPath.object("a", "b", "big-late"), Timestamp.of(Instant.now()));
+    node.misplaced(ObjectPath.object("a", "b", "big-late"), Timestamp.of(Instant.now()));
+    proxy();
+    await(BUCKET, job -> job.progress().pass() == 1 && job.beat() > 5);
+    assertThat(notes.all).hasSize(1);
+    assertThat(node.progress(BUCKET).orElseThrow().left()).isOne();
+
+    cluster.stored.add("a/b/big-late");
+    stopped = Optional.empty();
+
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsOnlyKeys("a/b/big-late");
+  }
+
+  @Test
+  void aBodyThatCannotBeNotedIsFoundByAWalk() {
+    isFinalized = true;
+    notes.isDown = true;
+    defer("big-late");
+    notes.isDown = false;
+    proxy();
+
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsKey("a/b/big-late");
+  }
+
+  @Test
+  void notesAreNotForgottenWhenAWalkTakesTheirJobsPlace() throws Exception {
+    isFinalized = true;
+    node.misplaced(ObjectPath.object("a", "b", "ancient-big"), Timestamp.ZERO);
+    node.of(BUCKET).update(old -> Optional.of(Job.of(old.get().order().from(5000), Progress.START)));
+    proxy();
+
+    await(BUCKET, Job::isComplete);
+    assertThat(cluster.places).containsKey("a/b/ancient-big");
+    assertThat(notes.all).isEmpty();
+  }
+
+  @Test
+  void aNotedBodyThatFailsKeepsItsNoteAndHoldsUpNoOther() throws Exception {
+    isFinalized = true;
+    cluster.faults.put("a/b/big-bad", new Failure(Failure.Kind.INVALID));
+    defer("big-bad");
+    defer("big-good");
+    node.misplaced(ObjectPath.object("a", "b", "big-gone"), Timestamp.of(Instant.now()));
+    proxy();
+
+    await(BUCKET, job -> job.state() == Job.State.DONE);
+    assertThat(cluster.places).containsOnlyKeys("a/b/big-good");
+    assertThat(notes.all).hasSize(1);
+    assertThat(node.progress(BUCKET).orElseThrow().failed()).isOne();
+  }
+
+  @Test
+  void readsAndWritesItsGoldenNote() throws Exception {
+    isFinalized = true;
+    stopped = Optional.of(Instant.ofEpochSecond(1798086400));
+    node.misplaced(ObjectPath.object("AUTH_a", "b", "caf\u00e9/1"), Timestamp.of(stopped.get()));
+
+    assertThat(notes.all.firstKey())
+        .startsWith("6d58a5d9c3c5f9946a8a5387cbb47bd61847fed76ca663b8b3744d1a0bb455b8/1798086400000-");
+    try (InputStream file = getClass().getResourceAsStream("body-note-1.json")) {
+      byte[] golden = file.readAllBytes();
+      assertThat(JsonMapper.shared().readTree(notes.all.firstEntry().getValue()))
+          .isEqualTo(JsonMapper.shared().readTree(golden));
+      notes.all.put("golden", golden);
+    }
+    assertThat(new BodyNotes(() -> notes, InstantSource.system(), Duration.ZERO).read("golden"))
+        .contains(new BodyNotes.Note("AUTH_a", "b", "caf\u00e9/1", 1798000000));
+  }
+
   @Test
   void walksAgainForAnUploadThatEndsBehindTheLastPass() throws Exception {
     Progress nearEnd =
@@ -363,7 +462,7 @@ class BucketMovesTest {
   @Test
   void aClusterWithOneReplicatedPolicyLooksForNoJobs() throws Exception {
     own.isDown = true;
-    assertThat(new BucketMoves(most -> own, ONE, InstantSource.system()).after("")).isEmpty();
+    assertThat(new BucketMoves((container, most) -> own, ONE, object -> true, InstantSource.system()).after("")).isEmpty();
   }
 
   @Test

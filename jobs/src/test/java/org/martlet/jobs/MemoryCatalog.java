@@ -6,6 +6,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
 
@@ -14,6 +15,7 @@ import org.martlet.common.protocol.VersionId;
 class MemoryCatalog implements Catalog {
   final NavigableSet<String> stored = new ConcurrentSkipListSet<>();
   final Map<String, RuntimeException> faults = new ConcurrentHashMap<>();
+  final AtomicInteger rowsRead = new AtomicInteger();
 
   private List<String> below(String prefix, String after) {
     return stored.stream()
@@ -46,7 +48,19 @@ class MemoryCatalog implements Catalog {
 
   @Override
   public List<Entry> versions(Progress.Position after) {
-    return below(after.account() + "/" + after.container() + "/", after.name()).stream()
+    return entries(after, below(after.account() + "/" + after.container() + "/", after.name()));
+  }
+
+  @Override
+  public List<Entry> versionsOfName(Progress.Position after) {
+    String path = String.join("/", after.account(), after.container(), after.name());
+    boolean isNext = after.version().isEmpty() && stored.contains(path);
+    return entries(after, isNext ? List.of(after.name()) : List.of());
+  }
+
+  private List<Entry> entries(Progress.Position after, List<String> names) {
+    rowsRead.addAndGet(names.size());
+    return names.stream()
         .map(
             name ->
                 new Entry(
