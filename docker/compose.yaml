@@ -18,6 +18,8 @@ x-server: &server
   stop_grace_period: 30s
 
 x-environment: &environment
+  # All servers share this machine.
+  MARTLET_MEMORY: ${MARTLET_MEMORY:-1g}
   MARTLET_HEAP: ${MARTLET_HEAP:-256m}
   MARTLET_JVM_OPTS: ${MARTLET_CONTAINER_JVM_OPTS:-}
   # Each server has its own copies of the rings. "martlet cluster apply" replaces them.

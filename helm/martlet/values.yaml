@@ -40,7 +40,7 @@ home:
   size: 1Gi
   storageClass: ""
 
-# The request and the limit of each pod, in Mi or Gi; at least 1Gi. The Java heap gets three eighths.
+# The request and the limit of each pod, in Mi or Gi; at least 1Gi. The server divides it: see "Memory" in docs/run/plan.md.
 memory: 2Gi
 # The request of each pod; there is no limit.
 cpu: 500m

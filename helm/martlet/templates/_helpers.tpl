@@ -56,11 +56,11 @@ securityContext:
 - {name: MARTLET_JVM_OPTS, value: {{ quote .Values.jvmOptions }}}
 {{- end }}
 
-{{/* The rest is for direct memory, the indexes and the JVM itself. */}}
-{{- define "martlet.heap" -}}
+{{/* The server divides it. It is told, because not every runtime shows a container its limit. */}}
+{{- define "martlet.memory" -}}
 {{- $mib := mul (regexFind "[0-9]+" .Values.memory | atoi) (ternary 1024 1 (hasSuffix "Gi" .Values.memory)) -}}
 {{- if lt $mib 1024 }}{{ fail (printf "memory is %s, but a pod needs at least 1Gi" .Values.memory) }}{{ end -}}
-{{- div (mul $mib 3) 8 }}Mi
+{{- .Values.memory }}
 {{- end }}
 
 {{/* With --reuse-values, the values of an older chart lack it. */}}

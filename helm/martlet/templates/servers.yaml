@@ -82,7 +82,7 @@ spec:
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}}
             {{- end }}
             {{- include "martlet.env" . | nindent 12 }}
-            - {name: MARTLET_HEAP, value: {{ include "martlet.heap" . }}}
+            - {name: MARTLET_MEMORY, value: {{ include "martlet.memory" . }}}
             - {name: MARTLET_JOIN_SECRET_FILE, value: /secret/JOIN_SECRET}
             - {name: MARTLET_PROXY_SERVER__METRICS__BIND_IP, value: 0.0.0.0}
             {{- range .Values.env }}

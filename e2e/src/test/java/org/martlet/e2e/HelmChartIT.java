@@ -32,7 +32,7 @@ class HelmChartIT {
     String four =
         succeeds(helm("template", "replicas=4," + DECLARED, "-s", "templates/servers.yaml"));
     assertThat(four).isEqualTo(one.replace("replicas: 1", "replicas: 4"));
-    assertThat(one).contains("{name: MARTLET_HEAP, value: 768Mi}");
+    assertThat(one).contains("{name: MARTLET_MEMORY, value: 2Gi}");
   }
 
   @ParameterizedTest

@@ -23,6 +23,11 @@ class StartScriptIT {
   void install() throws IOException {
     Files.copy(
         MartletProcess.home().resolve("martlet"), installation.resolve("martlet"), COPY_ATTRIBUTES);
+    Path script = installation.resolve("martlet");
+    Files.writeString(
+        script,
+        Files.readString(script).replaceAll("(?<=[ <])(/proc/|/sys/fs/)", installation + "$1"));
+    system("proc/meminfo", "MemTotal:       %d kB\nMemFree: 5 kB".formatted(64 << 20));
     Files.createDirectory(installation.resolve("lib"));
     java("runtime");
   }
@@ -62,6 +67,116 @@ class StartScriptIT {
         .hasLineCount(1);
   }
 
+  /// @param flags heap, direct memory, and what the launcher gets
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          65536 | serve                | 4096 4096 machine,65536,32768,0
+          65536 | cluster join --serve | 4096 4096 machine,65536,32768,0
+          65536 | node                 | 4096 2048 machine,65536,16384,0
+          65536 | up                   | 384 256 machine,65536,1024,0
+          65536 | cluster apply        | 384 256 machine,65536,1024,0
+          8192  | serve                | 1536 512 machine,8192,4096,0
+          8192  | proxy-server         | 768 256 machine,8192,2048,0
+          2048  | node                 | 384 256 machine,2048,1024,0
+          512   | status               | 192 85 machine,512,512,0
+          """)
+  void serversTakeAPartOfTheMachineAndCommandsLittle(long mebibytes, String command, String flags)
+      throws IOException {
+    system("proc/meminfo", "MemTotal: %d kB".formatted(mebibytes << 10));
+    assertThat(memory(command)).isEqualTo(flags);
+  }
+
+  /// @param file below the mount point; the groups `a` and `a/b` exist, and have no other limits
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0::/a/b               | a/b/memory.max                   | 2048  | 768 256 cgroup,2048,2048,0
+          0::/a/b               | a/b/memory.high                  | 512   | 192 85 cgroup,512,512,0
+          0::/a/b               | a/memory.max                     | 8192  | 1536 512 parent,8192,4096,0
+          0::/a/b               | a/memory.max                     | 512   | 192 85 parent,512,512,0
+          0::/a/b               | a/b/memory.max                   | 99999 | 4096 4096 machine,65536,32768,0
+          0::/                  | memory.max                       | 2048  | 768 256 cgroup,2048,2048,0
+          4:memory:/a/b         | memory/a/b/memory.limit_in_bytes | 2048  | 768 256 cgroup,2048,2048,0
+          4:cpu,memory:/a/b     | memory/a/memory.limit_in_bytes   | 512   | 192 85 parent,512,512,0
+          4:memory:/docker/x:y  | memory/memory.limit_in_bytes     | 2048  | 768 256 cgroup,2048,2048,0
+          4:memory:/docker/x    | memory/memory.stat               | 512   | 192 85 parent,512,512,0
+          """)
+  void serversFollowTheLowestLimitOfTheirControlGroups(
+      String group, String file, long mebibytes, String flags) throws IOException {
+    system("proc/self/cgroup", "9:name=systemd:/\n" + group);
+    for (String above : List.of("a", "a/b")) {
+      system("sys/fs/cgroup/" + above + "/memory.max", "max");
+      system("sys/fs/cgroup/memory/" + above + "/memory.limit_in_bytes", "9223372036854771712");
+    }
+    String name = file.endsWith("stat") ? "cache 7000000\nhierarchical_memory_limit " : "";
+    system("sys/fs/cgroup/" + file, name + (mebibytes << 20));
+
+    assertThat(memory("serve")).isEqualTo(flags);
+  }
+
+  @Test
+  void withoutProcTheMemoryIsAskedForAsOnMacOs() throws IOException {
+    Files.delete(installation.resolve("proc/meminfo"));
+    String path = "PATH=" + installation.resolve("bin") + ":" + System.getenv("PATH");
+    Path sysctl = system("bin/sysctl", "#!/bin/sh\n[ \"$2\" = hw.memsize ] && echo " + (8L << 30));
+    Files.setPosixFilePermissions(sysctl, PosixFilePermissions.fromString("rwx------"));
+    assertThat(memory("serve", path)).isEqualTo("1536 512 machine,8192,4096,0");
+
+    system("bin/sysctl", "#!/bin/sh\nexit 1");
+    assertThat(memory("serve", path)).isEqualTo("384 256 unknown,2048,1024,0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          serve  | MARTLET_JVM_OPTS=-XX:ActiveProcessorCount=128 | 768 597 cgroup,2048,2048,0
+          serve  | MARTLET_HEAP=3g                               | 3072 256 cgroup,2048,2048,0
+          serve  | MARTLET_CACHE=1GiB                            | 768 256 cgroup,2048,2048,1024
+          serve  | MARTLET_MEMORY=1g                             | 384 256 variable,1024,1024,0
+          serve  | MARTLET_MEMORY=4g                             | 1536 512 cgroup,2048,4096,0
+          status | MARTLET_MEMORY=4g                             | 384 256 cgroup,2048,1024,0
+          serve  | MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=1GiB  | 768 1152 cgroup,2048,2048,0
+          serve  | MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=8MiB  | 768 136 cgroup,2048,2048,0
+          """)
+  void settingsWinButProcessorsDoNot(String command, String variable, String flags)
+      throws IOException {
+    system("proc/self/cgroup", "0::/");
+    system("sys/fs/cgroup/memory.max", "" + (2L << 30));
+    assertThat(memory(command, variable)).isEqualTo(flags);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MARTLET_MEMORY, 100m, at least 256 MiB", "MARTLET_CACHE, much, not a size"})
+  void otherSizesAreRefusedByName(String variable, String given, String reason) {
+    MartletProcess.Finished refused = start(variable + "=" + given);
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.output())
+        .startsWith("martlet: " + variable)
+        .contains(reason)
+        .hasLineCount(1);
+  }
+
+  private Path system(String file, String content) throws IOException {
+    Path path = installation.resolve(file);
+    Files.createDirectories(path.getParent());
+    return Files.writeString(path, content + "\n");
+  }
+
+  private String memory(String command, String... variables) {
+    List<String> all = new ArrayList<>(List.of("MARTLET_JVM_OPTS=-XX:ActiveProcessorCount=4"));
+    all.addAll(List.of(variables));
+    return start(all, command.split(" "))
+        .output()
+        .replaceAll("(?s).* -Xmx(\\d+)m .*DirectMemorySize=(\\d+)m .*memory=(\\S+) .*", "$1 $2 $3");
+  }
+
   @Test
   void thePackagesJavaYieldsOnlyToMartletsOwnVariable() throws IOException {
     Path other = java("other");
@@ -84,9 +199,14 @@ class StartScriptIT {
   }
 
   private MartletProcess.Finished start(String... variables) {
+    return start(List.of(variables));
+  }
+
+  private MartletProcess.Finished start(List<String> variables, String... arguments) {
     List<String> command = new ArrayList<>(List.of("env", "-u", "MARTLET_JAVA_HOME"));
-    command.addAll(List.of(variables));
+    command.addAll(variables);
     command.add(installation.resolve("martlet").toString());
+    command.addAll(List.of(arguments));
     return MartletProcess.run(command, null);
   }
 }

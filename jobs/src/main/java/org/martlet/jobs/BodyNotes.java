@@ -98,7 +98,8 @@ record BodyNotes(Supplier<SmallObjects> objects, InstantSource clock, Duration r
       return objects.get().read(name).map(stored -> Json.read(stored, Note.class));
     } catch (JacksonException e) {
       throw new Failure(
-          Failure.Kind.CONFLICT, "This proxy cannot read the note " + name + " of a misplaced body.");
+          Failure.Kind.CONFLICT,
+          "This proxy cannot read the note " + name + " of a misplaced body.");
     }
   }
 

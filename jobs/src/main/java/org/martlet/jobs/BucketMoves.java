@@ -69,7 +69,11 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   }
 
   BucketMoves(
-      SmallObjects.Account own, StoragePolicies policies, Predicate<ObjectPath> isFinalized, InstantSource clock, Duration beat) {
+      SmallObjects.Account own,
+      StoragePolicies policies,
+      Predicate<ObjectPath> isFinalized,
+      InstantSource clock,
+      Duration beat) {
     this.records = Suppliers.memoize(() -> own.open("jobs", Job.MAX_BYTES));
     this.isFinalized = isFinalized;
     this.policies = policies;

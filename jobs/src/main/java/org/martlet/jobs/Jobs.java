@@ -21,8 +21,9 @@ public record Jobs(StorageService service, EncryptionJob encryption, BucketMoves
             (container, most) -> own.in(BucketMoves.ACCOUNT, container, most),
             service.cluster().policies(),
             object ->
-                storage.formats().isOnMost(
-                    storage.place(object, policy), DeviceIdentity.SCALE_FORMAT),
+                storage
+                    .formats()
+                    .isOnMost(storage.place(object, policy), DeviceIdentity.SCALE_FORMAT),
             own.clock());
     service.misplaced().listen(moves::misplaced);
     EncryptionJob encryption =

@@ -131,7 +131,10 @@ final class Passes {
         }
         Optional<Progress> next = progress().nextPass();
         leavesNotes =
-            walks && next.isEmpty() && progress().tally().failed() == 0 && !notesAfter("").isEmpty();
+            walks
+                && next.isEmpty()
+                && progress().tally().failed() == 0
+                && !notesAfter("").isEmpty();
         progress.set(next.orElse(progress().waitingFor("")));
         isDone = next.isEmpty();
       }
@@ -155,7 +158,8 @@ final class Passes {
     checkTurn();
     budget.pay(1, 0);
     if (progress().pass() == 0) {
-      page.forEach(entry -> advance(entry.position(), Progress.Tally.of(entry, Progress.Amount.ZERO)));
+      page.forEach(
+          entry -> advance(entry.position(), Progress.Tally.of(entry, Progress.Amount.ZERO)));
       return;
     }
     inOrder(page, Catalog.Entry::position, entry -> rewrite(entry, order.since()));

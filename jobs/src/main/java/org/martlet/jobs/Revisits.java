@@ -11,8 +11,9 @@ import org.martlet.common.model.ObjectPath;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Buckets or objects that need another look, until that is stored in the cluster. A write waits for the first
-/// attempt, which also serves the writes that follow it closely. Requests that fail are repeated.
+/// Buckets or objects that need another look, until that is stored in the cluster. A write waits
+/// for the first attempt, which also serves the writes that follow it closely. Requests that fail
+/// are repeated.
 ///
 /// - Threads: any; blocks for at most [#PATIENCE]. It has threads only while there are requests.
 final class Revisits implements AutoCloseable {
@@ -32,7 +33,11 @@ final class Revisits implements AutoCloseable {
   private final Duration lead;
   private final InstantSource clock;
   private final Map<ObjectPath, Attempt> attempts =
-      CacheBuilder.newBuilder().maximumSize(MAX_BUCKETS).expireAfterWrite(Duration.ofMinutes(1)).<ObjectPath, Attempt>build().asMap();
+      CacheBuilder.newBuilder()
+          .maximumSize(MAX_BUCKETS)
+          .expireAfterWrite(Duration.ofMinutes(1))
+          .<ObjectPath, Attempt>build()
+          .asMap();
 
   /// This object guards these three.
   private final Map<ObjectPath, Long> pending = new HashMap<>();

@@ -335,7 +335,8 @@ class BucketMovesTest {
   void notesAreNotForgottenWhenAWalkTakesTheirJobsPlace() throws Exception {
     isFinalized = true;
     node.misplaced(ObjectPath.object("a", "b", "ancient-big"), Timestamp.ZERO);
-    node.of(BUCKET).update(old -> Optional.of(Job.of(old.get().order().from(5000), Progress.START)));
+    node.of(BUCKET)
+        .update(old -> Optional.of(Job.of(old.get().order().from(5000), Progress.START)));
     proxy();
 
     await(BUCKET, Job::isComplete);
@@ -365,7 +366,8 @@ class BucketMovesTest {
     node.misplaced(ObjectPath.object("AUTH_a", "b", "caf\u00e9/1"), Timestamp.of(stopped.get()));
 
     assertThat(notes.all.firstKey())
-        .startsWith("6d58a5d9c3c5f9946a8a5387cbb47bd61847fed76ca663b8b3744d1a0bb455b8/1798086400000-");
+        .startsWith(
+            "6d58a5d9c3c5f9946a8a5387cbb47bd61847fed76ca663b8b3744d1a0bb455b8/1798086400000-");
     try (InputStream file = getClass().getResourceAsStream("body-note-1.json")) {
       byte[] golden = file.readAllBytes();
       assertThat(JsonMapper.shared().readTree(notes.all.firstEntry().getValue()))
@@ -462,7 +464,10 @@ class BucketMovesTest {
   @Test
   void aClusterWithOneReplicatedPolicyLooksForNoJobs() throws Exception {
     own.isDown = true;
-    assertThat(new BucketMoves((container, most) -> own, ONE, object -> true, InstantSource.system()).after("")).isEmpty();
+    assertThat(
+            new BucketMoves((container, most) -> own, ONE, object -> true, InstantSource.system())
+                .after(""))
+        .isEmpty();
   }
 
   @Test

@@ -32,10 +32,11 @@ public interface StripeBuffers {
     return onHeap(size);
   }
 
-  /// Direct buffers, which sockets and files take without a copy. Uploads leave a quarter to reads.
+  /// Direct buffers, which sockets and files take without a copy: a quarter of the limit, or 64
+  /// MiB. Uploads leave a quarter of that to reads, and more under a low limit.
   static StripeBuffers direct(EventLoops loops) {
-    long budget = 64 << 20;
-    BufferPool pool = new BufferPool(loops, budget);
+    long quarter = NetworkBuffers.limit() / 4;
+    BufferPool pool = new BufferPool(loops, Math.max(64 << 20, quarter));
     return new StripeBuffers() {
       @Override
       public @Nullable Buffer forRead(int size) {
@@ -45,7 +46,7 @@ public interface StripeBuffers {
 
       @Override
       public Buffer forUpload(int size) {
-        Buffer direct = pool.outstanding() < budget / 4 * 3 ? forRead(size) : null;
+        Buffer direct = pool.outstanding() < quarter / 4 * 3 ? forRead(size) : null;
         return direct == null ? onHeap(size) : direct;
       }
     };

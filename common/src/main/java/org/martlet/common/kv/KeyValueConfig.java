@@ -16,6 +16,26 @@ public record KeyValueConfig(
   public static final KeyValueConfig DEFAULT =
       new KeyValueConfig(ByteSize.ofMiB(256), ByteSize.ofMiB(96), 2, 256);
 
+  private static final long MIB = 1 << 20;
+
+  /// Divides a cache, and a quarter of the files that the process may open, among databases.
+  ///
+  /// @param cache 16 MiB or more; see [#leastCache]
+  public static KeyValueConfig of(ByteSize cache, int databases, long openFiles) {
+    int count = Math.max(1, databases);
+    long buffers = cache.bytes() * 3 / 8 / Math.ceilDiv(count, SharedMemory.SHARERS);
+    return new KeyValueConfig(
+        cache,
+        new ByteSize(Math.clamp(buffers, MIB, 256 * MIB)),
+        DEFAULT.jobsPerDatabase,
+        Math.clamp(openFiles / 4 / count, DEFAULT.maxOpenFiles, 8192));
+  }
+
+  /// With less, nearly every write would make its database flush.
+  public static ByteSize leastCache(int databases) {
+    return ByteSize.ofMiB(Math.max(16, 3L * databases));
+  }
+
   public KeyValueConfig {
     if (writeBuffers.bytes() < 1 << 20) {
       throw new IllegalArgumentException("write buffers of less than 1 MiB: " + writeBuffers);

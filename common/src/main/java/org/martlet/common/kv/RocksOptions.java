@@ -65,7 +65,7 @@ final class RocksOptions {
     // Larger buffers need fewer compactions: databases share the budget, and busy ones flush early.
     // With an eighth instead of a third, the first of ten million puts were faster (84,100 a
     // second, not 72,100), and the last ones slower (60,400, not 63,300).
-    long buffer = Math.clamp(config.writeBuffers().bytes() / 3, MIB, 64 * MIB);
+    long buffer = Math.clamp(config.writeBuffers().bytes() / 3, MIB, 32 * MIB);
     ColumnFamilyOptions options =
         new ColumnFamilyOptions()
             .setWriteBufferSize(buffer)

@@ -17,6 +17,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.LoadedConfig;
 import org.martlet.common.config.SharedKeys;
+import org.martlet.common.device.ServedDevices;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ring.RingFileException;
 import org.martlet.common.tls.ServerTlsConfig;
@@ -40,6 +41,7 @@ public final class FileCheck {
   private final SampleSecrets samples = new SampleSecrets();
   private final PortUses ports = new PortUses();
   private final List<String> others = new ArrayList<>();
+  private final List<ServedDevices> devices = new ArrayList<>();
   private Optional<String> strayVariables = Optional.empty();
   private boolean neverSamples;
   private boolean acceptsSamples;
@@ -110,6 +112,11 @@ public final class FileCheck {
         config -> {
           samples.add(config);
           ports.add(file, config);
+          if (config instanceof ObjectServerConfig objects) {
+            devices.add(objects.devices());
+          } else if (config instanceof ContainerServerConfig listings) {
+            devices.add(listings.devices());
+          }
           certificate(tls.apply(config));
         });
     return read;
@@ -152,6 +159,11 @@ public final class FileCheck {
   /// themselves, whenever they read a file.
   List<String> warningsOfFiles() {
     return ofFiles.stream().distinct().toList();
+  }
+
+  /// The devices of each storage server among the files.
+  List<ServedDevices> devices() {
+    return List.copyOf(devices);
   }
 
   /// Other problems that do not prevent servers from starting.

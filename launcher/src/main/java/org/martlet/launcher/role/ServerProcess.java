@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
@@ -34,7 +33,7 @@ public final class ServerProcess {
   private boolean brief;
   private Optional<Class<?>> quietBut = Optional.empty();
   private UnaryOperator<AuditConfig> auditing = UnaryOperator.identity();
-  private KeyValueConfig memory = KeyValueConfig.DEFAULT;
+  private Optional<ProcessMemory.Disks> embedded = Optional.empty();
   private Optional<Terminal> terminal = Optional.empty();
 
   private record Terminal(Path logFile, Runnable whenStopping) {}
@@ -63,9 +62,9 @@ public final class ServerProcess {
     return this;
   }
 
-  /// Gives the databases other than the usual memory.
-  public ServerProcess withMemory(KeyValueConfig other) {
-    memory = other;
+  /// Keeps the cache of the databases small, for a process that shares a laptop.
+  public ServerProcess withSmallCacheFor(int disks) {
+    embedded = Optional.of(ProcessMemory.Disks.small(disks));
     return this;
   }
 
@@ -93,12 +92,22 @@ public final class ServerProcess {
     FileCheck check = new FileCheck();
     load(check);
     List<String> warnings =
-        Stream.concat(check.warningsOfFiles().stream(), check.warnings().stream()).toList();
+        Stream.of(
+                check.warningsOfFiles(),
+                check.warnings(),
+                memory(check).warning().stream().toList())
+            .flatMap(List::stream)
+            .toList();
     warnings.forEach(warning -> command.getErr().println("warning: " + warning));
     command
         .getOut()
         .println(
             "all files are good" + (warnings.isEmpty() ? "" : " enough to start, with warnings"));
+  }
+
+  private ProcessMemory memory(FileCheck check) {
+    return ProcessMemory.ofThisProcess(
+        embedded.orElseGet(() -> ProcessMemory.Disks.of(check.devices())));
   }
 
   private Cluster load(FileCheck check) {
@@ -133,12 +142,15 @@ public final class ServerProcess {
     try (Running running = new Running()) {
       ProcessLog log =
           running.add("log", ProcessLog.start(cluster.log(), terminal.map(Terminal::logFile)));
+      ProcessMemory memory = memory(check);
+      LOG.info("{}", memory.summary());
+      memory.warning().ifPresent(warning -> LOG.warn("{}", warning));
       Optional<Runnable> endOfQuiet =
           quietBut.map(
               heard -> log.quietStart(cluster.log(), Set.of(heard.getName()), UserRequests.PATH));
       AuditConfig audit = auditing.apply(cluster.config().audit());
       SharedRuntime runtime =
-          running.add("runtime", new SharedRuntime(memory, cluster, log, audit));
+          running.add("runtime", new SharedRuntime(memory.databases(), cluster, log, audit));
       if (brief) {
         runtime.configuration().leaveOutDefaults();
       }

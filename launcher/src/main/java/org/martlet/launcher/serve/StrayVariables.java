@@ -36,12 +36,14 @@ public final class StrayVariables {
               Stream.of(
                       "ACCEPT_SAMPLE_SECRETS",
                       "BUILD",
+                      "CACHE",
                       "DISKS",
                       "HEALTH_PORTS",
                       "HEAP",
                       "HOME",
                       "JAVA_HOME",
-                      "JVM_OPTS")
+                      "JVM_OPTS",
+                      "MEMORY")
                   .map(name -> OURS + name))
           .toList();
 

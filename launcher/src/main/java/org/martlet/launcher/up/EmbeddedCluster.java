@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.tls.ServerTlsConfig;
@@ -40,10 +39,6 @@ import org.slf4j.LoggerFactory;
 /// [ServerProcess] starts the servers.
 final class EmbeddedCluster {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
-
-  /// Less memory than for a real storage machine, because this process shares a laptop.
-  private static final KeyValueConfig MEMORY =
-      new KeyValueConfig(ByteSize.ofMiB(48), ByteSize.ofMiB(24), 2, 256);
 
   private static final ByteSize LEAST_SPACE = ByteSize.ofMiB(64);
 
@@ -79,7 +74,7 @@ final class EmbeddedCluster {
           new ServerProcess(directory.file(ConfigRole.CLUSTER), FileCheck::acceptStrayVariables)
               .inTerminal(directory.logFile(), () -> print("Stopping.\n"))
               .auditedIn(directory.logs().resolve("audit"))
-              .withMemory(MEMORY);
+              .withSmallCacheFor(directory.identity().devices());
       ServerProcess.Servers servers =
           (cluster, runtime, running) -> start(directory, cluster, runtime, running);
       if (options.stopWhenReady() || options.train()) {

@@ -69,7 +69,8 @@ final class CodedWrites {
       throws InterruptedException {
     Duration patience = waits ? config.memoryWait() : Duration.ZERO;
     require(
-        content.length() >= 0 || beginnings.couldGive(PeekedContent.memoryFor(policy.replicateBelow())),
+        content.length() >= 0
+            || beginnings.couldGive(PeekedContent.memoryFor(policy.replicateBelow())),
         "The heap is too small for replicate_below.");
     requireMemory(content.peek(policy.replicateBelow(), patience), waits);
     if (content.length() >= 0 && content.length() < policy.replicateBelow()) {

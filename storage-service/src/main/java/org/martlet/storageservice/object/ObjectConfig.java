@@ -43,6 +43,6 @@ public record ObjectConfig(
         4,
         Duration.ofMillis(20),
         Duration.ofMillis(500),
- Duration.ofSeconds(20));
+        Duration.ofSeconds(20));
   }
 }

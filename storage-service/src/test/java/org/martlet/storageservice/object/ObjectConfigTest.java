@@ -17,7 +17,8 @@ class ObjectConfigTest {
                     Duration.ofSeconds(3),
                     4,
                     Duration.ofMillis(501),
-                    Duration.ofMillis(500), Duration.ZERO))
+                    Duration.ofMillis(500),
+                    Duration.ZERO))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("hedge_min");
   }

@@ -42,7 +42,8 @@ final class SimulatedProxy {
           USUAL.stallTimeout(),
           USUAL.rounds(),
           USUAL.hedgeMin(),
-          USUAL.hedgeMax(), USUAL.memoryWait());
+          USUAL.hedgeMax(),
+          USUAL.memoryWait());
 
   /// An object as a reader gets it.
   record Seen(String content, String note) {}

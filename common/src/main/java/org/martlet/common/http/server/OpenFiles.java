@@ -7,11 +7,11 @@ import java.util.Optional;
 /// The most files that a process may have open. Each connection is one.
 ///
 /// @param limit [Long#MAX_VALUE] if it is unknown
-record OpenFiles(long limit) {
+public record OpenFiles(long limit) {
   private static final String REMEDY =
       "Raise the limit: LimitNOFILE of systemd, --ulimit nofile of Docker, or ulimit -n";
 
-  static OpenFiles ofThisProcess() {
+  public static OpenFiles ofThisProcess() {
     long limit =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
             ? system.getMaxFileDescriptorCount()
