@@ -90,7 +90,7 @@ record AgeIndexing(ListingId id) implements ListingChange<Boolean> {
     KeyRange range = KeyRange.of(from, KeyRange.successor(ListingKeys.rows(id, place)));
     int looked = 0;
     boolean more;
-    try (KeyValueCursor cursor = stored.cursor(ListingKeys.ROWS, range)) {
+    try (KeyValueCursor cursor = stored.cursor(ListingKeys.ROWS, range.readOnce())) {
       more = cursor.first();
       while (more && looked < most) {
         String name = ListingKeys.rowName(cursor.key());

@@ -55,7 +55,7 @@ public final class PartsRecount {
     }
     KeyRange range = KeyRange.of(from == null ? CONTAINERS : from, KeyRange.successor(CONTAINERS));
     List<Lacking> found = new ArrayList<>();
-    try (KeyValueCursor cursor = stored.cursor(ListingKeys.ROWS, range)) {
+    try (KeyValueCursor cursor = stored.cursor(ListingKeys.ROWS, range.readOnce())) {
       boolean more = cursor.first();
       for (int keys = 0; more && keys < KEYS && found.size() < ROWS; keys++) {
         byte[] key = cursor.key();
