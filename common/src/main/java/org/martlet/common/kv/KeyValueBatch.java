@@ -1,6 +1,7 @@
 package org.martlet.common.kv;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /// Changes that are applied together, in order; a later change of the same key wins.
 ///
@@ -140,6 +141,22 @@ public final class KeyValueBatch {
     copy.end = end;
     copy.count = count;
     return copy;
+  }
+
+  /// Shows what the batch changes in one family.
+  ///
+  /// @param key gets each key that is put or deleted
+  /// @param range runs for each range that is deleted
+  public void forEachKey(KeyValueFamily family, Consumer<byte[]> key, Runnable range) {
+    int wanted = families.idOf(family);
+    forEach(
+        (tag, id, first, second) -> {
+          if (id == wanted && tag == DELETE_RANGE) {
+            range.run();
+          } else if (id == wanted) {
+            key.accept(first);
+          }
+        });
   }
 
   /// Receives the changes, one by one.

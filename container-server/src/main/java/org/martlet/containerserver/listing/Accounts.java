@@ -121,6 +121,21 @@ public final class Accounts {
     }
 
     @Override
+    public List<ChangedRows<?>> changedRows() {
+      return updates.stream().<ChangedRows<?>>map(Merge::changedRows).toList();
+    }
+
+    private static ChangedRows<ContainerStat> changedRows(Stats update) {
+      return new ChangedRows<>(
+          update.account(),
+          update.stats(),
+          some ->
+              new Merge(
+                  List.of(
+                      new Stats(update.account(), some, update.create(), update.evenIfDeleted()))));
+    }
+
+    @Override
     public void prefetch(ListingTransaction transaction) throws KeyValueFault {
       for (Stats update : updates) {
         transaction.prefetch(update.account(), RowType.CONTAINERS, update.stats());

@@ -208,6 +208,21 @@ public final class Containers {
     }
 
     @Override
+    public List<ChangedRows<?>> changedRows() {
+      return updates.stream().<ChangedRows<?>>map(Merge::changedRows).toList();
+    }
+
+    private static ChangedRows<ListingRow> changedRows(Rows update) {
+      return new ChangedRows<>(
+          update.container(),
+          update.rows(),
+          some -> {
+            Rows fewer = new Rows(update.container(), some, update.createWithPolicy());
+            return new Merge(List.of(fewer), OptionalLong.empty());
+          });
+    }
+
+    @Override
     public void prefetch(ListingTransaction transaction) throws KeyValueFault {
       for (Rows update : updates) {
         transaction.prefetch(update.container(), RowType.OBJECTS, update.rows());

@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import java.util.List;
 import java.util.OptionalLong;
 import org.martlet.common.kv.KeyValueFault;
 
@@ -21,6 +22,11 @@ public interface ListingChange<T> {
   /// Its sequence in the log of the device's objects, if it can be made again from there.
   default OptionalLong loggedAt() {
     return OptionalLong.empty();
+  }
+
+  /// Its rows, if it should wait for their lookups before it goes to the committer.
+  default List<ChangedRows<?>> changedRows() {
+    return List.of();
   }
 
   /// Reads the data that [#apply] will need; called once before the first attempt.

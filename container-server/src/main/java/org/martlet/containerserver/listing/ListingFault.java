@@ -31,4 +31,8 @@ public final class ListingFault extends Exception {
   public Kind kind() {
     return kind;
   }
+
+  static ListingFault closed() {
+    return new ListingFault(Kind.OFFLINE, "the listing store is closed");
+  }
 }

@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// One committer thread makes all changes. It takes those that wait, applies them together, writes
 /// one batch with one sync, and only then completes their futures. It never waits for more changes
-/// to come. So rows, totals, digests and due marks always agree with each other.
+/// to come. So rows, totals, digests and due marks always agree with each other. Before that,
+/// [Lookups] read the rows of a change, so that the committer seldom waits for a read.
 ///
 /// - Durability: what a future reports is synced, here or in the log of objects ([UnsyncedRows]).
 /// - Errors: futures fail with [ListingFault]; after a failed write the store is offline for good.
@@ -78,6 +79,8 @@ public final class ListingStore implements AutoCloseable {
   private final ListingEnvironment environment;
   private final CorruptionMark corruption;
   private final CommitQueue queue;
+  private final RowsAhead ahead;
+  private final Lookups lookups;
   private final StateHasher hasher;
   private final RowTrees trees = new RowTrees();
   private final Thread committer;
@@ -110,6 +113,9 @@ public final class ListingStore implements AutoCloseable {
     this.config = config;
     this.environment = environment;
     this.queue = new CommitQueue(config.queueRows());
+    this.ahead = new RowsAhead(this.store);
+    Rehearsals rehearsals = new Rehearsals(this.store, ahead, environment);
+    this.lookups = new Lookups(device, queue, rehearsals, config, environment.ticker());
     this.hasher = environment.stateHasher();
     this.committer =
         Thread.ofPlatform().daemon().name("listing-committer-" + device).unstarted(this::run);
@@ -132,7 +138,8 @@ public final class ListingStore implements AutoCloseable {
             .tag("device", device)
             .register(meters);
     this.waiting =
-        Gauge.builder("martlet.listing.commit.queued", queue, CommitQueue::waitingCost)
+        Gauge.builder(
+                "martlet.listing.commit.queued", () -> queue.waitingCost() + lookups.waitingCost())
             .description("rows that wait to be committed")
             .tag("device", device)
             .register(meters);
@@ -273,24 +280,20 @@ public final class ListingStore implements AutoCloseable {
     return environment;
   }
 
-  /// Queues a change.
+  /// Queues a change. Changes that wait at the same time are made in any order.
   public <T> CompletableFuture<T> submit(ListingChange<T> change) {
     ListingFault fault = unavailable();
     if (fault != null) {
       return CompletableFuture.failedFuture(fault);
     }
     PendingChange<T> pending = new PendingChange<>(change, environment.ticker().read());
-    return switch (queue.offer(pending)) {
-      case TAKEN -> pending.future();
-      case FULL ->
-          CompletableFuture.failedFuture(
-              new ListingFault(ListingFault.Kind.BUSY, "too many changes wait"));
-      case CLOSED -> CompletableFuture.failedFuture(closed());
-    };
+    lookups.offer(pending);
+    return pending.future();
   }
 
   /// Refuses changes that have waited too long, even while a commit hangs; a timer calls this.
   public void refuseOverdue() {
+    lookups.removeOverdue().forEach(ListingStore::refuse);
     queue
         .removeOverdue(environment.ticker().read(), config.busyAfter().toNanos())
         .forEach(ListingStore::refuse);
@@ -300,15 +303,14 @@ public final class ListingStore implements AutoCloseable {
     change.fail(new ListingFault(ListingFault.Kind.BUSY, "the change waited too long"));
   }
 
-  private static ListingFault closed() {
-    return new ListingFault(ListingFault.Kind.OFFLINE, "the listing store is closed");
-  }
-
   /// Why changes are refused now; null if they are not.
   public @Nullable ListingFault unavailable() {
     ListingFault fault = offline;
     if (fault == null && committing && elapsed(commitBegan) > config.hungAfter().toNanos()) {
       fault = new ListingFault(ListingFault.Kind.HUNG, "a commit hangs");
+    }
+    if (fault == null && lookups.isHung()) {
+      fault = new ListingFault(ListingFault.Kind.HUNG, "a lookup hangs");
     }
     return fault;
   }
@@ -474,7 +476,7 @@ public final class ListingStore implements AutoCloseable {
     } catch (KeyValueFault e) {
       LOG.warn("device {}: the last rows of its listings cannot be synced", device, e);
     }
-    unsynced.failed(closed());
+    unsynced.failed(ListingFault.closed());
   }
 
   /// @param group empty to sync only
@@ -534,17 +536,25 @@ public final class ListingStore implements AutoCloseable {
         batch,
         environment.ticker().read(),
         mode -> {
-          trees.commit(() -> store.write(batch, mode), done, hasher);
+          trees.commit(() -> write(batch, mode), done, hasher);
           writes.incrementAndGet();
         });
     rowsChanged.increment(transaction.changedRows());
     return left;
   }
 
+  private void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
+    try {
+      store.write(batch, mode);
+    } finally {
+      ahead.written(batch);
+    }
+  }
+
   /// Null if a change failed: it was taken out, and the rest must be applied to a new transaction.
   private @Nullable ListingTransaction apply(List<PendingChange<?>> changes) throws KeyValueFault {
     Timestamp now = Timestamp.of(environment.clock().instant());
-    ListingTransaction transaction = new ListingTransaction(store, hasher, now);
+    ListingTransaction transaction = new ListingTransaction(ahead, hasher, now);
     for (PendingChange<?> change : changes) {
       try {
         change.prefetch(transaction);
@@ -586,16 +596,17 @@ public final class ListingStore implements AutoCloseable {
 
   /// Closes it; can be repeated.
   ///
-  /// @return false if a commit hangs, so that the database stays open
+  /// @return false if a commit or a lookup hangs, so that the database stays open
   public boolean release() {
+    boolean lookupsEnded = lookups.close();
     queue.close();
     environment.meters().remove(waiting);
-    if (!joinCommitter()) {
-      LOG.error("device {}: a commit hangs, so its listing database is not closed", device);
+    if (!lookupsEnded || !joinCommitter()) {
+      LOG.error("device {} hangs, so its listing database is not closed", device);
       return false;
     }
     if (offline == null) {
-      offline = closed();
+      offline = ListingFault.closed();
     }
     store.close();
     return true;

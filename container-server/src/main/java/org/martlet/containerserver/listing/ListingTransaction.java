@@ -43,7 +43,7 @@ import org.martlet.containerserver.listing.row.VersionKey;
 /// Each change sees the effects of the earlier ones in the group. Totals, digests and due marks are
 /// derived from the rows.
 ///
-/// Threads: the committer only.
+/// Threads: one. Only the committer's transactions are written; see [Rehearsals] for the others.
 public final class ListingTransaction {
   private final KeyValueReader stored;
   private final StateHasher hasher;

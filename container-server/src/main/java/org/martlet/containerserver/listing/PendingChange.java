@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -7,11 +8,10 @@ import org.martlet.common.kv.KeyValueFault;
 
 /// A change that waits for its commit.
 ///
-/// Threads: any may create it; after that, only the committer uses it. Any thread may use the
-/// future.
+/// Threads: any may create it; only the committer applies it. Any thread may use the future.
 final class PendingChange<T> {
   private final ListingChange<T> change;
-  private final long queuedNanos;
+  private volatile long queuedNanos;
   private final CompletableFuture<T> future = new CompletableFuture<>();
   private @Nullable Result<T> result;
 
@@ -34,8 +34,17 @@ final class PendingChange<T> {
     return change.loggedAt();
   }
 
+  List<ChangedRows<?>> changedRows() {
+    return change.changedRows();
+  }
+
+  /// Since when it is in its present queue.
   long queuedNanos() {
     return queuedNanos;
+  }
+
+  void queuedAgain(long nanos) {
+    queuedNanos = nanos;
   }
 
   CompletableFuture<T> future() {

@@ -10,6 +10,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.containerserver.listing.ChangedRows;
 import org.martlet.containerserver.listing.ListingChange;
 import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.ListingTransaction;
@@ -33,6 +34,12 @@ record AgeIndexing(ListingId id) implements ListingChange<Boolean> {
   @Override
   public boolean alone() {
     return true;
+  }
+
+  /// Its rows are neighbours, so one thread reads them ahead.
+  @Override
+  public List<ChangedRows<?>> changedRows() {
+    return List.of(new ChangedRows<>(id, List.of(this), all -> this));
   }
 
   @Override

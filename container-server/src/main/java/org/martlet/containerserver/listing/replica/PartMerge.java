@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.replication.ListingPart;
+import org.martlet.containerserver.listing.ChangedRows;
 import org.martlet.containerserver.listing.ListingChange;
 import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.ListingTransaction;
@@ -85,6 +86,12 @@ record PartMerge<R>(
   @Override
   public int cost() {
     return 1 + rows.size();
+  }
+
+  @Override
+  public List<ChangedRows<?>> changedRows() {
+    return List.of(
+        new ChangedRows<>(id, rows, some -> new PartMerge<>(id, type, info, some, false, limits)));
   }
 
   @Override

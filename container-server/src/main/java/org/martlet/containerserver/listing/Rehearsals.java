@@ -1,0 +1,82 @@
+package org.martlet.containerserver.listing;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.martlet.common.kv.KeyRange;
+import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueStore;
+import org.martlet.common.model.Timestamp;
+import org.martlet.containerserver.listing.row.ListingId;
+import org.martlet.containerserver.listing.row.ListingKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Applies changes to a transaction that is never written. That reads what the committer will read
+/// for them, whatever it is: rows, versions, marks and digests.
+///
+/// A small listing that has just been changed is in memory, so its changes need no rehearsal.
+///
+/// Threads: any platform thread; [#run] blocks on the device.
+final class Rehearsals {
+  private static final Logger LOG = LoggerFactory.getLogger(Rehearsals.class);
+
+  /// A listing is small below this many live rows, and this many bytes of all rows.
+  private static final long SMALL_ROWS = 10_000;
+
+  private static final long SMALL_BYTES = 1 << 20;
+  private static final Duration SIZE_KEPT = Duration.ofSeconds(5);
+  private static final int SIZES_KEPT = 1024;
+
+  private final KeyValueStore store;
+  private final RowsAhead ahead;
+  private final ListingEnvironment environment;
+  private final Cache<ListingId, Boolean> isSmall;
+
+  Rehearsals(KeyValueStore store, RowsAhead ahead, ListingEnvironment environment) {
+    this.store = store;
+    this.ahead = ahead;
+    this.environment = environment;
+    this.isSmall =
+        CacheBuilder.newBuilder()
+            .maximumSize(SIZES_KEPT)
+            .expireAfterWrite(SIZE_KEPT)
+            .ticker(environment.ticker())
+            .build();
+  }
+
+  /// Never blocks.
+  boolean isNeededBy(ChangedRows<?> change) {
+    return !change.rows().isEmpty() && !Boolean.TRUE.equals(isSmall.getIfPresent(change.listing()));
+  }
+
+  /// Never fails: the committer meets the same fault, and deals with it.
+  ///
+  /// @param until how long the committer may need what was found
+  @SuppressWarnings("FutureReturnValueIgnored") // releasing cannot fail
+  void run(ListingId id, ListingChange<?> change, CompletableFuture<?> until) {
+    RowsAhead.Recording reads = ahead.record();
+    try {
+      Timestamp now = Timestamp.of(environment.clock().instant());
+      ListingTransaction transaction =
+          new ListingTransaction(reads, environment.stateHasher(), now);
+      change.prefetch(transaction);
+      change.apply(transaction);
+      transaction.writeTo(store.newBatch());
+      if (isSmall.getIfPresent(id) == null) {
+        long rows = transaction.totals(id).all().rows();
+        isSmall.put(id, rows < SMALL_ROWS && bytes(id) < SMALL_BYTES);
+      }
+    } catch (KeyValueFault | RuntimeException e) {
+      LOG.debug("the rows of a change of {} cannot be looked up", id, e);
+    } finally {
+      until.whenComplete((result, failure) -> reads.release());
+    }
+  }
+
+  private long bytes(ListingId id) throws KeyValueFault {
+    KeyRange all = KeyRange.startingWith(ListingKeys.listing(id.kind(), id.hash()));
+    return store.approximateBytes(ListingKeys.ROWS, all);
+  }
+}
