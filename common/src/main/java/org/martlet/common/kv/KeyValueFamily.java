@@ -17,7 +17,8 @@ public record KeyValueFamily(String name, Access access) {
     PROBE,
     /// Ranges of neighbours: larger blocks, compressed.
     SCAN,
-    /// The same, with the filter of [#PROBE].
+    /// The same, with the filter of [#PROBE]. Long runs of deleted keys are compacted when a cursor
+    /// meets them.
     SCAN_AND_PROBE
   }
 

@@ -23,6 +23,7 @@ final class RocksCursor implements KeyValueCursor {
   private final @Nullable Slice upper;
   private final ReadOptions options = new ReadOptions();
   private final RocksIterator iterator;
+  private final DeletedRuns.@Nullable Watch watch;
   private boolean valid;
 
   RocksCursor(
@@ -31,7 +32,9 @@ final class RocksCursor implements KeyValueCursor {
       KeyRange range,
       @Nullable Snapshot snapshot,
       UseGate gate,
-      Set<RocksCursor> siblings) {
+      Set<RocksCursor> siblings,
+      DeletedRuns.@Nullable Watch watch) {
+    this.watch = watch;
     this.gate = gate;
     this.siblings = siblings;
     this.lower = slice(range.lower());
@@ -57,45 +60,60 @@ final class RocksCursor implements KeyValueCursor {
 
   @Override
   public boolean first() throws KeyValueFault {
-    return move(iterator::seekToFirst);
+    return jump(null, true, iterator::seekToFirst);
   }
 
   @Override
   public boolean last() throws KeyValueFault {
-    return move(iterator::seekToLast);
+    return jump(null, false, iterator::seekToLast);
   }
 
   @Override
   public boolean seek(byte[] key) throws KeyValueFault {
-    return move(() -> iterator.seek(key));
+    return jump(key, true, () -> iterator.seek(key));
   }
 
   @Override
   public boolean seekBack(byte[] key) throws KeyValueFault {
-    return move(() -> iterator.seekForPrev(key));
+    return jump(key, false, () -> iterator.seekForPrev(key));
   }
 
   @Override
   public boolean next() throws KeyValueFault {
     requireEntry();
-    return move(iterator::next);
+    return move(true, iterator::next);
   }
 
   @Override
   public boolean previous() throws KeyValueFault {
     requireEntry();
-    return move(iterator::prev);
+    return move(false, iterator::prev);
   }
 
-  private boolean move(Runnable step) throws KeyValueFault {
+  /// @param key null for an end of the range
+  private boolean jump(byte @Nullable [] key, boolean isForward, Runnable step)
+      throws KeyValueFault {
+    if (watch != null) {
+      watch.isAt(key);
+    }
+    return move(isForward, step);
+  }
+
+  private boolean move(boolean isForward, Runnable step) throws KeyValueFault {
     enter();
     try {
       valid = false;
+      if (watch != null) {
+        watch.beginMove();
+      }
       step.run();
       if (iterator.isValid()) {
         valid = true;
       } else {
         iterator.status(); // tells the end of the range from a block that could not be read
+      }
+      if (watch != null && watch.wasLong()) {
+        watch.compact(isForward, valid ? iterator.key() : null);
       }
       return valid;
     } catch (RocksDBException e) {
@@ -115,7 +133,11 @@ final class RocksCursor implements KeyValueCursor {
     requireEntry();
     enter();
     try {
-      return iterator.key();
+      byte[] key = iterator.key();
+      if (watch != null) {
+        watch.isAt(key);
+      }
+      return key;
     } finally {
       gate.exit();
     }

@@ -21,6 +21,7 @@ final class RocksReader implements KeyValueReader {
   private final Map<KeyValueFamily, ColumnFamilyHandle> handles;
   private final UseGate gate;
   private final @Nullable Snapshot snapshot;
+  private final DeletedRuns runs;
   private final ReadOptions options = new ReadOptions();
   private final Set<RocksCursor> cursors = ConcurrentHashMap.newKeySet();
 
@@ -28,7 +29,9 @@ final class RocksReader implements KeyValueReader {
       RocksDB db,
       Map<KeyValueFamily, ColumnFamilyHandle> handles,
       UseGate gate,
-      @Nullable Snapshot snapshot) {
+      @Nullable Snapshot snapshot,
+      DeletedRuns runs) {
+    this.runs = runs;
     this.db = db;
     this.handles = handles;
     this.gate = gate;
@@ -78,7 +81,8 @@ final class RocksReader implements KeyValueReader {
     ColumnFamilyHandle handle = handle(family);
     gate.enter();
     try {
-      RocksCursor cursor = new RocksCursor(db, handle, range, snapshot, gate, cursors);
+      RocksCursor cursor =
+          new RocksCursor(db, handle, range, snapshot, gate, cursors, runs.watch(family, range));
       cursors.add(cursor);
       return cursor;
     } finally {

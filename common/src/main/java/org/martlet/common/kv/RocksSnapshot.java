@@ -22,13 +22,14 @@ final class RocksSnapshot implements KeyValueSnapshot {
       RocksDB db,
       Map<KeyValueFamily, ColumnFamilyHandle> handles,
       UseGate databaseGate,
-      Set<RocksSnapshot> siblings) {
+      Set<RocksSnapshot> siblings,
+      DeletedRuns runs) {
     this.db = db;
     this.databaseGate = databaseGate;
     this.gate = new UseGate("snapshot", databaseGate);
     this.siblings = siblings;
     this.snapshot = db.getSnapshot();
-    this.reader = new RocksReader(db, handles, gate, snapshot);
+    this.reader = new RocksReader(db, handles, gate, snapshot, runs);
   }
 
   @Override

@@ -36,6 +36,7 @@ final class RocksStore implements KeyValueStore {
   private final Map<KeyValueFamily, ColumnFamilyHandle> handles;
   private final Map<KeyValueFamily, Integer> familyIds = new HashMap<>();
   private final Consumer<RocksStore> onClose;
+  private final DeletedRuns runs;
   private final RocksReader reader;
   private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
   private final WriteOptions noLog = new WriteOptions().setDisableWAL(true);
@@ -47,6 +48,8 @@ final class RocksStore implements KeyValueStore {
       new CompactRangeOptions()
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
+  private final CompactRangeOptions oneRange =
+      new CompactRangeOptions().setExclusiveManualCompaction(false);
 
   /// Guarded by [#everyFile].
   private boolean isClosing;
@@ -69,7 +72,8 @@ final class RocksStore implements KeyValueStore {
     this.handles = Map.copyOf(handles);
     this.onClose = onClose;
     handles.forEach((family, handle) -> familyIds.put(family, handle.getID()));
-    this.reader = new RocksReader(db, this.handles, gate, null);
+    this.runs = new DeletedRuns(db, this::compact);
+    this.reader = new RocksReader(db, this.handles, gate, null, runs);
     this.owned = List.copyOf(owned);
   }
 
@@ -144,7 +148,7 @@ final class RocksStore implements KeyValueStore {
   public KeyValueSnapshot snapshot() {
     gate.enter();
     try {
-      RocksSnapshot snapshot = new RocksSnapshot(db, handles, gate, snapshots);
+      RocksSnapshot snapshot = new RocksSnapshot(db, handles, gate, snapshots, runs);
       snapshots.add(snapshot);
       return snapshot;
     } finally {
@@ -194,7 +198,7 @@ final class RocksStore implements KeyValueStore {
   @Override
   public void compact(KeyValueFamily family, KeyRange range) throws KeyValueFault {
     ColumnFamilyHandle handle = reader.handle(family);
-    inside("compaction", () -> db.compactRange(handle, range.lower(), range.upper()));
+    inside("compaction", () -> db.compactRange(handle, range.lower(), range.upper(), oneRange));
   }
 
   @Override
@@ -240,13 +244,14 @@ final class RocksStore implements KeyValueStore {
       if (!isClosing) {
         isClosing = true;
         everyFile.setCanceled(true);
+        oneRange.setCanceled(true);
       }
     }
     if (gate.close()) {
       snapshots.forEach(RocksSnapshot::free);
       reader.free();
       db.close();
-      List.of(noLog, logged, synced, flush, everyFile).forEach(RocksObject::close);
+      List.of(noLog, logged, synced, flush, everyFile, oneRange).forEach(RocksObject::close);
       RocksOpening.closeAll(owned);
       onClose.accept(this);
     }
