@@ -31,8 +31,10 @@ import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.common.runtime.Buckets;
+import org.martlet.containerserver.listing.row.BlockLap;
 import org.martlet.containerserver.listing.row.DueReport;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
@@ -89,6 +91,7 @@ public final class ListingStore implements AutoCloseable {
   private final DistributionSummary groups;
   private final Gauge waiting;
   private final AtomicLong writes = new AtomicLong();
+  private final AtomicLong dropsWithBlocks = new AtomicLong();
   private volatile @Nullable ListingFault offline;
   private volatile boolean committing;
   private volatile long commitBegan;
@@ -272,8 +275,28 @@ public final class ListingStore implements AutoCloseable {
     return unsynced.synced();
   }
 
-  public RowTrees trees() {
+  RowTrees trees() {
     return trees;
+  }
+
+  /// How many listings with stored blocks were dropped since the database was opened.
+  long dropsWithBlocks() {
+    return dropsWithBlocks.get();
+  }
+
+  /// A span of a listing in blocks: see [BlockParts#join]. They may be larger than the edge says.
+  public RowBlocks blocks(ListingId id, RowSpan span, int edge, ScanLimit end) throws ListingFault {
+    StateHasher own = environment.stateHasher();
+    return read(
+        stored -> {
+          if (!ofKey || BlockLap.read(stored).filter(lap -> lap.hasBuilt(id)).isEmpty()) {
+            return trees.blocks(stored, id, span, edge, own, end);
+          }
+          try (KeyValueSnapshot snapshot = stored.snapshot();
+              BlockWalk walk = new BlockWalk(snapshot, id, span, own, end)) {
+            return walk.join(span, edge, end);
+          }
+        });
   }
 
   public ListingEnvironment environment() {
@@ -538,6 +561,7 @@ public final class ListingStore implements AutoCloseable {
         mode -> {
           trees.commit(() -> write(batch, mode), done, hasher);
           writes.incrementAndGet();
+          dropsWithBlocks.addAndGet(done.dropsWithBlocks());
         });
     rowsChanged.increment(transaction.changedRows());
     return left;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
@@ -34,6 +35,7 @@ import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.MisplacedMark;
 import org.martlet.containerserver.listing.row.ReconciledRows;
 import org.martlet.containerserver.listing.row.RowPlace;
+import org.martlet.containerserver.listing.row.RowPosition;
 import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.Totals;
 import org.martlet.containerserver.listing.row.VersionKey;
@@ -57,6 +59,7 @@ public final class ListingTransaction {
   private final List<ListingId> unmarked = new ArrayList<>();
   private final List<Consumer<KeyValueBatch>> writes = new ArrayList<>();
   private int changedRows;
+  private int dropsWithBlocks;
 
   ListingTransaction(KeyValueReader stored, StateHasher hasher, Timestamp now) {
     this.stored = stored;
@@ -161,6 +164,11 @@ public final class ListingTransaction {
   /// The changes of all rows; complete after [#writeTo].
   List<RowChange> rowChanges() {
     return rowChanges;
+  }
+
+  /// How many dropped listings had stored blocks; complete after [#writeTo].
+  int dropsWithBlocks() {
+    return dropsWithBlocks;
   }
 
   /// The listings that were dropped.
@@ -344,6 +352,7 @@ public final class ListingTransaction {
         writeRow(entry.getKey(), entry.getValue(), batch);
       }
     }
+    writeBlocks(batch);
     writeSettledMarks(batch);
     for (Listing listing : listings.values()) {
       if (listing.dropped) {
@@ -487,6 +496,20 @@ public final class ListingTransaction {
     }
   }
 
+  private void writeBlocks(KeyValueBatch batch) throws KeyValueFault {
+    if (rowChanges.isEmpty() || stored.get(ListingKeys.LISTINGS, ListingKeys.blockLap()) == null) {
+      return;
+    }
+    Map<ListingId, List<RowChange>> byListing =
+        rowChanges.stream().collect(Collectors.groupingBy(RowChange::listing));
+    for (Map.Entry<ListingId, List<RowChange>> changes : byListing.entrySet()) {
+      try (BlockEdits edits = new BlockEdits(stored, changes.getKey())) {
+        edits.follow(changes.getValue(), hasher);
+        edits.writeTo(batch);
+      }
+    }
+  }
+
   private void writeListing(Listing listing, KeyValueBatch batch) {
     ListingId id = listing.id;
     Timestamp last = listing.before.changed();
@@ -529,10 +552,15 @@ public final class ListingTransaction {
         && !listing.before.digest().equals(hasher.info(listing.id, before.encode()));
   }
 
-  private void writeDrop(Listing listing, KeyValueBatch batch) {
+  private void writeDrop(Listing listing, KeyValueBatch batch) throws KeyValueFault {
     ListingId id = listing.id;
     deleteAll(ListingKeys.ROWS, ListingKeys.listing(id.kind(), id.hash()), batch);
     deleteAll(ListingKeys.DIGESTS, ListingKeys.nameLeaves(id), batch);
+    if (BlockEdits.hasEnds(stored, id)) {
+      deleteAll(ListingKeys.DIGESTS, ListingKeys.blockEnd(id, ""), batch);
+      deleteAll(ListingKeys.DIGESTS, ListingKeys.unsettled(RowPosition.of(id, "")), batch);
+      dropsWithBlocks++;
+    }
     batch.delete(ListingKeys.LISTINGS, ListingKeys.info(id));
     batch.delete(ListingKeys.LISTINGS, ListingKeys.totals(id));
     if (id.kind() == ListingKind.CONTAINER) {

@@ -3,7 +3,7 @@ package org.martlet.containerserver.listing;
 import org.martlet.common.model.Digest;
 import org.martlet.containerserver.listing.row.ListingId;
 
-/// The change of one row in a commit, for [RowTrees].
+/// The change of one row in a commit, for the digests of blocks.
 ///
 /// @param delta the change of every digest that includes the row
 /// @param appeared whether there was no such row before, deleted or not

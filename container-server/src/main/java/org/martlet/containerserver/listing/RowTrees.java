@@ -1,8 +1,6 @@
 package org.martlet.containerserver.listing;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,13 +16,14 @@ import org.martlet.containerserver.listing.row.ListingId;
 /// A [RowTree] for each of the listings that were compared last, as many as fit into memory.
 ///
 /// With them, two replicas of a large listing find a differing row by reading a few blocks, not the
-/// whole listing. After a start, the first comparison reads all of it once.
+/// whole listing. After a start, the first comparison reads all of it once. They serve only
+/// until the digests of a listing's blocks are stored: see [BlockUpkeep].
 ///
 /// Invariant: commits and the start of reads exclude each other, so that each change is either in
 /// the data that was read, or comes after it.
 ///
 /// Threads: any; blocks on the device, but answers from memory while a commit runs.
-public final class RowTrees {
+final class RowTrees {
   /// For all trees: enough for about two and a half million rows with common names, with the
   /// smallest blocks.
   private static final long BYTES_MAX = 2 << 20;
@@ -97,13 +96,13 @@ public final class RowTrees {
   /// @param edge the least [StateHasher#edge] of the rows that end blocks; the tree may have larger
   ///     blocks
   /// @param end the answer ends there, but not before the first block
-  public RowBlocks blocks(
+  RowBlocks blocks(
       KeyValueStore stored, ListingId id, RowSpan span, int edge, StateHasher hasher, ScanLimit end)
       throws KeyValueFault {
     Tree known = tree(id);
     known.reading.lock();
     try {
-      return new Reading(stored, id, known.tree, hasher, end).blocks(span, edge);
+      return new Reading(stored, id, span, known.tree, hasher, end).join(span, edge, end);
     } finally {
       known.reading.unlock();
     }
@@ -134,44 +133,33 @@ public final class RowTrees {
   }
 
   /// The answer to one request about one listing.
-  private final class Reading {
+  private final class Reading implements BlockParts {
     private final KeyValueStore stored;
     private final ListingId id;
     private final RowTree tree;
     private final StateHasher hasher;
     private final ScanLimit end;
+    private final String to;
+    private String at;
 
-    Reading(KeyValueStore stored, ListingId id, RowTree tree, StateHasher hasher, ScanLimit end) {
+    Reading(
+        KeyValueStore stored,
+        ListingId id,
+        RowSpan span,
+        RowTree tree,
+        StateHasher hasher,
+        ScanLimit end) {
       this.stored = stored;
       this.id = id;
       this.tree = tree;
       this.hasher = hasher;
       this.end = end;
+      this.to = RowNames.orPastAll(span.to());
+      this.at = span.after();
     }
 
-    public RowBlocks blocks(RowSpan span, int edge) throws KeyValueFault {
-      List<RowBlocks.Block> found = new ArrayList<>();
-      String to = RowNames.orPastAll(span.to());
-      String at = span.after();
-      Digest sum = Digest.ZERO;
-      while (!at.equals(to) && (found.isEmpty() || !end.isReached())) {
-        Part part = next(at, to);
-        sum = sum.xor(part.digest);
-        at = part.last;
-        if (part.edge >= edge || at.equals(to)) {
-          found.add(new RowBlocks.Block(RowNames.orEmpty(at), sum));
-          end.found(at.length());
-          sum = Digest.ZERO;
-        }
-      }
-      return new RowBlocks(found);
-    }
-
-    /// @param edge of its last row; 0 if it ends within a block
-    private record Part(String last, int edge, Digest digest) {}
-
-    /// The rows after a name, up to the end of their block or of the span.
-    private Part next(String at, String to) throws KeyValueFault {
+    @Override
+    public Part next() throws KeyValueFault {
       RowTree.Place place = place(at);
       while (place.block().digest() == null) {
         learn(place);
@@ -182,7 +170,9 @@ public final class RowTrees {
       int edge = cut ? 0 : place.block().edge();
       Digest digest = place.block().digest();
       boolean whole = !cut && place.after().equals(at) && digest != null;
-      return new Part(last, edge, whole ? digest : part(at, last));
+      Part part = new Part(last, edge, whole ? digest : part(at, last));
+      at = last;
+      return part;
     }
 
     private RowTree.Place place(String after) {

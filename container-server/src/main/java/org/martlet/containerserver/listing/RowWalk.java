@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
@@ -21,14 +23,24 @@ public final class RowWalk implements AutoCloseable {
   private @Nullable Side at;
 
   public RowWalk(KeyValueReader stored, ListingId id, RowSpan span) throws KeyValueFault {
+    this(stored, id, place -> ListingKeys.rows(id, place, span));
+  }
+
+  private RowWalk(KeyValueReader stored, ListingId id, Function<RowPlace, KeyRange> keys)
+      throws KeyValueFault {
     try {
       for (RowPlace place : RowPlace.values()) {
-        sides.add(new Side(stored, id, place, span));
+        sides.add(new Side(stored, id, place, keys.apply(place)));
       }
     } catch (KeyValueFault e) {
       close();
       throw e;
     }
+  }
+
+  /// A walk that adds nothing to the cache: see [KeyRange#readOnce].
+  static RowWalk once(KeyValueReader stored, ListingId id, RowSpan span) throws KeyValueFault {
+    return new RowWalk(stored, id, place -> ListingKeys.rows(id, place, span).readOnce());
   }
 
   /// Moves to the next row; the first call moves to the first row.
@@ -80,10 +92,10 @@ public final class RowWalk implements AutoCloseable {
     private final KeyValueCursor cursor;
     private byte @Nullable [] name;
 
-    Side(KeyValueReader stored, ListingId id, RowPlace place, RowSpan span) throws KeyValueFault {
+    Side(KeyValueReader stored, ListingId id, RowPlace place, KeyRange keys) throws KeyValueFault {
       this.place = place;
       this.prefix = ListingKeys.rows(id, place).length;
-      this.cursor = stored.cursor(ListingKeys.ROWS, ListingKeys.rows(id, place, span));
+      this.cursor = stored.cursor(ListingKeys.ROWS, keys);
       name = cursor.first() ? nameAt() : null;
     }
 

@@ -28,6 +28,7 @@ import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.containerserver.listing.BlockUpkeep;
 import org.martlet.containerserver.listing.ListingEnvironment;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
@@ -318,6 +319,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       device.measureSpace();
       recount(device);
       reporter.pass(device);
+      keepBlocks(device);
     } catch (RuntimeException e) {
       LOG.error("device {}: a pass of account reports failed", device.name(), e);
     }
@@ -330,6 +332,23 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         PartsRecount.step(online.store());
       } catch (ListingFault e) {
         LOG.debug("device {}: the parts of uploads cannot be counted now", device.name(), e);
+      }
+    }
+  }
+
+  /// The object server raises a device's format, so its identity is read until it has.
+  private void keepBlocks(ListingDevice device) {
+    if (device.state() instanceof DeviceState.Online online) {
+      BlockUpkeep blocks = new BlockUpkeep(online.store());
+      try {
+        if (!blocks.isBegun()
+            && DeviceIdentity.read(machine.disk(), device.directory(), cluster.id()).formatVersion()
+                >= DeviceIdentity.SCALE_FORMAT) {
+          blocks.begin();
+        }
+        blocks.step();
+      } catch (ListingFault | IOException e) {
+        LOG.debug("device {}: the digests of blocks cannot be made now", device.name(), e);
       }
     }
   }

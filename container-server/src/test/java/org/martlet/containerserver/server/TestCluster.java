@@ -49,7 +49,7 @@ import org.martlet.containerserver.server.report.AccountTarget;
 /// signs.
 final class TestCluster implements AutoCloseable {
   private static final byte[] SECRET = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-  private static final String ID = "c1";
+  static final String ID = "c1";
   private static final Timeouts TIMEOUTS =
       new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(20));
 

@@ -199,13 +199,8 @@ public final class ListingReplicas {
       ListingKind kind, ObjectHash hash, RowSpan span, int edge, Duration time)
       throws ListingFault {
     ScanLimit end = ScanLimit.of(RowBlocks.MAX_BLOCKS, time, store.environment().ticker());
-    return store.read(
-        stored -> {
-          Optional<ListingId> id = find(stored, kind, hash);
-          return id.isEmpty()
-              ? Optional.empty()
-              : Optional.of(store.trees().blocks(stored, id.get(), span, edge, hasher(), end));
-        });
+    Optional<ListingId> id = store.read(stored -> find(stored, kind, hash));
+    return id.isEmpty() ? Optional.empty() : Optional.of(store.blocks(id.get(), span, edge, end));
   }
 
   private StateHasher hasher() {

@@ -1,9 +1,11 @@
 package org.martlet.containerserver.listing.row;
 
+import com.google.common.primitives.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
@@ -21,6 +23,7 @@ import org.martlet.common.replication.RowSpan;
 /// | `listings` | 0, 1 | [DigestKey#check] of the key of all digests |
 /// | `listings` | 0, 2 | how far the correction of [MultipartRows] is |
 /// | `listings` | 0, 3, kind | empty; there until replicas have filled a new database |
+/// | `listings` | 0, 16 | [BlockLap] |
 /// | `rows` | kind, hash, [RowPlace], [VersionKey] in UTF-8 | a row, see [RowType] |
 /// | `rows` | kind, hash, 2, 8 bytes of the name's hash | [DeletionMark] |
 /// | `rows` | kind, hash, 5 | [AgeMark] |
@@ -28,6 +31,9 @@ import org.martlet.common.replication.RowSpan;
 /// | `rows` | kind, hash, 8, [VersionKey] in UTF-8 | 4 bytes: the day of an [AgeKind#OLDER] entry |
 /// | `digests` | kind, 0, first two bytes of the hash | digest of all listings there |
 /// | `digests` | kind, 1, hash, first byte of the name's hash | digest of a listing's rows there |
+/// | `digests` | kind, 2, hash | empty; there if the listing has ever had a [BlockEnd] |
+/// | `digests` | kind, 2, hash, [VersionKey] in UTF-8 | [BlockEnd] |
+/// | `digests` | 0, [RowPosition] | empty; there while that [BlockEnd] is not settled |
 /// | `due` | hash of a container | [DueReport] |
 /// | `misplaced` | hash of a container | [MisplacedMark] |
 public final class ListingKeys {
@@ -49,6 +55,9 @@ public final class ListingKeys {
   private static final byte REPLACED = 8;
   private static final byte TOP_LEAF = 0;
   private static final byte NAME_LEAF = 1;
+  private static final byte BLOCK_END = 2;
+  private static final byte UNSETTLED = 0;
+  private static final int BLOCK_PREFIX = 2 + ObjectHash.BYTES;
   private static final int ROW_PREFIX = 1 + ObjectHash.BYTES + 1;
   private static final int AGE_PREFIX = ROW_PREFIX + Integer.BYTES;
 
@@ -247,6 +256,52 @@ public final class ListingKeys {
 
   public static byte[] nameLeaf(ListingId id, int leaf) {
     return nameLeafPrefix(id, ObjectHash.BYTES + 3).put((byte) leaf).array();
+  }
+
+  public static byte[] blockLap() {
+    return new byte[] {0, 16};
+  }
+
+  /// The listings of all kinds, from that of a position on.
+  public static KeyRange listingsFrom(RowPosition position) {
+    return KeyRange.of(listing(position.kind(), position.hash()), null);
+  }
+
+  /// The beginning of the listing to which a key of state or totals belongs.
+  public static RowPosition positionOfListing(byte[] key) throws KeyValueFault {
+    return RowPosition.decode(Arrays.copyOf(key, key.length - 1), 0);
+  }
+
+  /// @param name empty for the key that says that the listing has ends, and with which all begin
+  public static byte[] blockEnd(ListingId id, String name) {
+    byte[] utf8 = name.getBytes(StandardCharsets.UTF_8);
+    ByteBuffer key = ByteBuffer.allocate(BLOCK_PREFIX + utf8.length);
+    id.hash().write(key.put(id.kind().code()).put(BLOCK_END));
+    return key.put(utf8).array();
+  }
+
+  public static KeyRange blockEnds(ListingId id) {
+    return KeyRange.of(blockEnd(id, "\0"), KeyRange.successor(blockEnd(id, "")));
+  }
+
+  public static String nameOfBlockEnd(byte[] key) {
+    return new String(key, BLOCK_PREFIX, key.length - BLOCK_PREFIX, StandardCharsets.UTF_8);
+  }
+
+  public static byte[] unsettled(RowPosition end) {
+    return Bytes.concat(new byte[] {UNSETTLED}, end.encode());
+  }
+
+  /// @param last inclusive; empty for all
+  public static KeyRange unsettledUpTo(Optional<RowPosition> last) {
+    return KeyRange.of(
+        new byte[] {UNSETTLED},
+        last.map(at -> Bytes.concat(unsettled(at), new byte[1]))
+            .orElse(new byte[] {UNSETTLED + 1}));
+  }
+
+  public static RowPosition positionOfUnsettled(byte[] key) throws KeyValueFault {
+    return RowPosition.decode(key, 1);
   }
 
   /// The key of a container's mark, in either family of marks.

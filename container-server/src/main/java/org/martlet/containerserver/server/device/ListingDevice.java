@@ -86,6 +86,10 @@ public final class ListingDevice {
     return name;
   }
 
+  public Path directory() {
+    return directory;
+  }
+
   public DeviceLane lane() {
     return lane;
   }
