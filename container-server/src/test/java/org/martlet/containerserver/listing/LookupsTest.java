@@ -30,6 +30,7 @@ import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
+import org.martlet.containerserver.listing.replica.Reclaim;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.Totals;
@@ -124,6 +125,19 @@ class LookupsTest {
     restart();
     await(merge(HUGE, rows(count, n -> version("n" + n, 2))));
     assertThat(databases.committerSeeks).hasValue(0);
+  }
+
+  @Test
+  void theCommitterReadsNoRowThatItForgets() throws Exception {
+    await(merge(HUGE, rows(500, n -> Listings.deleted("n" + n, 1))));
+    restart();
+    Reclaim.Position first = new Reclaim.Position(HUGE.hash(), "");
+    Reclaim.Step step =
+        await(
+            new ListingReplicas(store, MetadataLimits.DEFAULT)
+                .reclaim(HUGE.kind(), first, HUGE.hash(), at(2), Duration.ofSeconds(1)));
+    assertThat(step.rows()).isEqualTo(500);
+    assertThat(databases.committerGets).hasValue(0);
   }
 
   @Test

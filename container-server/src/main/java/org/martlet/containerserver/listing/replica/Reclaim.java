@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
@@ -12,6 +13,7 @@ import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.HashRange;
+import org.martlet.containerserver.listing.ChangedRows;
 import org.martlet.containerserver.listing.ListingChange;
 import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.ListingTransaction;
@@ -102,6 +104,17 @@ public record Reclaim(
   @Override
   public int cost() {
     return 1 + rows.size();
+  }
+
+  @Override
+  public List<ChangedRows<?>> changedRows() {
+    return rows.stream().collect(Collectors.groupingBy(Row::listing)).entrySet().stream()
+        .<ChangedRows<?>>map(some -> new ChangedRows<>(some.getKey(), some.getValue(), this::only))
+        .toList();
+  }
+
+  private Reclaim only(List<Row> some) {
+    return new Reclaim(some, List.of(), Optional.empty(), before, next, isAlone);
   }
 
   @Override
