@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Records when access keys have signed requests: at a key's first use, and then at most once in
-/// [#PRECISION]. No request waits for that, or fails with it.
+/// [#PRECISION], however many proxies there are. No request waits for that, or fails with it.
 ///
 /// - Bound: one write at a time. As many wait as keys are cached; further uses are not recorded.
 /// - Threads: any.
@@ -59,9 +59,15 @@ final class KeyUses {
     }
   }
 
+  private static boolean isClose(Instant one, Instant other) {
+    return Duration.between(one, other).abs().compareTo(PRECISION) < 0;
+  }
+
   private void write(AccessKey key, Instant used) {
     try {
-      store.noteUse(key, used);
+      if (store.lastUse(key).filter(last -> isClose(last, used)).isEmpty()) {
+        store.noteUse(key, used);
+      }
     } catch (Failure failure) {
       LOG.debug("cannot record the use of the access key {}", key.id(), failure);
     } catch (InterruptedException e) {

@@ -43,6 +43,17 @@ class KeyUsesTest {
   }
 
   @Test
+  void furtherProxiesDoNotRecordItAgain() throws Exception {
+    Instant first = fixture.now;
+    use.run();
+    for (int proxy = 0; proxy < 10; proxy++) {
+      fixture.now = fixture.now.plusSeconds(60);
+      ((Result.KeyPair) fixture.ofAnotherProxy().authenticate(new Proof.KeyId(id))).used().run();
+    }
+    assertThat(lastUse()).contains(first);
+  }
+
+  @Test
   void aRevokedKeyLeavesNothingEvenIfARequestWasRunning() throws Exception {
     use.run();
     keys.revoke(user, id);

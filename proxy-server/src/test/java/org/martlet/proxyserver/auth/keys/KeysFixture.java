@@ -61,8 +61,10 @@ public final class KeysFixture {
       new Federation(providers(""), auth, tokens, revocations, around.clock());
   public final KeySessions sessions = new FederatedKeys(federation, tokens, around.random());
   final SealingKeys sealing = SealingKeysTest.keys("one");
-  public final AccessKeys keys =
-      new AccessKeys(
+  public final AccessKeys keys = ofAnotherProxy();
+
+  AccessKeys ofAnotherProxy() {
+    return new AccessKeys(
           new AccessKeyConfig(
               AccessKeyConfig.DEFAULT.recheck(), AccessKeyConfig.DEFAULT.outage(), 100, 3),
           sealing,
@@ -70,6 +72,7 @@ public final class KeysFixture {
           auth,
           sessions,
           around);
+  }
 
   static IdentityConfig providers(String toml) {
     return Assertions.assertDoesNotThrow(
