@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.work.QueuePage;
 
@@ -27,7 +28,9 @@ public class HttpQueue<T> implements DeviceQueue<T> {
 
   @Override
   public Page<T> waiting(long after, int limit) throws ReplicaFault {
-    return calls.get(
+    return calls.poll(
+        PolledQueue.NOTES,
+        "GET",
         "/replication/queue?after=" + after + "&limit=" + limit,
         MAX_ANSWER,
         answer -> page(answer.json(QueuePage.class), after));

@@ -7,8 +7,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 
@@ -27,6 +29,11 @@ public final class LastPass {
   private final Disk disk;
   private final Path root;
   private final String name;
+
+  /// What this instance has stored last, and the latest moment that it was told.
+  private @Nullable Instant stored;
+
+  private volatile @Nullable Instant latest;
 
   /// @param root the device's directory
   /// @param service the service that the file belongs to: `object`, `container`, `account`
@@ -66,6 +73,22 @@ public final class LastPass {
     }
   }
 
+  /// The same, including a moment that [#renew] has not stored.
+  public Optional<Instant> latest() throws IOException {
+    Instant known = latest;
+    return known == null ? read() : Optional.of(known);
+  }
+
+  /// Notes a pass, but lets a disk at rest sleep: after its first write, this instance replaces the
+  /// file only when that is behind by the lag. An earlier time in the file can only make the
+  /// [RejoinRule] refuse a device sooner.
+  public synchronized void renew(Instant moment, Duration lag) throws IOException {
+    if (stored == null || moment.isBefore(stored) || !moment.isBefore(stored.plus(lag))) {
+      write(moment);
+    }
+    latest = moment;
+  }
+
   /// Replaces the time.
   ///
   /// - Durability: on stable storage on return; after an earlier crash, the old or the new time is
@@ -81,5 +104,7 @@ public final class LastPass {
     }
     disk.rename(fresh, root.resolve(name));
     disk.syncDirectory(root);
+    stored = moment;
+    latest = moment;
   }
 }

@@ -19,6 +19,9 @@ import org.martlet.common.protocol.BackendSignature;
 public record RejoinRule(boolean check, Duration reclaimAge) {
   public static final RejoinRule DEFAULT = new RejoinRule(true, Duration.ofDays(7));
 
+  private static final int NOTES_PER_AGE = 100;
+  private static final Duration NOTE_LAG_MAX = Duration.ofHours(1);
+
   public RejoinRule {
     if (!reclaimAge.isPositive()) {
       throw new IllegalArgumentException("the reclaim age is not above zero: " + reclaimAge);
@@ -34,6 +37,11 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
   /// Deletions from before this moment may be forgotten.
   public Timestamp lapsedBefore(Instant now) {
     return Timestamp.of(now.minus(reclaimAge).minus(clockMargin(reclaimAge)));
+  }
+
+  /// How far the file of a serving device may be behind its last pass.
+  public Duration noteLag() {
+    return Comparators.min(reclaimAge.dividedBy(NOTES_PER_AGE), NOTE_LAG_MAX);
   }
 
   /// Whether a device was away for so long that its data can no longer be trusted.

@@ -13,7 +13,7 @@ import org.martlet.common.replication.HashRange;
 /// The fragments on one device. Every `policy` is a body policy.
 ///
 /// - Bound: a limit is at most [FragmentLists#MAX_ITEMS]; longer lists take several requests.
-/// - Errors: a server of a release without fragments has no digests, fragments or hints. Other
+/// - Errors: a server of a release without fragments has no digests or fragments. Other
 ///   requests to it are faults.
 /// - Threads: any that may block.
 public interface DeviceFragments {

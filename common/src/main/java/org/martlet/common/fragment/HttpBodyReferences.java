@@ -2,6 +2,7 @@ package org.martlet.common.fragment;
 
 import java.util.List;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.peer.ReplicaFault;
 
 /// Asks a device over HTTP.
@@ -17,7 +18,9 @@ public record HttpBodyReferences(DeviceCalls calls) implements BodyReferences {
 
   @Override
   public List<Note> notes(long after, int limit) throws ReplicaFault {
-    return calls.get(
+    return calls.poll(
+        PolledQueue.NOTES,
+        "GET",
         "/replication/replaced?after=" + after + "&limit=" + limit,
         ReferenceLines.MAX_BYTES,
         answer -> ReferenceLines.decodeNotes(answer.body()));

@@ -13,6 +13,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CodedBody;
@@ -156,8 +157,12 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   @Override
   public List<FragmentHint> takeHints(int limit) throws ReplicaFault {
-    String target = "/" + calls.device() + FragmentRequests.PREFIX + "hints?limit=" + limit;
-    return items(Request.withoutBody("POST", target, new Headers()), FragmentLists.HINTS, limit);
+    return calls.poll(
+        PolledQueue.FRAGMENT_HINTS,
+        "POST",
+        FragmentRequests.PREFIX + "hints?limit=" + limit,
+        Math.toIntExact(FragmentLists.HINTS.bytes(limit)),
+        answer -> FragmentLists.HINTS.decode(answer.body(), limit));
   }
 
   private <T> List<T> items(Request request, ItemList<T> form, int limit) throws ReplicaFault {

@@ -27,10 +27,18 @@ public final class DeviceCalls {
   private final CallEnvironment wire;
   private final Endpoint endpoint;
   private final String device;
+  private final LastAnswers polled;
   private final BackgroundIds ids = new BackgroundIds("repl", System.nanoTime());
 
   /// @param device its name, as in the ring
   public DeviceCalls(CallEnvironment wire, Endpoint endpoint, String device) {
+    this(wire, endpoint, device, PolledQueue.Changes.UNKNOWN);
+  }
+
+  /// For a device of this process, which tells when its queues change: see [#poll].
+  public DeviceCalls(
+      CallEnvironment wire, Endpoint endpoint, String device, PolledQueue.Changes changes) {
+    this.polled = new LastAnswers(changes);
     this.wire = wire;
     this.endpoint = endpoint;
     this.device = device;
@@ -96,6 +104,19 @@ public final class DeviceCalls {
   public <T> T post(String pathAndQuery, byte[] body, int max, Decoder<T> decoder)
       throws ReplicaFault {
     return decoded(sendPaid(body.length, "POST", pathAndQuery, Body.of(body)), max, decoder);
+  }
+
+  /// Reads a queue. If that is known to be as it was before the same request, nothing is sent, and
+  /// the answer is the same.
+  ///
+  /// @param pathAndQuery the part after the device's name
+  /// @param max the most bytes of the answer
+  public <T> T poll(
+      PolledQueue queue, String method, String pathAndQuery, int max, Decoder<T> decoder)
+      throws ReplicaFault {
+    LastAnswers.Call call =
+        () -> decoded(sendPaid(0, method, pathAndQuery, Body.empty()), max, answer -> answer);
+    return decode(polled.or(queue, pathAndQuery, call), decoder);
   }
 
   /// The answer to a request without a body, with any status. The caller reads the body of the
@@ -174,7 +195,10 @@ public final class DeviceCalls {
 
   public <T> T decoded(Response response, int max, Decoder<T> decoder) throws ReplicaFault {
     Response good = successful(response);
-    Answer answer = new Answer(good.headers(), readAll(good, max));
+    return decode(new Answer(good.headers(), readAll(good, max)), decoder);
+  }
+
+  private <T> T decode(Answer answer, Decoder<T> decoder) throws ReplicaFault {
     try {
       return decoder.decode(answer);
     } catch (IllegalArgumentException e) {

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
@@ -36,6 +38,26 @@ class LastPassTest {
     on(disk).write(SECOND);
     assertThat(on(disk).read()).contains(SECOND);
     assertThat(new LastPass(disk, ROOT, "container").read()).isEmpty();
+  }
+
+  @Test
+  void ofTheNotesOfADayOnlyOneInAnHourIsWritten() throws IOException {
+    CrashDisk disk = new CrashDisk(new PowerSwitch(), ROOT);
+    LastPass pass = on(disk);
+    Set<Instant> stored = new HashSet<>();
+    for (Instant now = FIRST; now.isBefore(SECOND); now = now.plusSeconds(30)) {
+      pass.renew(now, WEEK.noteLag());
+      assertThat(pass.latest()).contains(now);
+      Instant inFile = on(disk).latest().orElseThrow();
+      assertThat(inFile).isBetween(now.minus(Duration.ofHours(1)), now);
+      stored.add(inFile);
+    }
+    assertThat(stored).hasSize(24);
+
+    pass.renew(FIRST, WEEK.noteLag());
+    assertThat(on(disk).read()).as("the clock was set back").contains(FIRST);
+    on(disk).renew(FIRST.plusSeconds(1), WEEK.noteLag());
+    assertThat(on(disk).read()).as("after a start").contains(FIRST.plusSeconds(1));
   }
 
   /// Whatever of the unsynced writes a power loss keeps, at each call of a second write.

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -27,6 +28,8 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.roots.RootQuestion;
+import org.martlet.common.roots.Roots;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.listing.BlockUpkeep;
 import org.martlet.containerserver.listing.ListingEnvironment;
@@ -361,6 +364,18 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         isHere.test(server)
             ? ownRows.store(device, row)
             : OwnListings.NONE.store(server, device, row);
+  }
+
+  /// See [RootsPage.Devices#roots].
+  public CompletableFuture<Roots> roots(ListingKind kind, RootQuestion question) {
+    ListingDevice device = devices.get(question.device());
+    if (device == null || question.kind() != RootQuestion.Kind.RECORDS) {
+      throw new Refused(507, "Drive " + question.device() + " has no such digests here");
+    }
+    ListingReplicas replicas = device.online().replicas();
+    return device
+        .background()
+        .call(() -> question.answerFrom(replicas.roots(kind, question.partPower())));
   }
 
   /// Serves the container service's port.

@@ -197,6 +197,11 @@ public final class Witnesses implements AutoCloseable {
     };
   }
 
+  /// Whether the [#guard] lets requests for a disk in; for requests that name several.
+  public boolean admits(String disk) {
+    return isSettled && !witness.outdated().getOrDefault(disk, false);
+  }
+
   private static CompletableFuture<Response> refusal(ServerRequest server, int status, String why) {
     return CompletableFuture.completedFuture(
         new Refused(status, why).response(!server.request().method().equals("HEAD")));

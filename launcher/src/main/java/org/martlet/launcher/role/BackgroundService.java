@@ -70,6 +70,7 @@ import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
 import org.martlet.replicator.run.http.HttpObjectReplica;
+import org.martlet.replicator.run.http.HttpRootServers;
 import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The background work of a storage process, for the services that run in it: all of a node's, or
@@ -106,6 +107,17 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       @Nullable LocalServer objects,
       @Nullable LocalServer containers,
       @Nullable LocalServer accounts) {
+    /// Of the service that has a space.
+    Endpoint endpoint(Space space) {
+      LocalServer server =
+          switch (space.kind()) {
+            case OBJECTS, FRAGMENTS, BODIES -> objects;
+            case CONTAINERS -> containers;
+            case ACCOUNTS -> accounts;
+          };
+      return Objects.requireNonNull(server).endpoint();
+    }
+
     String address() {
       return Objects.requireNonNull(objects == null ? containers : objects).endpoint().toString();
     }
@@ -136,7 +148,12 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         new CallEnvironment(
             runtime.client(), cluster.signature(runtime.clock()), replication.timeouts(), budget);
     Replicator replicator =
-        new Replicator(replication, budget, runtime.clock(), runtime.metrics().registry());
+        new Replicator(
+            replication,
+            budget,
+            new HttpRootServers(wire, services::endpoint),
+            runtime.clock(),
+            runtime.metrics().registry());
     Wiring wiring = new Wiring(cluster, wire, replicator);
     NodeStorage storage =
         new NodeStorage(() -> ProxyService.storageOfNode(encryption, cluster, runtime), budget);
@@ -348,7 +365,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     }
 
     private DeviceCalls local(LocalServer server, String device) {
-      return new DeviceCalls(wire, server.endpoint(), device);
+      return new DeviceCalls(wire, server.endpoint(), device, server.queues().apply(device));
     }
 
     /// Uses the ring's addresses for replication.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.Database;
 import org.martlet.common.http.HttpHandler;
@@ -17,7 +18,9 @@ import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.roots.RootsPage;
 import org.martlet.containerserver.listing.DigestKey;
+import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.ContainerServer;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.containerserver.server.ListingServerEnvironment;
@@ -96,11 +99,17 @@ final class ContainerService implements AutoCloseable {
     DeviceWatch watch =
         new DeviceWatch(config.devices(), runtime.disk(), cluster.id(), server, witnesses, fast);
     DiskUses disks = DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk());
+    Function<ListingKind, RootsPage> roots =
+        kind ->
+            WitnessWiring.roots(asked -> server.roots(kind, asked), witnesses, cluster, runtime);
     HttpHandler ofContainers =
         new DevicePage(watch, cluster.signature(runtime.clock()))
-            .before(new ReconPage(context, "container", disks).before(server.containerHandler()));
+            .before(
+                new ReconPage(context, "container", disks)
+                    .before(roots.apply(ListingKind.CONTAINER).before(server.containerHandler())));
     HttpHandler ofAccounts =
-        new ReconPage(context, "account", disks).before(server.accountHandler());
+        new ReconPage(context, "account", disks)
+            .before(roots.apply(ListingKind.ACCOUNT).before(server.accountHandler()));
     Addressee ofContainerRing = addressee(containersHere, cluster.containerRing(), runtime);
     Addressee ofAccountRing = addressee(accountsHere, cluster.accountRing(), runtime);
     @Nullable HttpServer containers = null;

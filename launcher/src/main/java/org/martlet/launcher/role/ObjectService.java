@@ -110,8 +110,10 @@ final class ObjectService implements AutoCloseable {
             "object",
             DeviceDirectories.uses(config.devices(), watch.names(), runtime.disk()));
     DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
-    HttpHandler pages =
-        witnesses.before(background.before(devices.before(recon.before(runtime.mounted(server)))));
+    HttpHandler service =
+        WitnessWiring.roots(server::roots, witnesses, cluster, runtime)
+            .before(runtime.mounted(server));
+    HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(service))));
     @Nullable HttpServer http = null;
     try {
       watch.recall();
@@ -129,7 +131,8 @@ final class ObjectService implements AutoCloseable {
               runtime.clock());
       watch.serve();
       runtime.readiness().add(() -> whyNotReady(server));
-      LocalServer local = LocalServer.of(config.http(), http.port(), watch, here);
+      LocalServer local =
+          LocalServer.of(config.http(), http.port(), watch, here).with(server.devices()::queues);
       runtime.reach(local.endpoint(), http, addressee);
       runtime.jobs().list().add(server.scrubbing());
       return new ObjectService(http, server, local);

@@ -12,6 +12,7 @@ import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.roots.RootsPage;
 import org.martlet.containerserver.listing.OutdatedMark;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -62,6 +63,14 @@ final class WitnessWiring {
             here::isKnownHere),
         cluster,
         runtime);
+  }
+
+  /// The page of a service's root digests, which leaves out the disks that the witnesses keep from
+  /// serving.
+  static RootsPage roots(
+      RootsPage.Devices devices, Witnesses witnesses, Cluster cluster, SharedRuntime runtime) {
+    return new RootsPage(
+        devices, witnesses::admits, cluster.signature(runtime.clock()), RootsPage.PATIENCE);
   }
 
   private static Witnesses of(

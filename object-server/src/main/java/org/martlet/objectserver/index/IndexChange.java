@@ -25,6 +25,8 @@ public final class IndexChange {
   private final ObjectIndex index;
   private final KeyValueStore store;
   private final StateDigest digests;
+  private final RootCache roots;
+  private final List<RootCache.Change> rootChanges = new ArrayList<>();
   private final KeyValueBatch batch;
   private final Map<ObjectKey, IndexEntry> entries = new HashMap<>();
   private final Set<ObjectKey> removed = new HashSet<>();
@@ -45,7 +47,8 @@ public final class IndexChange {
   private LogPosition position = LogPosition.START;
   private @Nullable LeafRefinement ended;
 
-  IndexChange(ObjectIndex index, KeyValueStore store, StateDigest digests) {
+  IndexChange(ObjectIndex index, KeyValueStore store, StateDigest digests, RootCache roots) {
+    this.roots = roots;
     this.index = index;
     this.store = store;
     this.digests = digests;
@@ -151,6 +154,7 @@ public final class IndexChange {
       fragments.account(key, entry.clocks(), sign);
     } else if (entry.clocks() != null) {
       Digest value = digests.of(key, entry.clocks());
+      rootChanges.add(new RootCache.Change(key, value));
       for (LeafForm form : index.keptForms()) {
         leaves.merge(form.nameOf(key), value, Digest::xor);
       }
@@ -276,7 +280,7 @@ public final class IndexChange {
 
   /// Makes the prepared changes visible. Can be repeated after a fault: it changes all or nothing.
   public void write() throws KeyValueFault {
-    store.write(batch, WriteMode.NO_LOG);
+    roots.write(() -> store.write(batch, WriteMode.NO_LOG), rootChanges);
     Set<ObjectKey> keys = new HashSet<>(entries.keySet());
     keys.addAll(removed);
     index.committed(position, keys, counts, uses);
@@ -285,6 +289,7 @@ public final class IndexChange {
     leaves.forEach(index::keepLeaf);
     if (ended != null) {
       index.ended(ended);
+      roots.clear();
     }
   }
 

@@ -36,6 +36,8 @@ record IndexIdentity(UUID device, LeafForm form, byte digestVersion, long secret
   }
 
   /// The right identity for this number of records: leaves of about a thousand.
+  ///
+  /// @param records as many as the device would have with all partitions
   static IndexIdentity wanted(UUID device, Secret secret, int minimumLeafBits, long records) {
     long leaves = Math.max(1, records / RECORDS_PER_LEAF);
     int bits = Long.SIZE - Long.numberOfLeadingZeros(leaves - 1);

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -71,6 +72,8 @@ public final class ObjectIndex implements AutoCloseable {
   private final LeafCache changedLeaves = new LeafCache();
 
   private final RecentChanges recent = new RecentChanges();
+  private final RootCache roots;
+  private final AtomicLong queueChanges = new AtomicLong();
 
   /// The length of the queue.
   private final AtomicInteger waiting = new AtomicInteger();
@@ -87,6 +90,7 @@ public final class ObjectIndex implements AutoCloseable {
   public ObjectIndex(KeyValueStore store, UUID device, byte[] digestSecret) {
     this.store = new CachedStore(store, List.of(Keys.OBJECTS), CACHED_ENTRIES);
     this.tombstones = new TombstoneIndex(this.store);
+    this.roots = new RootCache(this.store);
     this.device = device;
     this.digestSecret = digestSecret.clone();
     this.digests = new StateDigest(digestSecret);
@@ -161,6 +165,7 @@ public final class ObjectIndex implements AutoCloseable {
     uses.clear();
     waiting.set(0);
     changedLeaves.clear();
+    roots.clear();
     position = LogPosition.START;
     form = new LeafForm(0, 0);
   }
@@ -179,6 +184,7 @@ public final class ObjectIndex implements AutoCloseable {
     form = wanted.form();
     changedLeaves.clear();
     new DigestRebuild(digests, form).run(store);
+    roots.clear();
     var batch = store.newBatch();
     batch.put(Keys.META, Keys.IDENTITY, wanted.encode());
     store.write(batch, WriteMode.NO_LOG);
@@ -186,12 +192,21 @@ public final class ObjectIndex implements AutoCloseable {
   }
 
   private IndexIdentity wanted(int minimumLeafBits) {
-    return IndexIdentity.wanted(device, secret, minimumLeafBits, records());
+    // A device of a large cluster has its records in a small part of all hashes.
+    long crowded =
+        policies().stream()
+            .mapToLong(policy -> (long) (records(counts(policy)) / roots.shareHeld(policy)))
+            .sum();
+    return IndexIdentity.wanted(device, secret, minimumLeafBits, crowded);
   }
 
   /// Objects and tombstones of all policies.
   public long records() {
-    return counts.values().stream().mapToLong(c -> c.objects() + c.tombstones()).sum();
+    return counts.values().stream().mapToLong(ObjectIndex::records).sum();
+  }
+
+  private static long records(PolicyCounts of) {
+    return of.objects() + of.tombstones();
   }
 
   /// Whether digests should have more leaves than they have.
@@ -333,6 +348,11 @@ public final class ObjectIndex implements AutoCloseable {
     return waiting.get();
   }
 
+  /// Grows after each change of an entry of the queue, or of a note; any thread.
+  public long queueChanges() {
+    return queueChanges.get();
+  }
+
   /// Changes the length of the queue; only for the thread that changes the index.
   void waitsFor(int more) {
     waiting.addAndGet(more);
@@ -367,7 +387,7 @@ public final class ObjectIndex implements AutoCloseable {
 
   /// Begins a change. The previous one must be committed, or is discarded.
   public IndexChange change() {
-    return new IndexChange(this, store, digests);
+    return new IndexChange(this, store, digests, roots);
   }
 
   /// The digest of a leaf; [Digest#ZERO] for an empty one.
@@ -399,6 +419,9 @@ public final class ObjectIndex implements AutoCloseable {
       Map<Integer, PolicyCounts> c,
       Map<VolumeUse, Long> changed) {
     recent.add(keys);
+    if (keys.stream().anyMatch(key -> key.facet().isQueued())) {
+      queueChanges.incrementAndGet();
+    }
     position = newPosition;
     counts.putAll(c);
     changed.forEach(
@@ -620,6 +643,12 @@ public final class ObjectIndex implements AutoCloseable {
     return identity == null ? new LeafForm(0, 0) : identity.form();
   }
 
+  /// The digests of the non-empty partitions, in order. All are from the same moment.
+  public SortedMap<Integer, Digest> roots(int policy, int partPower) throws KeyValueFault {
+    return roots.roots(
+        policy, partPower, snapshot -> leaves(snapshot, policy, 0, new PartitionId(0), partPower));
+  }
+
   /// The digests of the non-empty leaves of a partition, by the first `bits` bits of the hash, in
   /// order. All are from the same moment.
   ///
@@ -627,14 +656,20 @@ public final class ObjectIndex implements AutoCloseable {
   public SortedMap<Integer, Digest> leaves(
       int policy, int partPower, PartitionId partition, int bits) throws KeyValueFault {
     try (KeyValueSnapshot snapshot = store.snapshot()) {
-      LeafForm kept = formIn(snapshot);
-      if (bits > kept.bits()) {
-        LeafForm finer = new LeafForm(bits, kept.generation());
-        return new DigestRebuild(new StateDigest(digestSecret), finer)
-            .leavesOf(snapshot, policy, partPower, partition);
-      }
-      return leaves(snapshot, kept, policy, Leaves.of(kept.bits(), partPower, partition, bits));
+      return leaves(snapshot, policy, partPower, partition, bits);
     }
+  }
+
+  private SortedMap<Integer, Digest> leaves(
+      KeyValueReader snapshot, int policy, int partPower, PartitionId partition, int bits)
+      throws KeyValueFault {
+    LeafForm kept = formIn(snapshot);
+    if (bits > kept.bits()) {
+      LeafForm finer = new LeafForm(bits, kept.generation());
+      return new DigestRebuild(new StateDigest(digestSecret), finer)
+          .leavesOf(snapshot, policy, partPower, partition);
+    }
+    return leaves(snapshot, kept, policy, Leaves.of(kept.bits(), partPower, partition, bits));
   }
 
   /// The leaves of a request.

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Refused;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.replication.Repairs;
 import org.martlet.common.runtime.DeviceLane;
@@ -109,6 +110,12 @@ public final class DeviceTable {
   public long changedBytes(String name) {
     Device device = devices.get(name);
     return device == null ? 0 : device.store().written().userBytes();
+  }
+
+  /// Tells when the queues of a device change, as long as it stays open.
+  public PolledQueue.Changes queues(String name) {
+    Device device = devices.get(name);
+    return device == null ? PolledQueue.Changes.UNKNOWN : device::changes;
   }
 
   /// Whether any device answers requests; never blocks.

@@ -20,6 +20,8 @@ import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
 import org.martlet.common.protocol.PeerPath;
+import org.martlet.common.roots.RootQuestion;
+import org.martlet.common.roots.Roots;
 import org.martlet.common.runtime.Pipes;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -51,6 +53,7 @@ import org.martlet.objectserver.server.peer.RepairHandler;
 import org.martlet.objectserver.server.peer.ReplicationHandler;
 import org.martlet.objectserver.server.peer.WholeBody;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.store.DeviceStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,6 +141,26 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   /// The devices that it serves.
   public DeviceTable devices() {
     return devices;
+  }
+
+  /// See [RootsPage.Devices#roots].
+  public CompletableFuture<Roots> roots(RootQuestion question) {
+    int policy = policy(Integer.toString(question.policy()));
+    Device device = devices.get(question.device());
+    DeviceStore store = device.store();
+    int partPower = question.partPower();
+    return device
+        .lane()
+        .call(
+            () ->
+                switch (question.kind()) {
+                  case RECORDS -> question.answerFrom(store.partitionDigests(policy, partPower));
+                  case FRAGMENTS ->
+                      // With one more than an answer takes, a cut one is left out.
+                      new Roots.OfFragments(
+                          store.fragmentDigests(
+                              policy, partPower, question::firstFrom, Roots.MAX_DIGESTS + 1));
+                });
   }
 
   public ListedJob scrubbing() {

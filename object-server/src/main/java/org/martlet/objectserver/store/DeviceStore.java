@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -284,8 +285,11 @@ public interface DeviceStore extends AutoCloseable {
   /// empty if there was none.
   Optional<Instant> lastPass() throws StoreFault;
 
-  /// Stores that moment, durably.
-  void passed(Instant moment) throws StoreFault;
+  /// Notes that moment; see [org.martlet.common.device.LastPass#renew].
+  void passed(Instant moment, Duration lag) throws StoreFault;
+
+  /// Grows after each change of an event or a note; never blocks.
+  long queueChanges();
 
   /// Whether the device has had everything that all others of a storage policy have, since it was
   /// made or since it last lost data. Only then is it certain to have all that it ever promised.

@@ -20,7 +20,9 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +50,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.server.HttpServer;
@@ -61,6 +64,7 @@ import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
@@ -68,8 +72,15 @@ import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.replication.HashRange;
+import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.replication.Repairs;
+import org.martlet.common.roots.RootQuestion;
+import org.martlet.common.roots.RootRequests;
+import org.martlet.common.roots.Roots;
+import org.martlet.common.roots.RootsPage;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.common.work.QueuePage;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -318,6 +329,114 @@ class FragmentsIT {
     assertThat(device.dropHandedOver(0, List.of(copy))).containsExactly(DropResult.KEPT);
     node.rings = (policy, hash, name) -> OptionalInt.empty();
     assertThat(device.dropHandedOver(0, List.of(copy))).containsExactly(DropResult.GONE);
+  }
+
+  @Test
+  void queuesAreAskedOnlyAfterTheyHaveChanged() throws Exception {
+    AtomicInteger sent = new AtomicInteger();
+    HttpHandler counting =
+        request -> {
+          sent.incrementAndGet();
+          return node.server.handle(request);
+        };
+    try (HttpServer server = serve(counting)) {
+      DeviceCalls calls =
+          new DeviceCalls(wire(), at(server), "sda", node.server.devices().queues("sda"));
+      Callable<List<Integer>> poll =
+          () ->
+              List.of(
+                  new HttpDeviceFragments(calls).takeHints(10).size(),
+                  calls.poll(
+                      PolledQueue.REPAIRS,
+                      "GET",
+                      "/replication/repairs",
+                      1000,
+                      answer -> answer.json(Repairs.class).repairs().size()),
+                  calls.poll(
+                      PolledQueue.NOTES,
+                      "GET",
+                      "/replication/queue",
+                      1000,
+                      answer -> answer.json(QueuePage.class).entries().size()));
+      for (int i = 0; i < 10; i++) {
+        store(sample(100), HOME);
+        assertThat(poll.call()).containsExactly(0, 0, 0);
+      }
+      assertThat(sent).hasValue(3);
+
+      BodyName handedOff = store(sample(100), 0).name();
+      assertThat(poll.call()).containsExactly(1, 0, 0);
+      byte[] missed = NameList.encode(List.of(RecordName.of(handedOff.hash())));
+      calls.post("/replication/repairs", missed, 0, answer -> true);
+      assertThat(poll.call()).containsExactly(0, 1, 0);
+      putRecord("/a/c/o", BackendHeaders.EVENT, "created");
+      assertThat(poll.call()).containsExactly(0, 1, 1);
+
+      node.store().release("it was taken out");
+      assertThatThrownBy(poll::call).hasMessageContaining("507");
+    }
+  }
+
+  @Test
+  void oneRequestGetsTheRootsThatTheDeviceGivesItself() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      store(sample(ObjectPath.object("a", "c", "o" + i), CODED, 100, false), HOME);
+      putRecord("/a/c/o" + i);
+    }
+    RootQuestion records = new RootQuestion("sda", RootQuestion.Kind.RECORDS, 0, 2, List.of());
+    RootQuestion some =
+        new RootQuestion("sda", RootQuestion.Kind.FRAGMENTS, CODED, 2, List.of(1, 3));
+    List<RootQuestion> questions =
+        List.of(
+            records,
+            some,
+            new RootQuestion("sdb", RootQuestion.Kind.RECORDS, 0, 2, List.of()),
+            new RootQuestion("sda", RootQuestion.Kind.RECORDS, 99, 2, List.of()));
+    RootsPage page =
+        new RootsPage(node.server::roots, name -> true, node.signature, Duration.ofMinutes(1));
+
+    try (HttpServer server = serve(page.before(node.server))) {
+      List<FragmentDigest> fragments =
+          device.digests(CODED, 2, List.of(new PartitionId(1), new PartitionId(3)));
+      assertThat(fragments).hasSize(2);
+      assertThat(RootRequests.ask(wire(), at(server), questions))
+          .isEqualTo(
+              Map.of(
+                  records, new Roots.OfRecords(node.store().partitionDigests(0, 2)),
+                  some, new Roots.OfFragments(fragments)));
+      Request unsigned = Request.withoutBody("POST", "/devices.roots", new Headers());
+      assertThat(
+              node.client
+                  .send(at(server), unsigned, RequestTimeouts.LONG)
+                  .response()
+                  .get()
+                  .status())
+          .isEqualTo(401);
+    }
+    assertThatThrownBy(() -> RootRequests.ask(wire(), node.endpoint(), questions))
+        .as("a server without the page, as of an earlier release, is not taken to be down")
+        .isInstanceOfSatisfying(
+            ReplicaFault.class, fault -> assertThat(fault.isOfDevice()).isFalse());
+  }
+
+  private void putRecord(String path, String... more) throws Exception {
+    Headers headers =
+        Headers.of("X-Timestamp", "1700000001.00000", "Content-Type", "text/plain")
+            .addAll(Headers.of(more));
+    assertThat(node.send("PUT", path, Body.of(new byte[1]), headers).status()).isEqualTo(201);
+  }
+
+  private HttpServer serve(HttpHandler handler) throws IOException {
+    return HttpServer.start(HttpServerConfig.on("127.0.0.1", 0), node.loops, handler);
+  }
+
+  private static Endpoint at(HttpServer server) {
+    return new Endpoint("127.0.0.1", server.port());
+  }
+
+  private CallEnvironment wire() {
+    return new CallEnvironment(
+        node.client, node.signature, RequestTimeouts.LONG, Budget.unlimited());
   }
 
   @Test

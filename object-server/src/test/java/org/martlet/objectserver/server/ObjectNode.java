@@ -113,7 +113,7 @@ public final class ObjectNode implements AutoCloseable {
   Ticker ticker = Ticker.systemTicker();
 
   private DeviceStore store;
-  private ObjectServer server;
+  ObjectServer server;
   private HttpServer http;
 
   public ObjectNode(Path root, int containerReplicas, OutboxConfig outbox) throws IOException {

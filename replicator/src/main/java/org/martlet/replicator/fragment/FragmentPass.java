@@ -20,9 +20,11 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.plan.Leaf;
+import org.martlet.replicator.run.KnownRoots;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Progress;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
+import org.martlet.replicator.run.Routine;
 import org.martlet.replicator.run.SpaceExchange;
 
 /// One pass of a device over one body ring: it surveys, gets what it lacks, and hands over what
@@ -37,8 +39,6 @@ final class FragmentPass {
   private static final int WORK_PER_SURVEY = 10;
 
   enum End {
-    /// No primary has any fragment.
-    EMPTY,
     /// Everything was in its place.
     QUIET,
     /// Fragments were moved, so the counts are out of date.
@@ -85,15 +85,16 @@ final class FragmentPass {
   }
 
   /// @param everywhere see [Survey#run]
-  End run(boolean everywhere) throws LocalFault {
+  End run(boolean everywhere, Routine routine) throws LocalFault {
     Instant began = site.now();
     progress.begin(peers.ring());
+    KnownRoots look = routine.look(peers.ring());
     List<FragmentDigest> misplaced =
-        peers.askLocal(local -> local.digests(site.policy(), peers.ring().partPower())).stream()
+        held(look).stream()
             .filter(held -> !peers.belongsHere(peers.homes(held.partition()), held.index()))
             .toList();
     progress.handoffsFound(misplaced.size());
-    Survey.Result survey = new Survey(site, peers).run(everywhere);
+    Survey.Result survey = new Survey(site, peers).run(everywhere, look);
     hasStrays = survey.hasStrays();
     site.tally()
         .surveyed(
@@ -105,8 +106,8 @@ final class FragmentPass {
                 .toList(),
             peers.shareReached(),
             misplaced.stream().mapToLong(FragmentDigest::count).sum());
-    if (peers.isInRing()) {
-      noteInTouch();
+    if (peers.isInRing() && routine.owesNote()) {
+      noteInTouch(routine);
     }
     Duration time =
         Comparators.max(
@@ -132,10 +133,18 @@ final class FragmentPass {
     return end(survey);
   }
 
+  private List<FragmentDigest> held(KnownRoots look) throws LocalFault {
+    Optional<List<FragmentDigest>> known = KnownDigests.in(look.own());
+    return known.isPresent()
+        ? known.get()
+        : peers.askLocal(local -> local.digests(site.policy(), peers.ring().partPower()));
+  }
+
   /// A device that was away too long is refused its mark. Its fragments cannot be out of date.
-  private void noteInTouch() {
+  private void noteInTouch(Routine routine) {
     try {
       site.device().inTouch().note();
+      routine.noted();
     } catch (ReplicaFault e) {
       progress.failedLocally(new LocalFault(e));
     }
@@ -158,7 +167,7 @@ final class FragmentPass {
     if (moved.get() > 0) {
       return End.WORKED;
     }
-    return survey.isEmpty() ? End.EMPTY : End.QUIET;
+    return End.QUIET;
   }
 
   /// The time for one kind of work. It begins at the first success, so that work which always fails

@@ -7,21 +7,21 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
+import org.martlet.replicator.run.Rounds;
+import org.martlet.replicator.run.Routine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the passes of one [Site]: at the interval, and at once after a new ring or when a device
-/// is back.
+/// Makes the passes of one [Site]: in each of the [Rounds], and at once after a new ring or when a
+/// device is back.
 ///
 /// - Threads: one calls [#step]; any may call the rest.
 final class Passes {
   private static final Logger LOG = LoggerFactory.getLogger(Passes.class);
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /// While a replicated policy has no bodies, other devices are asked only once in so many passes.
-  private static final int IDLE_PASSES = 10;
-
   private final Site site;
+  private final Routine routine;
   private @Nullable Ring lastRing;
   private Instant lastPass = Instant.EPOCH;
   private Duration pause = Duration.ZERO;
@@ -29,7 +29,6 @@ final class Passes {
   /// The pause after a pass that has left or done work. It doubles, up to the interval.
   private Duration retry = LOOK;
 
-  private int idlePasses;
   private boolean asksEverywhere;
   private long seenRecoveries;
   private String lastFault = "";
@@ -38,6 +37,17 @@ final class Passes {
 
   Passes(Site site) {
     this.site = site;
+    this.routine =
+        site.node()
+            .rounds()
+            .join(
+                new Rounds.Member(
+                    site.bodies().space(),
+                    site.device().name(),
+                    site.bodies().rings()::current,
+                    site.device().isThis(),
+                    peer -> site.health().isUp(peer),
+                    site.node().stopped()));
   }
 
   Site site() {
@@ -60,44 +70,39 @@ final class Passes {
   Duration step() {
     Ring ring = site.bodies().rings().current();
     long recoveries = site.health().recoveredSince(seenRecoveries).mark();
-    if (wanted || ring != lastRing || recoveries != seenRecoveries) {
+    Duration interval = site.node().interval();
+    boolean hasNews = wanted || ring != lastRing || recoveries != seenRecoveries;
+    boolean isHurried = pause.compareTo(interval) < 0;
+    if (hasNews) {
+      wanted = false;
       retry = LOOK;
-      idlePasses = 0;
       asksEverywhere = true;
-    } else if (!site.hasPassed(pause, lastPass)) {
+    } else if (!site.node().rounds().haveTurnedSince(lastPass)
+        && !(isHurried && site.hasPassed(pause, lastPass))) {
       return LOOK;
     }
-    wanted = false;
     lastRing = ring;
     seenRecoveries = recoveries;
     lastPass = site.now();
-    FragmentPass.End end = pass(ring);
-    Duration interval = site.node().interval();
+    FragmentPass.End end = pass(ring, hasNews || isHurried || isNew(ring) ? Routine.NONE : routine);
     pause =
         switch (end) {
           case CUT -> Duration.ZERO;
           case WORKED, HINDERED -> retry;
-          case EMPTY, QUIET -> interval;
+          case QUIET -> interval;
         };
     retry = Comparators.min(retry.multipliedBy(2), interval);
     return pause.isZero() ? pause : LOOK;
   }
 
-  private FragmentPass.End pass(Ring ring) {
+  private FragmentPass.End pass(Ring ring, Routine how) {
     try {
-      if (idlePasses > 0
-          && LocalFault.in(() -> site.local().digests(site.policy(), ring.partPower())).isEmpty()) {
-        idlePasses--;
-        return FragmentPass.End.EMPTY;
-      }
       FragmentPass pass = new FragmentPass(site, ring, isNew(ring));
-      FragmentPass.End end = pass.run(asksEverywhere);
+      FragmentPass.End end = pass.run(asksEverywhere, how);
       asksEverywhere = pass.expectsStrays();
       if (pass.hasCollected()) {
         collectedBy = ring;
       }
-      idlePasses =
-          end == FragmentPass.End.EMPTY && site.bodies().erasure().isEmpty() ? IDLE_PASSES - 1 : 0;
       lastFault = "";
       return end;
     } catch (LocalFault e) {

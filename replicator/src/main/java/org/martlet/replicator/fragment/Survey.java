@@ -17,6 +17,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.run.KnownRoots;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,14 +46,12 @@ final class Survey {
   /// @param lacking fragments in all gaps
   /// @param bodies by the number of their fragments
   /// @param primaries of the local device's partitions
-  /// @param isEmpty whether no primary has any fragment
   /// @param hasStrays whether fragments are, or may be, on other devices than [Peers#near] gives
   record Result(
       List<Gap> gaps,
       long lacking,
       SortedMap<Integer, Long> bodies,
       Set<RingDevice> primaries,
-      boolean isEmpty,
       boolean hasStrays) {}
 
   private final Site site;
@@ -64,6 +63,7 @@ final class Survey {
   private int proofs;
   private long unreadable;
   private boolean hasStrays;
+  private boolean sawUneven;
 
   Survey(Site site, Peers peers) {
     this.site = site;
@@ -73,17 +73,21 @@ final class Survey {
 
   /// @param everywhere whether to ask all devices where primaries differ: a machine that has just
   ///     joined knows no previous ring
-  Result run(boolean everywhere) throws LocalFault {
+  /// @param look spares the requests about partitions that are even
+  Result run(boolean everywhere, KnownRoots look) throws LocalFault {
     Ring ring = peers.ring();
     List<PartitionId> own = peers.ownPartitions();
     site.progress().phase(Phase.COMPARING, own.size());
     Set<RingDevice> primaries = new HashSet<>();
-    boolean isEmpty = true;
-    for (List<PartitionId> some : Lists.partition(own, FragmentLists.MAX_ITEMS)) {
-      some.forEach(partition -> primaries.addAll(ring.primaries(partition)));
+    own.forEach(partition -> primaries.addAll(ring.primaries(partition)));
+    List<PartitionId> open = settleKnown(look, own);
+    if (sawUneven) {
+      open = settleKnown(look.again(), open);
+    }
+    site.progress().partitionsDone(own.size() - open.size());
+    for (List<PartitionId> some : Lists.partition(open, FragmentLists.MAX_ITEMS)) {
       List<PartitionId> uneven = new ArrayList<>();
       for (Digests digests : descent.digests(ring.partPower(), some, ring::primaries)) {
-        isEmpty = false;
         Partition partition = new Partition(digests);
         if (!partition.settleIfEven(digests)) {
           uneven.add(partition.id);
@@ -104,7 +108,24 @@ final class Survey {
     gaps.sort(
         Comparator.comparingInt(Gap::left)
             .thenComparing(Gap::partition, Comparator.reverseOrder()));
-    return new Result(gaps, lacking, bodies, primaries, isEmpty, hasStrays || unreadable > 0);
+    return new Result(gaps, lacking, bodies, primaries, hasStrays || unreadable > 0);
+  }
+
+  /// @return the partitions that are uneven, or not known
+  private List<PartitionId> settleKnown(KnownRoots look, List<PartitionId> partitions)
+      throws LocalFault {
+    KnownDigests known = new KnownDigests(look, peers, partitions);
+    List<PartitionId> open = new ArrayList<>();
+    for (PartitionId partition : partitions) {
+      Digests digests = known.of(partition).orElse(null);
+      if (digests == null) {
+        open.add(partition);
+      } else if (digests.count() > 0 && !new Partition(digests).settleIfEven(digests)) {
+        open.add(partition);
+        sawUneven = true;
+      }
+    }
+    return open;
   }
 
   private final class Partition implements Descent.Visitor {

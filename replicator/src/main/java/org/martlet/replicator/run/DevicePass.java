@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Sets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -7,11 +8,13 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
@@ -23,6 +26,7 @@ import org.martlet.common.replication.DigestTable;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.roots.Roots;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.PassPlan;
 import org.martlet.replicator.plan.PassStep;
@@ -113,8 +117,8 @@ final class DevicePass {
   ///
   /// @param reclaim whether to look for tombstones past their time
   /// @return whether every peer was reached
-  boolean run(boolean reclaim) throws LocalFault {
-    Set<PartitionId> held = new HashSet<>(roots().keySet());
+  boolean run(boolean reclaim, Routine routine) throws LocalFault {
+    Set<PartitionId> held = held(routine.look(pass.ring()));
     PassPlan plan = PassPlan.of(pass.ring(), pass.self(), held);
     stuck.keySet().retainAll(held);
     giveAway(plan, step -> true);
@@ -122,7 +126,7 @@ final class DevicePass {
     boolean needsCopies = pass.full().needsCopies();
     settleIf(!needsCopies);
     SpaceExchange.Reclaim reclaimable = reclaim ? beginReclaim() : SpaceExchange.Reclaim.NOTHING;
-    compare(plan, step -> true);
+    compare(plan, step -> true, open(routine, reclaim));
     settleIf(needsCopies && !lacksCopies);
     if (reclaim) {
       report.phase(Phase.RECLAIMING, 0);
@@ -130,18 +134,39 @@ final class DevicePass {
       reclaimable.finishAlone(cleanButForLost(held));
     }
     boolean ended = pass.isCurrent().getAsBoolean();
-    if (ended && pass.isInRing()) {
+    if (ended && pass.isInRing() && routine.owesNote()) {
       // Of two primaries both must agree to a write: the other one knows what this one lacks.
       // But log-ins may ask this one alone, so it must show nothing that was replaced.
+      // Only a pass that has asked every peer itself can give a device its vote.
       boolean whole =
-          unreached.isEmpty()
+          routine.equals(Routine.NONE)
+              && unreached.isEmpty()
               && !lacksRoom
               && (pass.ring().rows() <= 2
                   ? !pass.missing().hasOutdated()
                   : exchange.fetchMissing(pass));
       noteInTouch(whole);
+      routine.noted();
     }
     return ended && unreached.isEmpty() && !lacksCopies;
+  }
+
+  private Set<PartitionId> held(KnownRoots look) throws LocalFault {
+    return look.own().orElse(null) instanceof Roots.OfRecords own
+        ? own.digests().keySet().stream().map(PartitionId::new).collect(Collectors.toSet())
+        : new HashSet<>(roots().keySet());
+  }
+
+  private OpenPartitions open(Routine routine, boolean reclaim) throws LocalFault {
+    // Handoffs may have taken long since the first look.
+    KnownRoots look = routine.look(pass.ring());
+    if (!reclaim) {
+      return step -> Agreement.open(look, step);
+    }
+    // The local digests of a look may be older than a tombstone that is to be reclaimed. A peer
+    // that had the same as these has had the tombstone, whenever that was.
+    SortedMap<PartitionId, Digest> ours = roots();
+    return step -> Agreement.open(ours, look, step);
   }
 
   private void settleIf(boolean isTime) {
@@ -167,7 +192,7 @@ final class DevicePass {
   Set<String> runFor(Predicate<RingDevice> peers) throws LocalFault {
     PassPlan plan = PassPlan.of(pass.ring(), pass.self(), roots().keySet());
     giveAway(plan, step -> step.primaries().stream().anyMatch(peers));
-    compare(plan, step -> peers.test(step.peer()));
+    compare(plan, step -> peers.test(step.peer()), PassStep.Compare::shared);
     return Set.copyOf(leftToOthers);
   }
 
@@ -216,12 +241,33 @@ final class DevicePass {
     return reclaim;
   }
 
-  private void compare(PassPlan plan, Predicate<PassStep.Compare> which) throws LocalFault {
+  /// Tells which partitions of a step are not yet known to be equal.
+  private interface OpenPartitions {
+    List<PartitionId> of(PassStep.Compare step) throws LocalFault;
+  }
+
+  private void compare(PassPlan plan, Predicate<PassStep.Compare> which, OpenPartitions open)
+      throws LocalFault {
     List<PassStep.Compare> steps =
         steps(plan, PassStep.Compare.class).stream().filter(which).toList();
     int partitions = steps.stream().mapToInt(step -> step.shared().size()).sum();
     report.phase(Phase.COMPARING, partitions);
-    nodeWorkers.comparisons().each(steps, this::compare);
+    List<PassStep.Compare> left = new ArrayList<>();
+    for (PassStep.Compare step : steps) {
+      List<PartitionId> some = pass.mayAsk(step.peer()) ? open.of(step) : step.shared();
+      if (!some.isEmpty()) {
+        left.add(new PassStep.Compare(step.peer(), some));
+      }
+      noteEqual(Sets.difference(Set.copyOf(step.shared()), Set.copyOf(some)));
+    }
+    nodeWorkers.comparisons().each(left, this::compare);
+  }
+
+  private void noteEqual(Set<PartitionId> partitions) {
+    if (pass.isCurrent().getAsBoolean()) {
+      partitions.forEach(partition -> cleanWith.merge(partition, 1, Integer::sum));
+    }
+    report.partitionsDone(partitions.size());
   }
 
   private static <T> List<T> steps(PassPlan plan, Class<T> kind) {
@@ -295,13 +341,41 @@ final class DevicePass {
         && compare(peer, Leaf.of(partition, pass.ring().partPower()).range());
   }
 
+  /// Lists only the leaves that differ twice: a write on its way has arrived by the second time.
+  ///
   /// @return whether both turned out to have the same
   private boolean descend(RingDevice peer, PartitionId partition) throws ReplicaFault, LocalFault {
+    Optional<List<Leaf>> first = differingLeaves(peer, partition);
+    if (first.isEmpty()) {
+      return ringsDiffer(peer);
+    }
+    if (first.get().isEmpty()) {
+      return true;
+    }
+    Optional<List<Leaf>> second = differingLeaves(peer, partition);
+    if (second.isEmpty()) {
+      return ringsDiffer(peer);
+    }
+    List<Leaf> leaves = new ArrayList<>(second.get());
+    // Leaves that were refined in between have other names.
+    if (!leaves.isEmpty() && leaves.getFirst().bits() == first.get().getFirst().bits()) {
+      leaves.retainAll(Set.copyOf(first.get()));
+    }
+    boolean clean = true;
+    for (HashRange range : ranges(leaves)) {
+      clean &= compare(peer, range);
+    }
+    return clean;
+  }
+
+  /// @return in order; empty if the peer is no primary by its own ring
+  private Optional<List<Leaf>> differingLeaves(RingDevice peer, PartitionId partition)
+      throws ReplicaFault, LocalFault {
     LeafDigests ours = leaves(partition, FINEST_LEAF);
     LeafDigests theirs =
         exchange.peer(peer).leaves(pass.ring().partPower(), partition, ours.bits());
     if (!theirs.isPrimary()) {
-      return ringsDiffer(peer);
+      return Optional.empty();
     }
     if (theirs.bits() != ours.bits()) {
       ours = leaves(partition, theirs.bits());
@@ -311,11 +385,7 @@ final class DevicePass {
           ReplicaFault.Kind.PROTOCOL,
           "leaves of " + theirs.bits() + " bits, where " + ours.bits() + " were asked for");
     }
-    boolean clean = true;
-    for (HashRange range : ranges(ours.digests().differing(theirs.digests()))) {
-      clean &= compare(peer, range);
-    }
-    return clean;
+    return Optional.of(ours.digests().differing(theirs.digests()));
   }
 
   private boolean compare(RingDevice peer, HashRange range) throws ReplicaFault, LocalFault {

@@ -26,6 +26,7 @@ public interface FragmentWork {
       InstantSource clock,
       NodeWorkers workers,
       Healths healths,
+      Rounds rounds,
       BooleanSupplier stopped) {}
 
   /// Gives all users of a ring the same [PeerHealth], and probes its silent devices.

@@ -19,9 +19,9 @@ import org.martlet.replicator.plan.MissingRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes passes over the data of one space on one local device: at the interval, and at once after
-/// a new ring. A device that needs a complete pass before it may vote gets one as soon as all its
-/// peers answer.
+/// Makes passes over the data of one space on one local device: in each of the [Rounds], and at
+/// once after a new ring. A device that needs a complete pass before it may vote gets one as soon
+/// as all its peers answer.
 ///
 /// - Threads: one calls [#step]; others may ask for the status and for a pass.
 final class HoldingWorker {
@@ -48,6 +48,8 @@ final class HoldingWorker {
   private final PeerHealth health;
   private final Progress progress;
   private final NodeWorkers nodeWorkers;
+  private final Rounds rounds;
+  private final Routine routine;
   private final InstantSource clock;
   private final BooleanSupplier stopped;
 
@@ -70,6 +72,7 @@ final class HoldingWorker {
       Holding holding,
       PeerHealth health,
       NodeWorkers nodeWorkers,
+      Rounds rounds,
       InstantSource clock,
       BooleanSupplier stopped) {
     this.config = config;
@@ -80,6 +83,16 @@ final class HoldingWorker {
     this.nodeWorkers = nodeWorkers;
     this.clock = clock;
     this.stopped = stopped;
+    this.rounds = rounds;
+    this.routine =
+        rounds.join(
+            new Rounds.Member(
+                holding.space(),
+                holding.device(),
+                holding.ring(),
+                holding.isThis(),
+                health::isUp,
+                stopped));
   }
 
   Holding holding() {
@@ -152,14 +165,22 @@ final class HoldingWorker {
       return true;
     }
     Duration passed = Duration.between(last, clock.instant());
-    return passed.isNegative()
-        || passed.compareTo(pause) >= 0
+    return rounds.haveTurnedSince(last)
+        || (isHurried() && passed.compareTo(pause) >= 0)
         || (mayLackSome() && passed.compareTo(votePause) >= 0);
   }
 
+  /// Whether the next pass does not wait for a round.
+  private boolean isHurried() {
+    return pause.compareTo(config.interval()) < 0;
+  }
+
   private void pass(Ring ring) throws LocalFault {
-    wanted = false;
     boolean isNew = ring != lastRing;
+    boolean isRoutine = !wanted && !isNew && !isHurried() && !mayLackSome() && lastFault.isEmpty();
+    if (!isRoutine) {
+      wanted = false;
+    }
     lastRing = ring;
     lastPass = clock.instant();
     boolean reclaim = isReclaimDue(lastPass);
@@ -169,7 +190,9 @@ final class HoldingWorker {
     }
     // With two primaries, a device votes without fetching what it lacks: see DevicePass.
     MissingRecords missing = new MissingRecords(mayLackSome() && ring.rows() > 2);
-    complete = newPass(newContext(ring, missing), progress, nodeWorkers).run(reclaim);
+    complete =
+        newPass(newContext(ring, missing), progress, nodeWorkers)
+            .run(reclaim, isRoutine ? routine : Routine.NONE);
     progress.end(complete);
     pause = pause(isNew);
     lastFault = "";

@@ -1,6 +1,7 @@
 package org.martlet.replicator.run;
 
 import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.Repairs;
 
@@ -17,7 +18,9 @@ public interface RepairSource {
   /// - Source: docs/internals/protocol/replication.md.
   static RepairSource over(DeviceCalls calls) {
     return (after, limit) ->
-        calls.get(
+        calls.poll(
+            PolledQueue.REPAIRS,
+            "GET",
             "/replication/repairs?after=" + after + "&limit=" + limit,
             1 << 20,
             answer -> answer.json(Repairs.class));

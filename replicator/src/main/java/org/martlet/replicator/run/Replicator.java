@@ -39,6 +39,7 @@ public final class Replicator implements AutoCloseable {
   private final InstantSource clock;
   private final StatusMeters meters;
   private final Threads threads;
+  private final Rounds rounds;
   private final Map<Space, PeerHealth> healths = new ConcurrentHashMap<>();
   private final List<Thread> probers = new CopyOnWriteArrayList<>();
   private final List<Work> works = new CopyOnWriteArrayList<>();
@@ -47,7 +48,7 @@ public final class Replicator implements AutoCloseable {
   ///
   /// @param workers run steps of passes and repairs
   /// @param fragments do the same for fragments, whose long transfers must not delay records
-  /// @param probes runs probes
+  /// @param probes runs probes, and the requests of a [Look]
   /// @param loops gives a loop a thread of its own, or steps it in another way
   record Threads(
       NodeWorkers workers,
@@ -64,10 +65,15 @@ public final class Replicator implements AutoCloseable {
   ///
   /// @param budget the one that the replicas of the holdings use
   public Replicator(
-      ReplicatorConfig config, Budget budget, InstantSource clock, MeterRegistry metrics) {
+      ReplicatorConfig config,
+      Budget budget,
+      RootServers servers,
+      InstantSource clock,
+      MeterRegistry metrics) {
     this(
         config,
         budget,
+        servers,
         clock,
         metrics,
         new Threads(
@@ -84,6 +90,7 @@ public final class Replicator implements AutoCloseable {
   Replicator(
       ReplicatorConfig config,
       Budget budget,
+      RootServers servers,
       InstantSource clock,
       MeterRegistry metrics,
       Threads threads) {
@@ -91,6 +98,8 @@ public final class Replicator implements AutoCloseable {
     this.budget = budget;
     this.clock = clock;
     this.threads = threads;
+    this.rounds =
+        new Rounds(config.interval(), config.notePause(), servers, threads.probes(), clock);
     this.meters = new StatusMeters(this, metrics);
     meters.register();
   }
@@ -143,6 +152,7 @@ public final class Replicator implements AutoCloseable {
               holding,
               health(holding.space(), holding.ring(), holding::probe),
               nodeWorkers,
+              rounds,
               clock,
               () -> work.stopped || budget.isStopped());
       work.workers.add(worker);
@@ -171,6 +181,7 @@ public final class Replicator implements AutoCloseable {
                 clock,
                 threads.fragments(),
                 this::health,
+                rounds,
                 () -> work.stopped || budget.isStopped()));
     work.fragments.add(repair);
     repair.loops().forEach((name, step) -> work.start(name + "-" + work.device, step));

@@ -1,6 +1,8 @@
 package org.martlet.replicator.run;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.ByteSize;
@@ -27,6 +29,9 @@ public record ReplicatorConfig(
     int concurrency,
     Timeouts timeouts) {
   private static final double PERCENT = 100;
+  private static final int PASSES_PER_NOTE = 10;
+  private static final int NOTES_PER_AGE = 100;
+  private static final Duration NOTE_PAUSE_MAX = Duration.ofMinutes(5);
   public static final ReplicatorConfig DEFAULT =
       new ReplicatorConfig(
           Duration.ofSeconds(30),
@@ -48,6 +53,15 @@ public record ReplicatorConfig(
     if (requestsPerSecond < 0 || concurrency < 1) {
       throw new IllegalArgumentException("the budget of requests or the concurrency is too small");
     }
+  }
+
+  /// How often routine passes tell a device that it is in touch.
+  Duration notePause() {
+    return Collections.min(
+        List.of(
+            interval.multipliedBy(PASSES_PER_NOTE),
+            reclaimAge.dividedBy(NOTES_PER_AGE),
+            NOTE_PAUSE_MAX));
   }
 
   private static int percent(double share) {

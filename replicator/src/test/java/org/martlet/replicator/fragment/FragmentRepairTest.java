@@ -342,11 +342,11 @@ class FragmentRepairTest {
   }
 
   @Test
-  void aReplicatedPolicyWithoutBodiesAsksEachPeerOnceInTenIntervals() {
+  void aReplicatedPolicyWithoutBodiesAsksEachServerOnceInAnInterval() {
     start(Scheme.copies(3));
     cluster.requests = 0;
     cluster.run(10 * INTERVAL);
-    assertThat(cluster.requests).isEqualTo(3 * 2);
+    assertThat(cluster.requests).isEqualTo(10 * 3 * 2);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.martlet.replicator.fragment;
 
+import com.google.common.collect.Iterables;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -20,6 +21,7 @@ import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.DeviceFragments;
+import org.martlet.common.fragment.FragmentDigest;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.DeviceId;
@@ -28,12 +30,16 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.roots.RootQuestion;
+import org.martlet.common.roots.Roots;
 import org.martlet.replicator.run.FragmentStatus;
 import org.martlet.replicator.run.FragmentWork;
 import org.martlet.replicator.run.InlineWorkers;
 import org.martlet.replicator.run.PeerHealth;
 import org.martlet.replicator.run.Prober;
 import org.martlet.replicator.run.ReplicationStatus;
+import org.martlet.replicator.run.RootServers;
+import org.martlet.replicator.run.Rounds;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.sweep.HandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;
@@ -125,7 +131,12 @@ final class SimNode {
                 bytes -> paid += bytes,
                 Runnable::run),
             new FragmentWork.Node(
-                SimCluster.INTERVAL, this::now, InlineWorkers.ofNode(), this::health, () -> false));
+                SimCluster.INTERVAL,
+                this::now,
+                InlineWorkers.ofNode(),
+                this::health,
+                rounds(toFragments),
+                () -> false));
     repair.loops().forEach((name, step) -> loops.put(name, new Loop(step)));
     SweptCluster swept =
         new SweptCluster(
@@ -140,6 +151,40 @@ final class SimNode {
     Sweeper sweeper = new Sweeper(swept, this::now, cluster.clock, cluster.random, Runnable::run);
     sweeper.add(toRecords.apply(device), toFragments.apply(device), List.of(SimCluster.POLICY));
     loops.put("sweep", new Loop(sweeper::step));
+  }
+
+  /// Each node is a server with one device.
+  private Rounds rounds(Function<RingDevice, DeviceFragments> toFragments) {
+    RootServers servers =
+        new RootServers() {
+          @Override
+          public Endpoint own(Space space) {
+            return new Endpoint(device.ip(), device.port());
+          }
+
+          @Override
+          public Map<RootQuestion, Roots> ask(Endpoint server, List<RootQuestion> questions)
+              throws ReplicaFault {
+            RootQuestion only = Iterables.getOnlyElement(questions);
+            List<FragmentDigest> asked =
+                toFragments
+                    .apply(at(server).device)
+                    .digests(only.policy(), only.partPower())
+                    .stream()
+                    .filter(
+                        one -> only.firstFrom(one.partition().value()) == one.partition().value())
+                    .toList();
+            return Map.of(only, new Roots.OfFragments(asked));
+          }
+        };
+    return new Rounds(SimCluster.INTERVAL, Duration.ZERO, servers, Runnable::run, this::now);
+  }
+
+  private SimNode at(Endpoint server) {
+    return cluster.nodes.stream()
+        .filter(node -> node.device.ip().equals(server.host()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /// A disk outside its machine.
@@ -169,11 +214,7 @@ final class SimNode {
   }
 
   private HandoverReports.Report report(Endpoint server) throws ReplicaFault {
-    SimNode peer =
-        cluster.nodes.stream()
-            .filter(node -> node.device.ip().equals(server.host()))
-            .findFirst()
-            .orElseThrow();
+    SimNode peer = at(server);
     travel(peer);
     Set<String> settled = peer.records.isSettled() ? Set.of(peer.device.device()) : Set.of();
     return new HandoverReports.Report(

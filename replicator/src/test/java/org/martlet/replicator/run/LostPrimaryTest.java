@@ -68,7 +68,7 @@ class LostPrimaryTest {
             new HashSet<>(),
             InlineWorkers.ofNode(),
             () -> now)
-        .run(true);
+        .run(true, Routine.NONE);
   }
 
   @Test

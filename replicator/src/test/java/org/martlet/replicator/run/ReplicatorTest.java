@@ -164,7 +164,7 @@ class ReplicatorTest {
     pass(40 * SECOND);
     Map<String, Integer> before = new TreeMap<>(world.calls());
     pass(60 * SECOND);
-    assertThat(world.calls().get("differing")).isGreaterThan(before.get("differing"));
+    assertThat(world.calls().get("look")).isGreaterThan(before.get("look"));
     assertThat(world.calls().get("merge")).isEqualTo(before.get("merge"));
     assertThat(world.calls().get("records")).isEqualTo(before.get("records"));
   }
@@ -638,6 +638,29 @@ class ReplicatorTest {
     assertThat(first.device.state(HASH)).isEqualTo(tombstone);
     pass(120 * SECOND);
     assertThat(primaries).allMatch(node -> node.device.state(HASH) == null);
+  }
+
+  /// By the look with which the pass begins, all primaries are equal.
+  @Test
+  void aTombstoneThatComesAfterTheLookOfARoutinePassIsNotPurgedByIt() {
+    ModelState live = longAgo(4);
+    primaries.forEach(node -> node.device.write(HASH, live));
+    primaries.forEach(node -> node.device.clearDue());
+    SimNode first = primary(0);
+    ModelState tombstone = lapsedTombstone();
+    world.before(
+        first,
+        "tombstones",
+        () -> {
+          first.device.write(HASH, tombstone);
+          first.device.clearDue();
+        });
+
+    pass(30 * SECOND);
+
+    assertThat(calls("look")).isPositive();
+    assertThat(primaries).noneMatch(node -> live.equals(node.device.state(HASH)));
+    assertThat(first.device.state(HASH)).isEqualTo(tombstone);
   }
 
   @Test

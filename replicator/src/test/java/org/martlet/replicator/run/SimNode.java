@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Maps;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
@@ -9,10 +10,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.model.Digest;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.roots.RootQuestion;
+import org.martlet.common.roots.Roots;
 
 /// A node with one device and its replicator, in a [SimWorld].
 final class SimNode {
@@ -116,6 +124,7 @@ final class SimNode {
         new Replicator(
             config,
             budget,
+            new Servers(),
             this::now,
             NO_METERS,
             new Replicator.Threads(
@@ -130,6 +139,27 @@ final class SimNode {
     for (Replicator.Loop loop : loops) {
       world.every(this, thisLife, loop);
     }
+  }
+
+  /// Each node is a server with one device.
+  private final class Servers implements RootServers {
+    @Override
+    public Endpoint own(Space space) {
+      return new Endpoint("10.0.0." + device.id, 6200);
+    }
+
+    @Override
+    public Map<RootQuestion, Roots> ask(Endpoint server, List<RootQuestion> questions)
+        throws ReplicaFault {
+      SimNode to = world.nodes().get(Integer.parseInt(server.host().substring("10.0.0.".length())));
+      return world.call(SimNode.this, to, "look", () -> Maps.toMap(questions, to::answer));
+    }
+  }
+
+  private Roots answer(RootQuestion question) {
+    SortedMap<Integer, Digest> all = new TreeMap<>();
+    device.roots(question.partPower()).forEach((of, digest) -> all.put(of.value(), digest));
+    return question.answerFrom(all);
   }
 
   void crash() {

@@ -4,10 +4,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
@@ -59,8 +62,15 @@ public final class ListingReplicas {
   /// The approximate limit for the rows of one answer.
   private static final int FETCH_BYTES = 4 << 20;
 
+  /// The most digests of partitions that stay in memory.
+  private static final int KEPT_ROOTS = 16_384;
+
   private final ListingStore store;
   private final MetadataLimits limits;
+  private final Map<ListingKind, Summed> summed = new ConcurrentHashMap<>();
+
+  /// @param writes of the store, before the roots were read
+  private record Summed(long writes, int partPower, SortedMap<Integer, Digest> roots) {}
 
   public ListingReplicas(ListingStore store, MetadataLimits limits) {
     this.store = store;
@@ -87,6 +97,22 @@ public final class ListingReplicas {
       ListingKind kind, int bits, int first, int last, int limit) throws ListingFault {
     return store.read(
         stored -> new ListingDigests(stored).byPrefix(kind, bits, first, last, limit));
+  }
+
+  /// The digests of all partitions. They are read again only after a write.
+  public SortedMap<Integer, Digest> roots(ListingKind kind, int partPower) throws ListingFault {
+    long writes = store.writes();
+    Summed last = summed.get(kind);
+    if (last != null && last.writes() == writes && last.partPower() == partPower) {
+      return last.roots();
+    }
+    SortedMap<Integer, Digest> roots =
+        Collections.unmodifiableSortedMap(
+            digests(kind, partPower, 0, (1 << partPower) - 1, Integer.MAX_VALUE));
+    if (roots.size() <= KEPT_ROOTS) {
+      summed.put(kind, new Summed(writes, partPower, roots));
+    }
+    return roots;
   }
 
   /// Whether there are no listings of a kind.

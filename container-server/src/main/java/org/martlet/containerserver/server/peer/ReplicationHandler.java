@@ -347,7 +347,7 @@ public final class ReplicationHandler {
 
   private void note(ListingDevice device, LastPass pass) throws IOException {
     Instant now = clock.instant();
-    Optional<Instant> last = pass.read();
+    Optional<Instant> last = pass.latest();
     if (last.isPresent() && rejoin.isStale(last.get(), now)) {
       throw new Refused(
           409,
@@ -357,6 +357,6 @@ public final class ReplicationHandler {
               + last.get()
               + ", longer ago than the reclaim age: stop its server and run martlet rejoin-device");
     }
-    pass.write(now);
+    pass.renew(now, rejoin.noteLag());
   }
 }

@@ -1,8 +1,10 @@
 package org.martlet.objectserver.server.device;
 
 import com.google.common.base.Ticker;
+import java.util.OptionalLong;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Refused;
+import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.DeviceStatus;
@@ -44,6 +46,19 @@ public record Device(
   /// The threads for requests.
   public DeviceLane lane() {
     return lanes.requests();
+  }
+
+  /// See [PolledQueue.Changes#of].
+  public OptionalLong changes(PolledQueue queue) {
+    if (!store.lastStatus().answers()) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        switch (queue) {
+          case REPAIRS -> repairs.changes();
+          case FRAGMENT_HINTS -> fragments.hints().changes();
+          case NOTES -> store.queueChanges();
+        });
   }
 
   /// Refuses a request if the device answers nothing. Called on the lane, because measuring the

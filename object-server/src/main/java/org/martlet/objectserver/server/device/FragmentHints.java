@@ -12,10 +12,12 @@ import org.martlet.common.fragment.FragmentName;
 /// - Threads: any; does not block.
 public final class FragmentHints {
   private final Set<FragmentHint> waiting = new LinkedHashSet<>();
+  private long changes;
 
   public synchronized void add(int policy, FragmentName name, FragmentHint.Reason reason) {
     if (waiting.size() < RepairQueue.LIMIT) {
       waiting.add(new FragmentHint(policy, name, reason));
+      changes++;
     }
   }
 
@@ -23,6 +25,12 @@ public final class FragmentHints {
   public synchronized List<FragmentHint> take(int limit) {
     List<FragmentHint> taken = waiting.stream().limit(limit).toList();
     taken.forEach(waiting::remove);
+    changes += taken.size();
     return taken;
+  }
+
+  /// Grows with each hint that comes or goes.
+  public synchronized long changes() {
+    return changes;
   }
 }

@@ -28,6 +28,7 @@ public final class RepairQueue {
   private long nextId;
   private long handedOut;
   private long dropped;
+  private long changes;
 
   /// @param millis the present time, so that ids are greater than those of earlier starts
   public RepairQueue(long millis) {
@@ -36,6 +37,7 @@ public final class RepairQueue {
   }
 
   public synchronized void add(ObjectKey key, Reason reason) {
+    changes++;
     Repair known = newest.get(key);
     if (known != null && known.id() > handedOut) {
       if (known.reason().compareTo(reason) < 0) {
@@ -74,6 +76,11 @@ public final class RepairQueue {
       handedOut = Math.max(handedOut, repair.id());
     }
     return page;
+  }
+
+  /// Grows with each note.
+  public synchronized long changes() {
+    return changes;
   }
 
   public synchronized int size() {

@@ -45,7 +45,7 @@ public final class PassHandler {
               + last.get()
               + ", longer ago than the reclaim age: stop its server and run martlet rejoin-device");
     }
-    device.store().passed(now);
+    device.store().passed(now, rule.noteLag());
     if (whole.isPresent()) {
       device.store().caughtUp(whole.getAsInt(), now);
     }

@@ -481,7 +481,7 @@ public final class LogDeviceStore implements DeviceStore {
           "digests for a part power of " + partPower + " are in the making",
           new MutationOutcome.Busy());
     }
-    return query(index -> index.leaves(policy, 0, new PartitionId(0), partPower));
+    return query(index -> index.roots(policy, partPower));
   }
 
   @Override
@@ -687,8 +687,13 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public void passed(Instant moment) throws StoreFault {
-    passes.passed(moment);
+  public void passed(Instant moment, Duration lag) throws StoreFault {
+    passes.passed(moment, lag);
+  }
+
+  @Override
+  public long queueChanges() {
+    return parts.index().queueChanges();
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +43,8 @@ final class PassNotes {
     return read(last);
   }
 
-  void passed(Instant moment) throws StoreFault {
-    write(last, moment);
+  void passed(Instant moment, Duration lag) throws StoreFault {
+    write(last, moment, lag);
   }
 
   /// Reads in which policies the device has had everything.
@@ -68,9 +69,12 @@ final class PassNotes {
     return wholeIn.stream().sorted().toList();
   }
 
+  /// Only the file's existence counts, so it is written once.
   void caughtUp(int policy, Instant moment) throws StoreFault {
-    write(whole(policy), moment);
-    wholeIn.add(policy);
+    if (!knowsAll(policy)) {
+      write(whole(policy), moment, Duration.ZERO);
+      wholeIn.add(policy);
+    }
   }
 
   /// Data was lost: the device must find out again whether it has everything. Call this before
@@ -86,20 +90,20 @@ final class PassNotes {
   private Optional<Instant> read(LastPass note) throws StoreFault {
     health.checkReadable();
     try {
-      return note.read();
+      return note.latest();
     } catch (IOException e) {
       throw new StoreFault("the moment of the last pass cannot be read", e);
     }
   }
 
-  private void write(LastPass note, Instant moment) throws StoreFault {
+  private void write(LastPass note, Instant moment, Duration lag) throws StoreFault {
     MutationOutcome.Refusal refusal = health.refusal(SpaceUse.CLUSTER, 0);
     if (refusal != null) {
       throw new StoreFault("the device accepts no changes: " + refusal, refusal);
     }
     DeviceHealth.Watch watch = health.watch();
     try {
-      note.write(moment);
+      note.renew(moment, lag);
     } catch (DiskFull e) {
       throw new StoreFault(e.getMessage(), new MutationOutcome.InsufficientStorage());
     } catch (DiskOutOfHandles e) {

@@ -11,14 +11,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.PowerLoss;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.PartitionId;
 import org.martlet.objectserver.index.StateDigest;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
@@ -112,6 +117,26 @@ class LeafRefinementTest {
     try (LogDeviceStore store = machine.crash(CrashChoice.keepNothing()).open()) {
       assertThat(store.leafBits()).isEqualTo(9);
       Checks.isConsistent(store);
+    }
+  }
+
+  @ParameterizedTest(name = "{0} records")
+  @ValueSource(ints = {500, 5000})
+  void aDeviceWithOneOf64PartitionsGetsLeavesOfAThousandRecords(int records) throws Exception {
+    try (LogDeviceStore store = machine.open()) {
+      IntStream.iterate(0, n -> n + 2)
+          .filter(n -> Samples.key(n).hash().partition(6).value() == 0)
+          .limit(records)
+          .mapToObj(n -> store.submit(Samples.put(n, 100, Samples.body(n, 2))))
+          .gather(Gatherers.windowFixed(100))
+          .forEach(some -> some.forEach(CompletableFuture::join));
+      store.refineDigests(6);
+      assertThat(store.partitionDigests(0, 6)).hasSize(1);
+
+      store.refineDigests(6);
+
+      int leaves = store.leafDigests(0, 6, new PartitionId(0), store.leafBits()).size();
+      assertThat(records / leaves).isBetween(500, 1000);
     }
   }
 

@@ -81,7 +81,7 @@ class LogDeviceStoreTest {
     LogDeviceStore.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));
     try (DeviceStore store = machine.open()) {
       assertThat(store.lastPass()).isEmpty();
-      store.passed(Instant.EPOCH);
+      store.passed(Instant.EPOCH, Duration.ZERO);
       assertThat(store.lastPass()).contains(Instant.EPOCH);
     }
     LogDeviceStore.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));

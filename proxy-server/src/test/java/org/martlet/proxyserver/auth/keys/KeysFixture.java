@@ -65,13 +65,13 @@ public final class KeysFixture {
 
   AccessKeys ofAnotherProxy() {
     return new AccessKeys(
-          new AccessKeyConfig(
-              AccessKeyConfig.DEFAULT.recheck(), AccessKeyConfig.DEFAULT.outage(), 100, 3),
-          sealing,
-          (account, container) -> stored,
-          auth,
-          sessions,
-          around);
+        new AccessKeyConfig(
+            AccessKeyConfig.DEFAULT.recheck(), AccessKeyConfig.DEFAULT.outage(), 100, 3),
+        sealing,
+        (account, container) -> stored,
+        auth,
+        sessions,
+        around);
   }
 
   static IdentityConfig providers(String toml) {
