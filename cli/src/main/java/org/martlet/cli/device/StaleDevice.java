@@ -23,6 +23,7 @@ final class StaleDevice {
   private static final List<String> DATA =
       List.of(
           "volumes",
+          "summaries",
           "blobs",
           "index",
           "index.damaged",

@@ -247,6 +247,11 @@ public final class IndexChange {
     return releasedBlobs;
   }
 
+  /// Stores which blob files are still to be removed, for a start after a crash.
+  public void noteRemovals(List<Long> blobs) {
+    StartKeys.putRemovals(batch, blobs);
+  }
+
   /// Makes all changes visible in one step.
   ///
   /// @param newPosition the position in the log up to which the index is complete after this; the

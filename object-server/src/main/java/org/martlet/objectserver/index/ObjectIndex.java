@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.CachedStore;
 import org.martlet.common.kv.KeyRange;
@@ -62,7 +61,7 @@ public final class ObjectIndex implements AutoCloseable {
   private final StateDigest digests;
   private final IndexIdentity.Secret secret;
   private final ConcurrentMap<Integer, PolicyCounts> counts = new ConcurrentHashMap<>();
-  private final ConcurrentMap<VolumeUse, Long> uses = new ConcurrentHashMap<>();
+  private final UsedBytes uses = new UsedBytes();
 
   /// False if no name here has ever had a version. Reads then skip the search for versions, which
   /// would cost each of them a lookup in the database.
@@ -144,7 +143,7 @@ public final class ObjectIndex implements AutoCloseable {
       case Keys.POLICY_PREFIX ->
           counts.put(Short.toUnsignedInt(key.getShort()), PolicyCounts.read(value));
       case Keys.VOLUME_PREFIX, Keys.GONE_PREFIX ->
-          uses.put(VolumeUse.read(prefix, key), value.getLong());
+          uses.set(VolumeUse.read(prefix, key), value.getLong());
       default -> {}
     }
   }
@@ -189,6 +188,12 @@ public final class ObjectIndex implements AutoCloseable {
     batch.put(Keys.META, Keys.IDENTITY, wanted.encode());
     store.write(batch, WriteMode.NO_LOG);
     return true;
+  }
+
+  /// Whether the digests are right, however coarse: [#refineDigests] can then do the rest.
+  public boolean hasSoundDigests() throws KeyValueFault {
+    IndexIdentity current = IndexIdentity.decode(store.get(Keys.META, Keys.IDENTITY));
+    return current != null && current.equals(wanted(0).with(current.form()));
   }
 
   private IndexIdentity wanted(int minimumLeafBits) {
@@ -424,14 +429,7 @@ public final class ObjectIndex implements AutoCloseable {
     }
     position = newPosition;
     counts.putAll(c);
-    changed.forEach(
-        (use, bytes) -> {
-          if (bytes == 0) {
-            uses.remove(use);
-          } else {
-            uses.put(use, bytes);
-          }
-        });
+    changed.forEach(uses::set);
   }
 
   /// Returns once everything committed so far is on stable storage.
@@ -702,6 +700,10 @@ public final class ObjectIndex implements AutoCloseable {
     return tombstones;
   }
 
+  public StartKeys startKeys() {
+    return new StartKeys(store);
+  }
+
   public FragmentIndex fragmentIndex() {
     return new FragmentIndex(store);
   }
@@ -716,7 +718,7 @@ public final class ObjectIndex implements AutoCloseable {
   }
 
   long bytes(VolumeUse use) {
-    return uses.getOrDefault(use, 0L);
+    return uses.get(use);
   }
 
   /// Bytes of a volume's records that can be read.
@@ -733,15 +735,7 @@ public final class ObjectIndex implements AutoCloseable {
   ///
   /// @param olderFrom whether there is a volume before this one, with at least this number
   public long goneBytes(int volume, IntPredicate olderFrom) {
-    long bytes = 0;
-    for (int reach = 0; reach <= Integer.SIZE; reach++) {
-      VolumeUse use = new VolumeUse(volume, reach);
-      long gone = bytes(use);
-      if (gone > 0 && olderFrom.test(use.oldest())) {
-        bytes += gone;
-      }
-    }
-    return bytes;
+    return uses.gone(volume, olderFrom);
   }
 
   /// Whether any entry refers to a volume.
@@ -751,7 +745,7 @@ public final class ObjectIndex implements AutoCloseable {
 
   /// The volumes that entries refer to.
   public Set<Integer> volumesInUse() {
-    return uses.keySet().stream().map(VolumeUse::volume).collect(Collectors.toSet());
+    return uses.volumes();
   }
 
   /// Releases the database, without a flush.

@@ -43,7 +43,7 @@ public record DeviceStoreConfig(
   /// The same, with leaves that are at most as large as a partition of a ring with this part power,
   /// if such small leaves are possible. If a device is opened with more leaf bits than before, it
   /// computes its digests again, in one scan of its index. While it is open, it does so when
-  /// somebody asks for digests of smaller partitions.
+  /// somebody asks for digests of smaller partitions; from format 5 on, it always waits for that.
   public DeviceStoreConfig forPartPower(int partPower) {
     int bits = Math.clamp(partPower, leafBits, MAX_LEAF_BITS);
     return new DeviceStoreConfig(root, inlineLimit, volumeLimit, space, queue, background, bits);

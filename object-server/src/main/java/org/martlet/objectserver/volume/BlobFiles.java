@@ -47,7 +47,7 @@ public final class BlobFiles {
 
   /// Creates an empty file; see [#syncEntry] for its durability. It is unsettled until [#settle].
   DiskFile create(long id) throws DiskFault, FileAlreadyExistsException, NoSuchFileException {
-    unsettled.add(id);
+    announce(id);
     boolean made = false;
     try {
       DiskFile file = createIn(id);
@@ -68,6 +68,16 @@ public final class BlobFiles {
       disk.createDirectory(parent(id));
       return disk.create(path(id));
     }
+  }
+
+  /// Notes that a file with this id is about to be created.
+  public void announce(long id) {
+    unsettled.add(id);
+  }
+
+  /// The files for which [#isUnsettled] holds now.
+  public List<Long> unsettled() {
+    return List.copyOf(unsettled);
   }
 
   /// Notes that the decision is made: if no object refers to the file now, none ever will.
@@ -99,8 +109,10 @@ public final class BlobFiles {
   }
 
   /// Deletes a file if it exists. After a crash, it may be back until the next sweep.
-  public void delete(long id) throws DiskFault {
-    disk.delete(path(id));
+  ///
+  /// @return whether it existed
+  public boolean delete(long id) throws DiskFault {
+    return disk.delete(path(id));
   }
 
   /// Moves a damaged file to quarantine, if it exists.

@@ -6,15 +6,18 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
 
-/// The files in a device's `volumes/`.
+/// The files in a device's `volumes/`, and their summaries in `summaries/` beside it.
 ///
 /// Threads: [#create] and [#survey] are called by one thread at a time; [#path] by any.
 public final class VolumeDirectory {
@@ -24,18 +27,25 @@ public final class VolumeDirectory {
   private final Disk disk;
   private final Path directory;
   private final UUID device;
+  private final Summaries summaries;
 
   public VolumeDirectory(Disk disk, Path directory, UUID device) {
     this.disk = disk;
     this.directory = directory;
     this.device = device;
+    this.summaries = new Summaries(disk, directory.resolveSibling("summaries"));
+  }
+
+  public Summaries summaries() {
+    return summaries;
   }
 
   /// The content of the directory.
   ///
   /// @param volumes with a valid header, by number
   /// @param unreadable files with the name of a volume, but without a valid header
-  public record Survey(List<VolumeInfo> volumes, List<Path> unreadable) {}
+  /// @param skipped the numbers of the volumes whose headers were not read
+  public record Survey(List<VolumeInfo> volumes, List<Path> unreadable, Set<Integer> skipped) {}
 
   public Path path(int number) {
     return directory.resolve(HexFormat.of().toHexDigits(number) + SUFFIX);
@@ -46,17 +56,23 @@ public final class VolumeDirectory {
   ///
   /// @throws UnsupportedFormat if a volume has another format or another device's identity
   public Survey survey() throws IOException {
-    return survey(true);
+    return survey(number -> false);
+  }
+
+  /// The same, but opens no volume that the caller knows already.
+  public Survey survey(IntPredicate isKnown) throws IOException {
+    return survey(true, isKnown);
   }
 
   /// The same, but changes nothing, and ignores files that disappear meanwhile.
   ///
   /// @throws UnsupportedFormat if a volume has another format or another device's identity
   public Survey look() throws IOException {
-    return survey(false);
+    return survey(false, number -> false);
   }
 
-  private Survey survey(boolean clean) throws IOException {
+  private Survey survey(boolean clean, IntPredicate isKnown) throws IOException {
+    Set<Integer> skipped = new HashSet<>();
     List<VolumeInfo> volumes = new ArrayList<>();
     List<Path> unreadable = new ArrayList<>();
     for (String name : disk.list(directory)) {
@@ -64,6 +80,11 @@ public final class VolumeDirectory {
         continue;
       }
       Path path = directory.resolve(name);
+      int number = numberOf(name);
+      if (isKnown.test(number) && path.equals(path(number))) {
+        skipped.add(number);
+        continue;
+      }
       long size;
       VolumeHeader header;
       try (DiskFile file = disk.openForRead(path)) {
@@ -86,7 +107,14 @@ public final class VolumeDirectory {
       }
     }
     volumes.sort((a, b) -> Integer.compare(a.number(), b.number()));
-    return new Survey(volumes, unreadable);
+    return new Survey(volumes, unreadable, skipped);
+  }
+
+  /// 0 if the name has none.
+  private static int numberOf(String name) {
+    return name.chars().limit(NAME_DIGITS).allMatch(HexFormat::isHexDigit)
+        ? HexFormat.fromHexDigits(name, 0, NAME_DIGITS)
+        : 0;
   }
 
   private VolumeInfo check(Path path, VolumeHeader header, long size) throws UnsupportedFormat {
@@ -128,10 +156,11 @@ public final class VolumeDirectory {
     }
   }
 
-  /// Removes a volume's file.
+  /// Removes a volume's file, and its summary.
   ///
   /// - Durability: it is gone for good on return.
   void delete(int number) throws DiskFault, NoSuchFileException {
+    summaries.delete(number);
     disk.delete(path(number));
     disk.syncDirectory(directory);
   }

@@ -13,8 +13,8 @@ public final class VolumeInfo {
     this.size = size;
   }
 
-  VolumeHeader header() {
-    return header;
+  public KnownVolume known() {
+    return new KnownVolume(header.number(), header.salt(), size);
   }
 
   public int number() {

@@ -27,6 +27,7 @@ public final class VolumeWriter implements AutoCloseable {
   private final Volumes volumes;
   private final Settings settings;
   private final ZerosAhead zeros;
+  private final SummaryWriter summary;
 
   /// Empty until the first group: a device that is only read needs none.
   private ByteBuffer staging = ByteBuffer.allocate(0);
@@ -64,6 +65,7 @@ public final class VolumeWriter implements AutoCloseable {
     this.volumes = volumes;
     this.settings = settings;
     this.zeros = new ZerosAhead(settings.limit());
+    this.summary = new SummaryWriter(directory.summaries());
     this.number = last;
     this.end = lastEnd;
   }
@@ -77,6 +79,7 @@ public final class VolumeWriter implements AutoCloseable {
     groupStart = end;
     written = end;
     staging.clear();
+    summary.dropGroup();
   }
 
   /// Begins a group in a new volume.
@@ -104,6 +107,9 @@ public final class VolumeWriter implements AutoCloseable {
     DiskFile before = file;
     file = next;
     format = header.version();
+    // Before compaction sees the volume as sealed, and may remove it.
+    summary.finish();
+    summary.begin(header);
     volumes.add(header);
     number = header.number();
     seal = new Seal(header.salt());
@@ -137,6 +143,13 @@ public final class VolumeWriter implements AutoCloseable {
     RecordLocation at = header.at(number, offset);
     end = at.end();
     return at;
+  }
+
+  /// Adds an item for a record of the group to the volume's summary.
+  ///
+  /// @param item at most a few hundred bytes
+  public void summarize(RecordLocation at, byte[] item) {
+    summary.add(at, item);
   }
 
   private RecordHeader header(LogEntry entry) {
@@ -197,6 +210,7 @@ public final class VolumeWriter implements AutoCloseable {
     zeros.follow(open(), groupStart, end);
     open().force(false);
     groupStart = end;
+    summary.keepGroup();
   }
 
   /// Cuts off the current group again, durably. Call this if there was no space for it.
@@ -210,6 +224,12 @@ public final class VolumeWriter implements AutoCloseable {
     }
   }
 
+  /// Completes the volume and its summary. Call this after the last group.
+  public void finish() throws DiskFault {
+    trim();
+    summary.finish();
+  }
+
   /// Makes the file end with its last record. Call this between groups.
   public void trim() throws DiskFault {
     if (file != null) {
@@ -220,6 +240,7 @@ public final class VolumeWriter implements AutoCloseable {
   /// Releases the file, without a sync.
   @Override
   public void close() throws DiskFault {
+    summary.close();
     if (file != null) {
       file.close();
       file = null;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
@@ -25,36 +24,48 @@ public final class Volumes implements AutoCloseable {
   private static final int MAX_IDLE_FILES = 256;
 
   private final VolumeDirectory directory;
-  private final TreeMap<Integer, Known> known = new TreeMap<>();
+  private VolumeList known = new VolumeList();
   private final LinkedHashMap<Integer, Open> open = new LinkedHashMap<>(16, 0.75f, true);
   private boolean closed;
-
-  /// @param size of the file; while the volume is the newest, the file may have grown since
-  private record Known(long salt, long size) {}
 
   public Volumes(VolumeDirectory directory) {
     this.directory = directory;
   }
 
   /// Makes a volume known.
-  public synchronized void add(VolumeInfo volume) {
-    known.put(volume.number(), new Known(volume.header().salt(), volume.size()));
+  public void add(VolumeInfo volume) {
+    add(volume.known());
+  }
+
+  /// The same without its header.
+  public synchronized void add(KnownVolume volume) {
+    known.put(volume);
+  }
+
+  /// Forgets all other volumes.
+  public synchronized void knowOnly(List<VolumeInfo> found) {
+    known = new VolumeList();
+    found.forEach(this::add);
   }
 
   /// Adds a new volume after the newest one, which has reached this size.
   synchronized void add(VolumeHeader header) {
-    known.computeIfPresent(
-        header.previous(), (number, before) -> new Known(before.salt(), header.previousEnd()));
-    known.put(header.number(), new Known(header.salt(), VolumeHeader.BYTES));
+    KnownVolume before = known.get(header.previous());
+    if (before != null) {
+      known.put(new KnownVolume(before.number(), before.salt(), header.previousEnd()));
+    }
+    known.put(new KnownVolume(header.number(), header.salt(), VolumeHeader.BYTES));
   }
 
-  /// The complete volumes (all except the newest), with their sizes in bytes.
+  /// Null if there is no such volume.
+  public synchronized @Nullable KnownVolume get(int number) {
+    return known.get(number);
+  }
+
+  /// The complete volumes (all except the newest), with their sizes in bytes. The result never
+  /// changes, and costs no copy.
   public synchronized SortedMap<Integer, Long> sealed() {
-    SortedMap<Integer, Long> sizes = new TreeMap<>();
-    if (!known.isEmpty()) {
-      known.headMap(known.lastKey()).forEach((number, volume) -> sizes.put(number, volume.size()));
-    }
-    return sizes;
+    return known.sealed();
   }
 
   /// The oldest volume from this number on; empty if there is none below `to`.
@@ -62,8 +73,8 @@ public final class Volumes implements AutoCloseable {
   /// @param from inclusive
   /// @param to exclusive
   public synchronized OptionalInt oldest(int from, int to) {
-    Integer number = known.ceilingKey(from);
-    return number == null || number >= to ? OptionalInt.empty() : OptionalInt.of(number);
+    OptionalInt number = known.ceiling(from);
+    return number.isPresent() && number.getAsInt() < to ? number : OptionalInt.empty();
   }
 
   /// Removes a volume without live data. A thread that is reading it can continue.
@@ -109,7 +120,7 @@ public final class Volumes implements AutoCloseable {
     if (closed) {
       throw new IllegalStateException("the volumes are closed");
     }
-    Known volume = known.get(number);
+    KnownVolume volume = known.get(number);
     if (volume == null) {
       throw new NoSuchFileException(directory.path(number).toString());
     }

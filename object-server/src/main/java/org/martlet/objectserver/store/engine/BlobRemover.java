@@ -54,6 +54,10 @@ final class BlobRemover {
     loop.wake();
   }
 
+  List<Long> waiting() {
+    return List.copyOf(waiting);
+  }
+
   boolean isWaiting(long id) {
     return waiting.contains(id);
   }

@@ -36,7 +36,8 @@ final class BlobUpload implements BlobWriter {
     letIn(parts, use, 1);
     DeviceHealth.Watch watch = parts.health().watch();
     try {
-      return new BlobUpload(parts, new BlobAppender(parts.blobs(), parts.sequences().next()), use);
+      long id = parts.notes().blobIds().next();
+      return new BlobUpload(parts, new BlobAppender(parts.blobs(), id), use);
     } catch (IOException e) {
       throw fault(parts, e);
     } finally {

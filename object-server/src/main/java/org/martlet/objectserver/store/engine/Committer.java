@@ -75,7 +75,7 @@ final class Committer implements Runnable {
   private void trimLog() {
     try {
       if (!parts.health().isOver()) {
-        parts.writer().trim();
+        parts.writer().finish();
       }
     } catch (DiskFault | RuntimeException e) {
       LOG.warn("the zeros at the end of the log stay until the next start", e);

@@ -39,6 +39,11 @@ final class DeviceFormat {
     return disk.entry(root.resolve(DeviceIdentity.FILE)).changed();
   }
 
+  /// See [StartNotes].
+  boolean keepsStartNotes() {
+    return version() >= DeviceIdentity.SCALE_FORMAT;
+  }
+
   boolean keepsVersions() {
     return version() >= 2;
   }

@@ -120,8 +120,8 @@ final class DeviceInspection {
     for (Path lost : survey.unreadable()) {
       problems.add(
           root.relativize(lost)
-              + " has lost its header: the next start moves it to quarantine/ and rebuilds the"
-              + " index without it.");
+              + " has lost its header: a start that needs it moves the volume to quarantine/ and"
+              + " rebuilds the index without it.");
     }
     return survey.volumes();
   }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.Disk;
@@ -20,10 +22,11 @@ import org.martlet.objectserver.audit.BlobSweep;
 import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.volume.BlobFiles;
-import org.martlet.objectserver.volume.RecordReader;
+import org.martlet.objectserver.volume.KnownVolume;
 import org.martlet.objectserver.volume.UnsupportedFormat;
 import org.martlet.objectserver.volume.VolumeDirectory;
 import org.martlet.objectserver.volume.VolumeInfo;
@@ -35,6 +38,9 @@ import org.slf4j.LoggerFactory;
 
 /// Prepares a device for use, however the last run ended: cuts off what a crash left at the end of
 /// the log, brings the index up to date with the log, and removes the files of lost uploads.
+///
+/// From format 5 on, it opens only the volumes that the index has not passed, and looks only for
+/// the blobs that its notes name, unless the log or the index is damaged.
 ///
 /// It can be repeated after a crash in its middle, with the same result.
 final class DeviceOpening {
@@ -52,6 +58,8 @@ final class DeviceOpening {
   private final Path quarantine;
   private final DamagedIndexMark damagedIndex;
   private final OldIndexes oldIndexes;
+  private final OpeningProgress progress;
+  private final VolumeDirectory directory;
 
   /// A device that is ready.
   record Opened(DeviceParts parts, RecoveryReport report) {}
@@ -60,13 +68,16 @@ final class DeviceOpening {
       DeviceStoreConfig config,
       StoreEnvironment environment,
       DeviceFormat format,
-      DamagedIndexMark damagedIndex) {
+      DamagedIndexMark damagedIndex,
+      OpeningProgress progress) {
     this.config = config;
     this.environment = environment;
     this.disk = environment.disk();
     this.format = format;
     this.quarantine = config.root().resolve(QUARANTINE);
     this.damagedIndex = damagedIndex;
+    this.progress = progress;
+    this.directory = new VolumeDirectory(disk, config.root().resolve(VOLUMES), format.device());
     this.oldIndexes = new OldIndexes(disk, quarantine, INDEX + "-");
   }
 
@@ -97,27 +108,11 @@ final class DeviceOpening {
     if (rebuild) {
       moveIndexAside();
     }
-    VolumeDirectory directory =
-        new VolumeDirectory(disk, config.root().resolve(VOLUMES), format.device());
-    VolumeDirectory.Survey survey = survey(directory);
-    List<VolumeInfo> found = survey.volumes();
-    Volumes volumes = new Volumes(directory);
-    found.forEach(volumes::add);
     ObjectIndex index = openIndex();
+    Volumes volumes = new Volumes(directory);
     try {
-      Log log = new Log(directory, volumes, found, !survey.unreadable().isEmpty());
-      RecoveryReport replayed = replay(index, log, rebuild);
-      BlobFiles blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
-      boolean logIsWhole =
-          !log.lostAny() && replayed.damagedBytes() == 0 && !replayed.indexRebuilt();
-      long swept = new BlobSweep(blobs, index, logIsWhole).run();
-      RecoveryReport report = withSwept(replayed, swept);
-      int epoch = 1 + Math.max(index.position().epoch(), highestEpoch(found));
-      VolumeWriter writer = writer(log, epoch, index.position());
-      RecordReader records = new RecordReader(volumes);
-      return new Opened(
-          new DeviceParts(index, volumes, writer, records, blobs, new Sequences(epoch), health),
-          report);
+      Log log = findLog(index, volumes, !rebuild && index.load());
+      return recover(index, log, health);
     } catch (IOException | RuntimeException e) {
       index.close();
       volumes.close();
@@ -125,8 +120,102 @@ final class DeviceOpening {
     }
   }
 
+  /// @param opened the volumes whose headers were read: at least all from the index's position on
+  /// @param ends where the records of each of these end
+  /// @param cutBytes what a crash had left behind the newest
+  /// @param isIndexUsable false if the index must be rebuilt
   private record Log(
-      VolumeDirectory directory, Volumes volumes, List<VolumeInfo> found, boolean lostAny) {}
+      Volumes volumes,
+      List<VolumeInfo> opened,
+      Map<Integer, Long> ends,
+      long cutBytes,
+      boolean isIndexUsable) {}
+
+  private Log findLog(ObjectIndex index, Volumes volumes, boolean isLoaded) throws IOException {
+    progress.at("finding its volumes");
+    Map<Integer, KnownVolume> table =
+        isLoaded && format.keepsStartNotes()
+            ? index.startKeys().volumes().headMap(index.position().volume())
+            : Map.of();
+    VolumeDirectory.Survey survey = survey(table::containsKey);
+    table.values().stream()
+        .filter(volume -> survey.skipped().contains(volume.number()))
+        .forEach(volumes::add);
+    survey.volumes().forEach(volumes::add);
+    Map<Integer, Long> ends = sealedEnds(survey.volumes());
+    long cut = cutTail(volumes, survey.volumes(), index.position(), ends);
+    if (!isLoaded || (survey.unreadable().isEmpty() && !isAhead(index, volumes, ends))) {
+      return new Log(volumes, survey.volumes(), ends, cut, isLoaded);
+    }
+    LOG.error(
+        "the index refers to records that the log has lost: rebuilding the index from the log");
+    if (survey.skipped().isEmpty()) {
+      return new Log(volumes, survey.volumes(), ends, cut, false);
+    }
+    List<VolumeInfo> all = survey(number -> false).volumes();
+    volumes.knowOnly(all);
+    sealedEnds(all).forEach(ends::putIfAbsent);
+    return new Log(volumes, all, ends, cut, false);
+  }
+
+  private Opened recover(ObjectIndex index, Log log, DeviceHealth health) throws IOException {
+    boolean rebuilds = !log.isIndexUsable();
+    if (rebuilds) {
+      index.clear();
+    }
+    UploadNote uploads = new UploadNote(disk, config.root());
+    Optional<UploadNote.Content> noted =
+        format.keepsStartNotes() ? uploads.read() : Optional.empty();
+    IndexReplay replay = replay(index, log, noted.isPresent() && !rebuilds);
+
+    // Before the flush: it may need the space, and afterwards no start finds the released blobs.
+    BlobFiles blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
+    BlobSweep sweep = new BlobSweep(blobs, index);
+    boolean logIsWhole = !rebuilds && replay.damagedBytes() == 0;
+    long swept =
+        logIsWhole && noted.isPresent() && replay.releasedBlobs().isPresent()
+            ? sweep.delete(noted.get().ids())
+                + sweep.delete(index.startKeys().removals())
+                + sweep.delete(replay.releasedBlobs().get())
+            : sweepAll(sweep, logIsWhole);
+
+    progress.at("completing its index");
+    boolean mayWait = format.keepsStartNotes() && index.hasSoundDigests();
+    boolean computed = !mayWait && index.settleDigests(config.leafBits());
+    if (replay.records() > 0 || rebuilds || computed) {
+      index.flush();
+    }
+
+    Sequences sequences = new Sequences(1 + lastEpoch(index.position(), log, noted));
+    BlobIds blobIds = new BlobIds(uploads, blobs, sequences, format);
+    if (noted.isEmpty()) {
+      blobIds.beginNotes();
+    }
+    VolumeTable table = new VolumeTable(index, log.volumes(), format, log.opened().size() > 1);
+    VolumeWriter writer = writer(log, sequences.epoch(), index.position());
+    StartNotes notes = new StartNotes(format, blobIds, table);
+    return new Opened(
+        new DeviceParts(index, log.volumes(), writer, blobs, sequences, notes, health),
+        new RecoveryReport(
+            rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept));
+  }
+
+  private long sweepAll(BlobSweep sweep, boolean logIsWhole) throws IOException {
+    List<String> directories = sweep.blobs().directories();
+    long swept = 0;
+    for (int done = 0; done < directories.size(); done++) {
+      progress.at("checking its blobs", done, directories.size(), "directories");
+      swept += sweep.sweep(directories.get(done), logIsWhole);
+    }
+    return swept;
+  }
+
+  /// A start that has written no volume may still have given out ids of blobs.
+  private static int lastEpoch(LogPosition position, Log log, Optional<UploadNote.Content> noted) {
+    int ofVolumes = log.opened().stream().mapToInt(VolumeInfo::epoch).max().orElse(0);
+    int ofBlobs = noted.map(note -> Sequences.epochOf(note.first())).orElse(0);
+    return Math.max(position.epoch(), Math.max(ofVolumes, ofBlobs));
+  }
 
   private void makeDirectories() throws IOException {
     for (String name : List.of(VOLUMES, BLOBS, QUARANTINE)) {
@@ -135,10 +224,10 @@ final class DeviceOpening {
     disk.syncDirectory(config.root());
   }
 
-  private VolumeDirectory.Survey survey(VolumeDirectory directory) throws IOException {
+  private VolumeDirectory.Survey survey(IntPredicate isKnown) throws IOException {
     VolumeDirectory.Survey survey;
     try {
-      survey = directory.survey();
+      survey = directory.survey(isKnown);
     } catch (UnsupportedFormat e) {
       throw new DeviceRefused(e.getMessage());
     }
@@ -177,50 +266,46 @@ final class DeviceOpening {
     return new ObjectIndex(store, format.device(), secret);
   }
 
-  private RecoveryReport replay(ObjectIndex index, Log log, boolean rebuild) throws IOException {
-    boolean usable = !rebuild && index.load();
-    Map<Integer, Long> ends = new HashMap<>();
-    long cut = findEnds(log, index.position(), ends);
-    if (usable && (log.lostAny() || isAhead(index, ends))) {
-      LOG.error(
-          "the index refers to records that the log has lost: rebuilding the index from the log");
-      usable = false;
-    }
-    if (!usable) {
-      index.clear();
-    }
-    IndexReplay replay = new IndexReplay(index);
+  private IndexReplay replay(ObjectIndex index, Log log, boolean keepsReleased) throws IOException {
+    IndexReplay replay =
+        new IndexReplay(
+            index, new VolumeScanner(log.volumes()), directory.summaries(), keepsReleased);
     LogPosition from = index.position();
     LogPosition end = from;
-    VolumeScanner scanner = new VolumeScanner(log.volumes());
-    for (VolumeInfo volume : log.found()) {
-      if (volume.number() >= from.volume()) {
-        long first = volume.number() == from.volume() ? from.offset() : volume.firstRecord();
-        long last = ends.getOrDefault(volume.number(), volume.size());
-        scanner.scan(volume.number(), first, last, replay);
-        end = new LogPosition(volume.number(), last, volume.epoch());
-      }
+    List<VolumeInfo> left =
+        log.opened().stream().filter(volume -> volume.number() >= from.volume()).toList();
+    String step = log.isIndexUsable() ? "updating its index" : "rebuilding its index";
+    for (int done = 0; done < left.size(); done++) {
+      progress.at(step, done, left.size(), "volumes");
+      VolumeInfo volume = left.get(done);
+      long first = volume.number() == from.volume() ? from.offset() : volume.firstRecord();
+      long last = log.ends().getOrDefault(volume.number(), volume.size());
+      replay.volume(volume.known(), first, last);
+      end = new LogPosition(volume.number(), last, volume.epoch());
     }
     replay.finish(end);
-    boolean computed = index.settleDigests(config.leafBits());
-    if (replay.records() > 0 || !usable || computed) {
-      index.flush();
-    }
-    return new RecoveryReport(!usable, replay.records(), cut, replay.damagedBytes(), 0);
+    return replay;
   }
 
-  /// Finds where the records of each volume end, and cuts off what a crash left behind those of the
-  /// newest one.
-  ///
-  /// @return the number of bytes that were cut off
-  private long findEnds(Log log, LogPosition known, Map<Integer, Long> ends) throws IOException {
-    List<VolumeInfo> found = log.found();
+  /// Where the records of each volume but the last end.
+  private static Map<Integer, Long> sealedEnds(List<VolumeInfo> found) {
+    Map<Integer, Long> ends = new HashMap<>();
     for (int i = 0; i + 1 < found.size(); i++) {
       VolumeInfo volume = found.get(i);
       VolumeInfo next = found.get(i + 1);
       boolean adjacent = next.previous() == volume.number();
       ends.put(volume.number(), adjacent ? next.previousEnd() : volume.size());
     }
+    return ends;
+  }
+
+  /// Adds the end of the newest volume's records to the ends, and cuts off what a crash left behind
+  /// them.
+  ///
+  /// @return the number of bytes that were cut off
+  private long cutTail(
+      Volumes volumes, List<VolumeInfo> found, LogPosition known, Map<Integer, Long> ends)
+      throws IOException {
     if (found.isEmpty()) {
       return 0;
     }
@@ -229,10 +314,10 @@ final class DeviceOpening {
     long floor = reached ? known.offset() : last.firstRecord();
     VolumeScanner.End end =
         floor <= last.size()
-            ? new VolumeScanner(log.volumes()).findEnd(last, floor, floor)
+            ? new VolumeScanner(volumes).findEnd(last, floor, floor)
             : new VolumeScanner.End(last.size(), last.size());
     ends.put(last.number(), end.offset());
-    try (DiskFile file = disk.openForWrite(log.directory().path(last.number()))) {
+    try (DiskFile file = disk.openForWrite(directory.path(last.number()))) {
       if (end.offset() < last.size()) {
         LOG.info(
             "cut off the torn end of volume {}: it had {} bytes, and now has {}",
@@ -261,19 +346,11 @@ final class DeviceOpening {
   }
 
   /// Whether the index has anything that is not in the log.
-  private static boolean isAhead(ObjectIndex index, Map<Integer, Long> ends) {
+  private static boolean isAhead(ObjectIndex index, Volumes volumes, Map<Integer, Long> ends) {
     LogPosition position = index.position();
     Long end = ends.get(position.volume());
-    return !ends.keySet().containsAll(index.volumesInUse())
+    return index.volumesInUse().stream().anyMatch(number -> volumes.get(number) == null)
         || (end != null && position.offset() > end);
-  }
-
-  private static int highestEpoch(List<VolumeInfo> found) {
-    return found.stream().mapToInt(VolumeInfo::epoch).max().orElse(0);
-  }
-
-  private static RecoveryReport withSwept(RecoveryReport r, long swept) {
-    return new RecoveryReport(r.indexRebuilt(), r.records(), r.cutBytes(), r.damagedBytes(), swept);
   }
 
   private VolumeWriter writer(Log log, int epoch, LogPosition end) {
@@ -285,6 +362,6 @@ final class DeviceOpening {
             environment.random()::nextLong,
             () -> Timestamp.of(environment.clock().instant()).ticks(),
             format::volumeVersion);
-    return new VolumeWriter(log.directory(), log.volumes(), settings, end.volume(), end.offset());
+    return new VolumeWriter(directory, log.volumes(), settings, end.volume(), end.offset());
   }
 }

@@ -11,7 +11,11 @@ record DeviceParts(
     ObjectIndex index,
     Volumes volumes,
     VolumeWriter writer,
-    RecordReader records,
     BlobFiles blobs,
     Sequences sequences,
-    DeviceHealth health) {}
+    StartNotes notes,
+    DeviceHealth health) {
+  RecordReader records() {
+    return new RecordReader(volumes);
+  }
+}

@@ -1,6 +1,8 @@
 package org.martlet.objectserver.store.engine;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -11,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.protocol.FullCompaction;
+import org.martlet.objectserver.audit.BlobSweep;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,10 +111,42 @@ final class FullCompactor {
       left -= volume.getValue();
     }
     report = FullCompaction.running(0);
+    if (!sweepBlobs()) {
+      return FullCompaction.failed("the device is busy, or its blobs cannot be listed");
+    }
     remover.removeWaiting();
     quarantine.clean();
     parts.index().compactFully();
     return FullCompaction.done(committer.unencrypted() - before, quarantine.report().files());
+  }
+
+  /// A start finds almost all files that a crash has left, but not all.
+  private boolean sweepBlobs() throws KeyValueFault {
+    BlobSweep sweep = new BlobSweep(parts.blobs(), parts.index());
+    try {
+      for (String directory : parts.blobs().directories()) {
+        List<Long> suspects = sweep.unreferenced(directory);
+        if (!suspects.isEmpty() && !isSwept(suspects)) {
+          return false;
+        }
+      }
+    } catch (KeyValueFault e) {
+      throw e;
+    } catch (IOException e) {
+      LOG.warn("a full compaction cannot list the blobs", e);
+      return false;
+    }
+    // The committer moves the files after its answer, and before the next request.
+    return isSwept(List.of());
+  }
+
+  private boolean isSwept(List<Long> suspects) {
+    CompletableFuture<Integer> answer = new CompletableFuture<>();
+    if (queue.add(new Request.Sweep(suspects, answer)) != null) {
+      return false;
+    }
+    answer.join();
+    return !parts.health().isOver();
   }
 
   /// A body stays behind if its metadata changes while it is copied.

@@ -129,7 +129,18 @@ final class GroupCommit {
       parts.writer().sync();
     }
     if (movesIndex()) {
+      noteRemovals();
       change.prepare(position());
+    }
+  }
+
+  /// The index may become durable before these files are gone, and no start would then find them in
+  /// the log.
+  private void noteRemovals() {
+    if (!change.releasedBlobs().isEmpty() && parts.notes().areKept()) {
+      List<Long> ids = new ArrayList<>(remover.waiting());
+      ids.addAll(change.releasedBlobs());
+      change.noteRemovals(ids);
     }
   }
 
@@ -201,7 +212,7 @@ final class GroupCommit {
     List<Long> superfluous = new ArrayList<>();
     unused.forEach(blob -> superfluous.add(blob.id()));
     for (long id : orphans) {
-      // Blobs from before this start were swept when the device was opened.
+      // An older one may be the only trace of a record that the log has lost.
       if (parts.sequences().isOfThisStart(id)) {
         superfluous.add(id);
       } else {

@@ -12,6 +12,7 @@ import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.index.SummaryItems;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectKey;
@@ -30,10 +31,12 @@ import org.martlet.objectserver.volume.RecordLocation;
 /// Threads: the committer's.
 final class GroupLog {
   private static final long SMALLEST_VOLUME = 256 << 10;
+  private static final long ROOM_FOR_SUMMARIES = 16 << 20;
 
   private final DeviceParts parts;
   private final IndexChange change;
   private final Map<ObjectKey, Envelope> written = new HashMap<>();
+  private final boolean summarizes;
   private boolean begun;
   private long bytes;
   private int unencrypted;
@@ -41,6 +44,8 @@ final class GroupLog {
   GroupLog(DeviceParts parts, IndexChange change) {
     this.parts = parts;
     this.change = change;
+    // The last free space belongs to deletions.
+    this.summarizes = parts.notes().areKept() && parts.health().roomAtAll() > ROOM_FOR_SUMMARIES;
   }
 
   /// The content of a record behind its envelope.
@@ -122,7 +127,7 @@ final class GroupLog {
                 content.checksums(),
                 oldest));
     int since = oldest == 0 ? at.volume() : oldest;
-    change.set(key, before, IndexEntry.of(envelope, sequence, at, envelope.due(), since));
+    set(key, before, IndexEntry.of(envelope, sequence, at, envelope.due(), since));
     written.put(key, envelope);
     unencrypted += isUnencrypted(envelope.record()) ? 1 : 0;
     return sequence;
@@ -132,8 +137,15 @@ final class GroupLog {
   void gone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest) throws IOException {
     long sequence = parts.sequences().next();
     LogEntry entry = LogEntry.withoutBody(kind, key, sequence, ByteBuffer.allocate(0), oldest);
-    change.set(key, before, IndexEntry.gone(sequence, append(entry), oldest));
+    set(key, before, IndexEntry.gone(sequence, append(entry), oldest));
     written.remove(key);
+  }
+
+  private void set(ObjectKey key, @Nullable IndexEntry before, IndexEntry entry) {
+    change.set(key, before, entry);
+    if (summarizes) {
+      parts.writer().summarize(entry.record(), SummaryItems.encode(key, entry));
+    }
   }
 
   /// Compaction needs room for a copy of a volume's live data. So volumes end earlier once the free

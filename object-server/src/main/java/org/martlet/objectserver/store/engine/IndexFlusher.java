@@ -13,6 +13,7 @@ final class IndexFlusher {
   private static final Logger LOG = LoggerFactory.getLogger(IndexFlusher.class);
 
   private final ObjectIndex index;
+  private final VolumeTable table;
   private final DeviceHealth health;
   private final DeviceStoreConfig.FlushLimits limits;
   private final BackgroundLoop loop;
@@ -22,10 +23,10 @@ final class IndexFlusher {
   private long unflushedBytes;
 
   /// @param name of the thread
-  IndexFlusher(
-      String name, ObjectIndex index, DeviceHealth health, DeviceStoreConfig.FlushLimits limits) {
-    this.index = index;
-    this.health = health;
+  IndexFlusher(String name, DeviceParts parts, DeviceStoreConfig.FlushLimits limits) {
+    this.index = parts.index();
+    this.table = parts.notes().table();
+    this.health = parts.health();
     this.limits = limits;
     this.loop = new BackgroundLoop(name, limits.interval(), this::flush);
     this.committed = index.position();
@@ -54,7 +55,7 @@ final class IndexFlusher {
   void flush() {
     lock.lock();
     try {
-      if (committed.equals(flushed)) {
+      if (committed.equals(flushed) && !table.isBehind()) {
         unflushedBytes = 0;
         return;
       }
@@ -70,6 +71,7 @@ final class IndexFlusher {
   boolean flushNow() {
     LogPosition target = startFlush();
     try {
+      table.update();
       index.flush();
       lock.lock();
       try {

@@ -1,45 +1,99 @@
 package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
+import org.martlet.objectserver.index.ObjectIndex.KeyedEntry;
+import org.martlet.objectserver.index.SummaryItems;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.volume.Envelope;
+import org.martlet.objectserver.volume.KnownVolume;
 import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordLocation;
+import org.martlet.objectserver.volume.Summaries;
 import org.martlet.objectserver.volume.VolumeScanner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Brings the index up to date with the log: for each key, the record with the highest sequence
-/// counts.
+/// counts. It takes the records from the summaries of the volumes, and reads the volumes themselves
+/// only where these have gaps.
 final class IndexReplay implements VolumeScanner.Visitor {
   private static final Logger LOG = LoggerFactory.getLogger(IndexReplay.class);
   private static final int BATCH = 1024;
 
+  /// A start looks at all blobs instead of keeping more ids.
+  private static final int MAX_RELEASED = 1 << 20;
+
   private final ObjectIndex index;
+  private final VolumeScanner scanner;
+  private final Summaries summaries;
+  private @Nullable List<Long> released;
   private IndexChange change;
   private LogPosition position;
   private long records;
   private long damagedBytes;
 
-  IndexReplay(ObjectIndex index) {
+  /// How far the current volume is done.
+  private long reached;
+
+  /// @param keepsReleased whether the caller wants [#releasedBlobs]
+  IndexReplay(
+      ObjectIndex index, VolumeScanner scanner, Summaries summaries, boolean keepsReleased) {
     this.index = index;
+    this.scanner = scanner;
+    this.summaries = summaries;
+    this.released = keepsReleased ? new ArrayList<>() : null;
     this.change = index.change();
     this.position = index.position();
+  }
+
+  /// Applies the records in a range of a volume.
+  ///
+  /// @param end exclusive
+  void volume(KnownVolume volume, long from, long end) throws IOException {
+    reached = from;
+    if (from < end) {
+      summaries.read(volume, block -> take(volume.number(), block, Math.min(end, volume.size())));
+      scanner.scan(volume.number(), reached, end, this);
+    }
+  }
+
+  private void take(int volume, Summaries.Block block, long end) throws IOException {
+    if (block.to() <= reached || block.to() > end) {
+      return;
+    }
+    for (KeyedEntry item : SummaryItems.decode(volume, block).orElse(List.of())) {
+      RecordLocation at = item.entry().record();
+      if (at.offset() > reached) {
+        scanner.scan(volume, reached, at.offset(), this);
+      }
+      if (at.offset() >= reached) {
+        apply(item.key(), item.entry());
+        reached = at.end();
+      }
+    }
   }
 
   @Override
   public void record(RecordHeader header, @Nullable Envelope envelope, RecordLocation at)
       throws IOException {
+    apply(header.key(), entry(header, envelope, at));
+  }
+
+  private void apply(ObjectKey key, IndexEntry entry) throws IOException {
     records++;
-    IndexEntry before = change.get(header.key());
-    if (before == null || before.sequence() < header.sequence()) {
-      change.set(header.key(), before, entry(header, envelope, at));
+    IndexEntry before = change.get(key);
+    if (before == null || before.sequence() < entry.sequence()) {
+      change.set(key, before, entry);
     }
-    position = new LogPosition(at.volume(), at.end(), position.epoch());
+    position = new LogPosition(entry.record().volume(), entry.record().end(), position.epoch());
     if (change.size() >= BATCH) {
       commit();
     }
@@ -68,7 +122,16 @@ final class IndexReplay implements VolumeScanner.Visitor {
 
   private void commit() throws IOException {
     change.commit(position);
+    if (released != null) {
+      released.addAll(change.releasedBlobs());
+      released = released.size() > MAX_RELEASED ? null : released;
+    }
     change = index.change();
+  }
+
+  /// The blobs that the records have made superfluous; empty if there were too many.
+  Optional<List<Long>> releasedBlobs() {
+    return Optional.ofNullable(released);
   }
 
   long records() {

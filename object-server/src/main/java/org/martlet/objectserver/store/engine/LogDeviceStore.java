@@ -64,6 +64,7 @@ import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NamedBodies;
 import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.PolicyStatistics;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.Scrubber;
@@ -130,8 +131,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.queue = new CommitQueue(config.queue(), environment.ticker());
     String name = String.valueOf(config.root().getFileName());
     DeviceStoreConfig.Background background = config.background();
-    this.flusher =
-        new IndexFlusher("flush-" + name, parts.index(), parts.health(), background.flush());
+    this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
     this.submissions = new Submissions(parts, format, reads, queue, inlineLimit());
@@ -176,6 +176,13 @@ public final class LogDeviceStore implements DeviceStore {
   /// @throws IOException if the disk or the index fails
   public static LogDeviceStore open(DeviceStoreConfig config, StoreEnvironment given)
       throws IOException {
+    return open(config, given, new OpeningProgress());
+  }
+
+  /// The same, and tells how far it is.
+  public static LogDeviceStore open(
+      DeviceStoreConfig config, StoreEnvironment given, OpeningProgress progress)
+      throws IOException {
     FaultCounts faults = new FaultCounts();
     DeviceTimes times = new DeviceTimes();
     CountedDisk disk = new CountedDisk(given.disk(), faults, times, given.ticker());
@@ -201,7 +208,7 @@ public final class LogDeviceStore implements DeviceStore {
               damagedIndex,
               faults);
       DeviceOpening.Opened opened =
-          new DeviceOpening(config, environment, format, damagedIndex).open(health);
+          new DeviceOpening(config, environment, format, damagedIndex, progress).open(health);
       LogDeviceStore store =
           new LogDeviceStore(config, environment, lock, new Named(format, times, disk), opened);
       if (opened.report().mayHaveLostRecords()) {
@@ -285,7 +292,11 @@ public final class LogDeviceStore implements DeviceStore {
     }
     DeviceHealth.Watch watch = parts.health().watch();
     try {
+      boolean hadNotes = format.keepsStartNotes();
       format.raise(to);
+      if (!hadNotes) {
+        parts.notes().blobIds().beginNotes();
+      }
     } catch (DiskFull e) {
       throw new StoreFault(e.getMessage(), new MutationOutcome.InsufficientStorage());
     } catch (IOException e) {

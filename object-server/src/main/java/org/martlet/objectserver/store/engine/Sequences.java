@@ -25,9 +25,18 @@ final class Sequences {
     return last.incrementAndGet();
   }
 
+  /// Gives out so many numbers in a row, and returns the first.
+  long reserve(int count) {
+    return last.getAndAdd(count) + 1;
+  }
+
+  static int epochOf(long sequence) {
+    return (int) (sequence >>> COUNTER_BITS);
+  }
+
   /// Whether a number was given out since the device was opened.
   boolean isOfThisStart(long sequence) {
-    return sequence >>> COUNTER_BITS == epoch;
+    return epochOf(sequence) == epoch;
   }
 
   int epoch() {

@@ -106,6 +106,8 @@ class DeviceStoreCrashSimTest {
         longestCut = Math.max(longestCut, store.recovery().cutBytes());
         checkAndLearn(store, submitted);
         Checks.holdsExactly(store, reference);
+        // That has scrubbed the device.
+        Checks.settle(store);
         CrashInvariants.noOrphanBlobSurvives(machine);
         Machine.abandon(store);
       }

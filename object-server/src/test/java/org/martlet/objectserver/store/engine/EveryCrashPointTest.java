@@ -202,7 +202,7 @@ class EveryCrashPointTest {
       CrashInvariants.unacknowledgedIsWholeOrAbsent(found, state.allowed());
       CrashInvariants.nothingResurrects(found, state.allowed());
       CrashInvariants.whatSurvivedIsUsed(store.recovery(), survived);
-      CrashInvariants.noOrphanBlobSurvives(machine);
+      CrashInvariants.noOrphanBlobSurvivesScrubbing(machine, store);
       isConsistent(store);
       again = machine.asAfter(CrashChoice.keepNothing());
     } finally {
@@ -224,7 +224,7 @@ class EveryCrashPointTest {
     Machine again;
     try {
       CrashInvariants.replayIsIdempotent(found, CrashInvariants.found(store));
-      CrashInvariants.noOrphanBlobSurvives(machine);
+      CrashInvariants.noOrphanBlobSurvivesScrubbing(machine, store);
       Mutation put = Samples.put(100, 1000, Samples.body(1, 50));
       assertThat(store.submit(put).join()).as("the device goes on").isInstanceOf(more.apply(put));
       kept = CrashState.index(machine.databases);
