@@ -92,7 +92,7 @@ spec:
             - {name: api, containerPort: 8080}
             - {name: console, containerPort: 8090}
             - {name: metrics, containerPort: 6203}
-          # A new pod waits for the first one, and a device may have a long log to read after a crash.
+          # A new pod waits for the first one. A disk that rebuilds its index holds back only readiness.
           startupProbe:
             httpGet: {path: /healthcheck, port: api}
             periodSeconds: 2

@@ -27,7 +27,7 @@
 /** @type {Record<string, string>} */
 const STATES = {
   low_space: 'nearly full', hung: 'hangs', no_answer: 'does not answer', not_mounted: 'not mounted',
-  refused: 'offline', unknown: 'not known',
+  opening: 'being opened', refused: 'offline', unknown: 'not known',
 };
 const LEAVING = { draining: 'leaving', lost: 'given up' };
 

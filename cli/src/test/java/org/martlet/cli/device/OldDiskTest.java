@@ -28,6 +28,10 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskInjection;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -44,6 +48,7 @@ import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
@@ -151,6 +156,23 @@ class OldDiskTest implements HttpClient {
     assertThat(b.votes()).isFalse();
   }
 
+  /// The disk of `c`, which alone knows that the other is old, is too slow for the start.
+  @Test
+  void aSlowDiskHoldsUpNoStartAndIsHeardWhenItIsReady() throws Exception {
+    FaultyDisk slow = new FaultyDisk(new RealDisk());
+    DiskInjection hang = slow.inject(DiskOperation.OPEN, FaultyDisk.Fault.HANG);
+    Server b = new Server("b").open().listen().settle();
+    Server c = new Server("c", slow, Duration.ofMillis(50)).open().listen().settle();
+    assertThat(hang.awaitHang()).isTrue();
+    assertThat(c.watch.names()).isEmpty();
+    assertThat(b.votes()).as("as while the other machine is down").isTrue();
+
+    hang.release();
+
+    Waiting.await("the slow disk", () -> c.watch.names().contains("d1"));
+    Waiting.await("its word on the old one", () -> !b.votes());
+  }
+
   /// Goes through the steps of an object server's start.
   private final class Server implements DeviceHost {
     final String host;
@@ -159,6 +181,10 @@ class OldDiskTest implements HttpClient {
     volatile Standing standing = Standing.VOTER;
 
     Server(String host) {
+      this(host, new RealDisk(), Duration.ofMinutes(1));
+    }
+
+    Server(String host, Disk files, Duration patience) {
       this.host = host;
       Witnesses witnesses =
           new Witnesses(
@@ -173,12 +199,13 @@ class OldDiskTest implements HttpClient {
       watch =
           new DeviceWatch(
               devices,
-              new RealDisk(),
+              files,
               cluster.id(),
               this,
               witnesses,
               new FastDrives(
-                  Database.INDEX, List.of(), new SharedListings(List.of()), new RealDisk()));
+                  Database.INDEX, List.of(), new SharedListings(List.of()), new RealDisk()),
+              patience);
       handler = witnesses.before(request -> CompletableFuture.completedFuture(answer()));
       servers.add(this);
     }

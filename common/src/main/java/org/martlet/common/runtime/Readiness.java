@@ -33,6 +33,13 @@ public final class Readiness {
     parts.add(whyNot);
   }
 
+  /// Adds a part without which the process can work, and which it therefore awaits only for a
+  /// while from now.
+  public void addForAWhile(Duration patience, Supplier<Optional<String>> whyNot) {
+    long begun = System.nanoTime();
+    add(() -> System.nanoTime() - begun < patience.toNanos() ? whyNot.get() : Optional.empty());
+  }
+
   /// All parts run.
   public void started() {
     phase.compareAndSet(Phase.STARTING, Phase.SERVING);

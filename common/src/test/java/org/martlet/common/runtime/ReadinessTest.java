@@ -33,6 +33,15 @@ class ReadinessTest {
   }
 
   @Test
+  void aPartThatIsNotNeededIsAReasonOnlyForAWhile() {
+    Readiness readiness = new Readiness();
+    readiness.addForAWhile(Duration.ZERO, () -> Optional.of("d1 is being opened"));
+    readiness.addForAWhile(Duration.ofDays(1), () -> Optional.of("d2 is being opened"));
+    readiness.started();
+    assertThat(readiness.whyNot()).containsExactly("d2 is being opened");
+  }
+
+  @Test
   void whoWaitsGoesOnWhenThePartsCanWorkAndNotForeverElse() throws InterruptedException {
     AtomicInteger looks = new AtomicInteger();
     Readiness readiness = new Readiness();

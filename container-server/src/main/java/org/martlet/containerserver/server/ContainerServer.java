@@ -388,19 +388,18 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     return accounts;
   }
 
-  /// Why this server should get no requests now; never blocks on a device.
-  public Optional<String> whyNotReady() {
-    List<String> opening =
-        devices.values().stream()
-            .filter(device -> device.state() instanceof DeviceState.Opening)
-            .map(ListingDevice::name)
-            .toList();
-    if (!opening.isEmpty()) {
-      return Optional.of("devices are being opened: " + String.join(", ", opening));
-    }
-    boolean some =
-        devices.values().stream().anyMatch(device -> device.state() instanceof DeviceState.Online);
-    return some ? Optional.empty() : Optional.of("no device is online");
+  /// The names of the devices that are being opened; never blocks.
+  public List<String> opening() {
+    return devices.values().stream()
+        .filter(device -> device.state() instanceof DeviceState.Opening)
+        .map(ListingDevice::name)
+        .toList();
+  }
+
+  /// Never blocks.
+  public boolean anyServes() {
+    return devices.values().stream()
+        .anyMatch(device -> device.state() instanceof DeviceState.Online);
   }
 
   Collection<ListingDevice> devices() {

@@ -3,8 +3,10 @@ package org.martlet.control.device;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /// each [DeviceSlot] looks at its own. It never makes a device (ADR 4).
 ///
 /// - Bound: a thread for each name below the root, so that a disk that hangs stops only itself.
-/// - Threads: any; [#recall], [#openAll], [#serve] and [#close] block.
+/// - A start waits only a while for a slow device, and only once. It serves when it is ready.
+/// - Threads: any; [#recall], [#openAll], [#serve], [#follow] and [#close] block.
 public final class DeviceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -45,7 +49,8 @@ public final class DeviceWatch implements AutoCloseable {
     BUSY
   }
 
-  private record Place(DeviceSlot slot, ThreadPoolExecutor thread) {}
+  /// @param steps how many are running or waiting
+  private record Place(DeviceSlot slot, ThreadPoolExecutor thread, AtomicInteger steps) {}
 
   private final ServedDevices devices;
   private final Disk disk;
@@ -53,6 +58,7 @@ public final class DeviceWatch implements AutoCloseable {
   private final DeviceHost host;
   private final Witnesses witnesses;
   private final FastDrives fast;
+  private final Duration patience;
   private final Map<String, Place> places = new ConcurrentHashMap<>();
   private final Set<String> taken = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService timer =
@@ -69,7 +75,21 @@ public final class DeviceWatch implements AutoCloseable {
       DeviceHost host,
       Witnesses witnesses,
       FastDrives fast) {
+    // A disk is a witness of the others, so it gets as long as a silent server.
+    this(devices, disk, cluster, host, witnesses, fast, Witnesses.OUT_OF_REACH);
+  }
+
+  /// @param patience how long each step of a start waits for a device
+  public DeviceWatch(
+      ServedDevices devices,
+      Disk disk,
+      String cluster,
+      DeviceHost host,
+      Witnesses witnesses,
+      FastDrives fast,
+      Duration patience) {
     this.fast = fast;
+    this.patience = patience;
     this.devices = devices;
     this.disk = disk;
     this.cluster = cluster;
@@ -85,13 +105,13 @@ public final class DeviceWatch implements AutoCloseable {
   /// Reads what the devices know of each other, and asks the witnesses. This comes first.
   public void recall() {
     discover();
-    onAll(DeviceSlot::recall).join();
+    startWith(DeviceSlot::recall);
     witnesses.exchange();
   }
 
-  /// Opens the devices that are there, all at once, and waits for that. They get no requests yet.
+  /// Opens the devices that are there, all at once. They get no requests yet.
   public void openAll() {
-    onAll(DeviceSlot::follow).join();
+    startWith(DeviceSlot::follow);
   }
 
   /// Hears the witnesses that have not answered, opens what is not open or must lose its vote, and
@@ -102,22 +122,43 @@ public final class DeviceWatch implements AutoCloseable {
     witnesses.start();
   }
 
-  private CompletableFuture<Void> onAll(Consumer<DeviceSlot> step) {
+  private void startWith(Consumer<DeviceSlot> step) {
+    List<String> slow = onAll(step, patience);
+    if (!slow.isEmpty()) {
+      LOG.warn("the start goes on without {}: each device serves when it is ready", slow);
+    }
+  }
+
+  /// Gives all devices a step, and waits for them. A start does not wait for those that are still
+  /// busy with an earlier step.
+  ///
+  /// @return the names of those for which it has waited in vain
+  private List<String> onAll(Consumer<DeviceSlot> step, Duration limit) {
     Predicate<DeviceSlot> done =
         slot -> {
           step.accept(slot);
           return true;
         };
-    return CompletableFuture.allOf(
-        places.keySet().stream().map(name -> on(name, done)).toArray(CompletableFuture<?>[]::new));
+    Map<String, CompletableFuture<Outcome>> awaited = new TreeMap<>();
+    places.forEach(
+        (name, place) -> {
+          boolean wasIdle = place.steps().get() == 0;
+          CompletableFuture<Outcome> outcome = on(name, done);
+          if (wasIdle || timer.isShutdown()) {
+            awaited.put(name, outcome);
+          }
+        });
+    CompletableFuture.allOf(awaited.values().toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+    awaited.values().removeIf(CompletableFuture::isDone);
+    return List.copyOf(awaited.keySet());
   }
 
   /// The second round stores on each disk what the first has stamped on the others.
   private void stampForTheLastTime() {
     for (int round = 0; round < 2; round++) {
-      onAll(DeviceSlot::stamp)
-          .completeOnTimeout(null, Witnesses.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+      onAll(DeviceSlot::stamp, Witnesses.PATIENCE);
     }
     witnesses.exchange();
   }
@@ -126,8 +167,9 @@ public final class DeviceWatch implements AutoCloseable {
   /// once, after [#serve].
   @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
   public void follow(DeviceWork work) {
-    places.values().forEach(place -> place.slot().keepWorking(work));
     background = work;
+    // Every step ends with the start of the work.
+    startWith(slot -> {});
     long pause = INTERVAL.toMillis();
     timer.scheduleWithFixedDelay(this::lookAround, pause, pause, TimeUnit.MILLISECONDS);
   }
@@ -137,7 +179,7 @@ public final class DeviceWatch implements AutoCloseable {
     Set<String> there = discover();
     places.forEach(
         (name, place) -> {
-          if (place.thread().getActiveCount() > 0 || !place.thread().getQueue().isEmpty()) {
+          if (place.steps().get() > 0) {
             return;
           }
           if (there.contains(name) || taken.contains(name)) {
@@ -178,7 +220,8 @@ public final class DeviceWatch implements AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(WAITING),
-            Thread.ofPlatform().daemon().name("watch-" + name).factory()));
+            Thread.ofPlatform().daemon().name("watch-" + name).factory()),
+        new AtomicInteger());
   }
 
   private CompletableFuture<Outcome> look(String name) {
@@ -212,14 +255,17 @@ public final class DeviceWatch implements AutoCloseable {
     if (place == null) {
       return CompletableFuture.completedFuture(Outcome.UNKNOWN);
     }
+    place.steps().incrementAndGet();
     try {
-      return CompletableFuture.supplyAsync(() -> run(name, place.slot(), step), place.thread());
+      return CompletableFuture.supplyAsync(() -> run(name, place, step), place.thread());
     } catch (RejectedExecutionException e) {
+      place.steps().decrementAndGet();
       return CompletableFuture.completedFuture(Outcome.BUSY);
     }
   }
 
-  private Outcome run(String name, DeviceSlot slot, Predicate<DeviceSlot> step) {
+  private Outcome run(String name, Place place, Predicate<DeviceSlot> step) {
+    DeviceSlot slot = place.slot();
     try {
       boolean done = step.test(slot);
       DeviceWork work = background;
@@ -237,6 +283,7 @@ public final class DeviceWatch implements AutoCloseable {
       } else {
         taken.remove(name);
       }
+      place.steps().decrementAndGet();
     }
   }
 

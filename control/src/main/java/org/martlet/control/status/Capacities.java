@@ -24,7 +24,7 @@ import org.martlet.common.ring.RingDevice;
 final class Capacities {
   /// The states of devices that do not tell how many objects they have.
   private static final Set<String> UNCOUNTED =
-      Set.of("unknown", "missing", "refused", "not_mounted", "no_answer");
+      Set.of("unknown", "missing", "opening", "refused", "not_mounted", "no_answer");
 
   private final Map<String, ClusterStatus.Device> devices = new HashMap<>();
   private final List<Filling> filling;

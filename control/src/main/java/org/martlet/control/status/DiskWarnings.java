@@ -215,6 +215,13 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
                       "look at the kernel's log, check the cables, and "
                           + reopen
                           + ". If the disk is broken, "));
+      case "opening" ->
+          new Symptom(
+              Problem.DISK_OPENING,
+              disk,
+              Level.WARNING,
+              "it does not serve yet; its server is " + (reason == null ? "opening it" : reason),
+              Remedy.of("wait; stop no machine until this message is gone"));
       case "refused" ->
           critical(
               Problem.DISK_REFUSED,

@@ -13,6 +13,7 @@ final class Events {
       Map.of(
           "online", "is online",
           "low_space", "has little space left",
+          "opening", "is being opened",
           "hung", "hangs",
           "no_answer", "does not answer",
           "not_mounted", "is not mounted",

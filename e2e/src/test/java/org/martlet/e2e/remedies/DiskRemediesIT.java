@@ -11,6 +11,7 @@ import static org.martlet.control.status.Problem.DISK_IN_DOUBT;
 import static org.martlet.control.status.Problem.DISK_MISSING;
 import static org.martlet.control.status.Problem.DISK_NEARLY_FULL;
 import static org.martlet.control.status.Problem.DISK_OFFLINE;
+import static org.martlet.control.status.Problem.DISK_OPENING;
 import static org.martlet.control.status.Problem.LISTINGS_MOVED_ASIDE;
 import static org.martlet.control.status.Problem.LISTINGS_OPENING;
 import static org.martlet.control.status.Problem.NO_VOTE;
@@ -220,6 +221,23 @@ class DiskRemediesIT extends RemedyCase {
     assertThat(machine.paste(warning.command("martlet log quarantine"))).contains("photos/large");
     site.store("large", Site.LARGE);
     machine.restart();
+  }
+
+  @Test
+  @Cures(DISK_OPENING)
+  void aDiskThatOpensSlowlyIsWaitedFor() throws Exception {
+    machine.close(disk);
+    Path lock = disk.directory().resolve("index/LOCK");
+    CompletableFuture<?> opening;
+    try (Injected slow = Injected.into(machine.server(), lock, "openat:delay_enter=600s")) {
+      slow.awaitAttached();
+      opening =
+          CompletableFuture.runAsync(
+              () -> machine.run(new DiskCommands(), "add", disk.name()),
+              Thread::startVirtualThread);
+      site.await(DISK_OPENING).says("wait");
+    }
+    opening.join();
   }
 
   @Test

@@ -131,7 +131,8 @@ final class ContainerService implements AutoCloseable {
       server.start();
       watch.recall();
       watch.serve();
-      runtime.readiness().add(() -> server.whyNotReady().map(why -> "container-server: " + why));
+      new DeviceReadiness("container-server", server::anyServes, server::opening)
+          .addTo(runtime.readiness());
       LocalServer localContainers =
           LocalServer.of(config.containers(), containers.port(), watch, containersHere);
       LocalServer localAccounts =

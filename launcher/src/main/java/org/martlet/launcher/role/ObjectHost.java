@@ -9,6 +9,7 @@ import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.DeviceTable;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.engine.LogDeviceStore;
 
@@ -22,13 +23,13 @@ record ObjectHost(
     implements DeviceHost {
   @Override
   public void open(String name, Path directory) throws IOException {
-    devices.refuse(name, "it is being opened");
+    OpeningProgress progress = devices.beginOpening(name);
     LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
     DeviceStoreConfig store =
         config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
     logs.opening(name);
     try {
-      LogDeviceStore opened = LogDeviceStore.open(store, environment);
+      LogDeviceStore opened = LogDeviceStore.open(store, environment, progress);
       devices.serve(name, opened);
       logs.opened(name, opened, opened.recovery());
     } catch (IOException | RuntimeException | Error e) {

@@ -51,15 +51,17 @@ final class ObjectService implements AutoCloseable {
   private final HttpServer http;
   private final ObjectServer server;
   private final LocalServer local;
+  private final DeviceLogs logs;
 
-  private ObjectService(HttpServer http, ObjectServer server, LocalServer local) {
+  private ObjectService(HttpServer http, ObjectServer server, LocalServer local, DeviceLogs logs) {
+    this.logs = logs;
     this.http = http;
     this.server = server;
     this.local = local;
   }
 
   /// Opens all devices at once, and starts the server. If a device cannot be opened, this is
-  /// logged, requests for it get 507, and the others are served.
+  /// logged, requests for it get 507, and the others are served. So they are while one is slow.
   ///
   /// @param background the page about background work
   /// @param context the facts about the process
@@ -130,12 +132,13 @@ final class ObjectService implements AutoCloseable {
               runtime.accessLog("object"),
               runtime.clock());
       watch.serve();
-      runtime.readiness().add(() -> whyNotReady(server));
+      new DeviceReadiness("object-server", server.devices()::anyAnswers, server.devices()::opening)
+          .addTo(runtime.readiness());
       LocalServer local =
           LocalServer.of(config.http(), http.port(), watch, here).with(server.devices()::queues);
       runtime.reach(local.endpoint(), http, addressee);
       runtime.jobs().list().add(server.scrubbing());
-      return new ObjectService(http, server, local);
+      return new ObjectService(http, server, local, logs);
     } catch (IOException | RuntimeException e) {
       if (http != null) {
         http.close();
@@ -144,12 +147,6 @@ final class ObjectService implements AutoCloseable {
       server.close();
       throw e;
     }
-  }
-
-  private static Optional<String> whyNotReady(ObjectServer server) {
-    return server.devices().anyAnswers()
-        ? Optional.empty()
-        : Optional.of("object-server: no device is online");
   }
 
   private static org.martlet.objectserver.server.ObjectClusterView knowledge(
@@ -292,6 +289,8 @@ final class ObjectService implements AutoCloseable {
   /// Stops listening, finishes the accepted requests, closes the devices.
   @Override
   public void close() {
+    logs.cancel();
+    server.devices().cancelOpenings();
     local.devices().close();
     http.close();
     server.close();

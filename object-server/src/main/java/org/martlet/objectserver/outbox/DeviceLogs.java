@@ -50,7 +50,7 @@ public final class DeviceLogs implements OwnLogs {
     notifyAll();
   }
 
-  /// The object server does not start. Listings that wait are not opened, and stay as they are.
+  /// The object server stops, or does not start. Listings that wait stay closed, and as they are.
   public synchronized void cancel() {
     cancelled = true;
     notifyAll();
@@ -67,7 +67,7 @@ public final class DeviceLogs implements OwnLogs {
     while (!open.containsKey(device)) {
       long left = opening.contains(device) ? Long.MAX_VALUE : until - System.nanoTime();
       if (cancelled) {
-        throw new CancellationException("the object server has not started");
+        throw new CancellationException("the object server does not run");
       }
       if (left <= 0) {
         return Optional.empty();

@@ -3,9 +3,9 @@ package org.martlet.objectserver.server;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Refused;
@@ -24,6 +24,7 @@ import org.martlet.objectserver.server.device.RepairQueue;
 import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.OpeningProgress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,8 @@ public final class DeviceTable {
   private final DeviceMeters meters;
   private final ErasureTimes times;
   private final Map<String, Device> devices = new ConcurrentSkipListMap<>();
-  private final Map<String, String> refused = new ConcurrentHashMap<>();
+  private final Map<String, Unopened> unopened = new ConcurrentSkipListMap<>();
+  private volatile boolean isStopping;
 
   DeviceTable(
       RequestLimits limits,
@@ -72,9 +74,42 @@ public final class DeviceTable {
 
   /// Notes a device that is not open: its requests get 507, and operators see the reason.
   public void refuse(String name, String reason) {
+    note(name, new Unopened.Refused(reason));
+  }
+
+  /// Notes a device that is being opened, until [#serve] or [#refuse]: its requests get 507, and
+  /// operators see the progress.
+  public OpeningProgress beginOpening(String name) {
+    OpeningProgress progress = new OpeningProgress();
+    note(name, new Unopened.Opening(progress));
+    if (isStopping) {
+      progress.cancel();
+    }
+    return progress;
+  }
+
+  private void note(String name, Unopened why) {
     forget(name);
-    refused.put(name, reason);
+    unopened.put(name, why);
     meters.registerRefused(name);
+  }
+
+  /// The names of the devices that are being opened; never blocks.
+  public List<String> opening() {
+    return unopened.entrySet().stream()
+        .filter(device -> device.getValue() instanceof Unopened.Opening)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /// Ends all openings, also later ones, at their next step.
+  public void cancelOpenings() {
+    isStopping = true;
+    for (Unopened device : unopened.values()) {
+      if (device instanceof Unopened.Opening opening) {
+        opening.progress().cancel();
+      }
+    }
   }
 
   /// Lets go of a device's disk. It stays in the table as offline, with its counts of faults.
@@ -93,7 +128,7 @@ public final class DeviceTable {
     if (device != null) {
       device.lanes().close(Duration.ZERO);
     }
-    refused.remove(name);
+    unopened.remove(name);
     inspections.remove(name);
     meters.remove(name);
   }
@@ -160,8 +195,9 @@ public final class DeviceTable {
   Device get(String name) {
     Device device = devices.get(name);
     if (device == null) {
+      Unopened why = unopened.get(name);
       throw new Refused(
-          507, "Drive " + name + (refused.containsKey(name) ? " is refused" : " is not") + " here");
+          507, "Drive " + name + " is " + (why == null ? "not" : why.state()) + " here");
     }
     device.checkAnswersQuickly();
     return device;
@@ -173,8 +209,8 @@ public final class DeviceTable {
   }
 
   /// A view of the others, each with the reason.
-  Map<String, String> refused() {
-    return refused;
+  Map<String, Unopened> unopened() {
+    return unopened;
   }
 
   /// If a timer's task throws, the timer does not run again, and requests would pile up at a device

@@ -131,7 +131,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new DeviceTable(limits, surroundings, outbox, inspections, meters, cluster.erasureTimes());
     this.recon =
         new ReconHandler(
-            version(), devices.opened(), devices.refused(), outbox, surroundings.metrics());
+            version(), devices.opened(), devices.unopened(), outbox, surroundings.metrics());
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("object-timer").factory());

@@ -43,20 +43,20 @@ final class ReconHandler {
 
   private final String version;
   private final Collection<Device> devices;
-  private final Map<String, String> refused;
+  private final Map<String, Unopened> unopened;
   private final Outbox outbox;
   private final MeterRegistry metrics;
 
-  /// @param refused the devices that were not opened, with the reasons
+  /// @param unopened the other devices, by their names
   ReconHandler(
       String version,
       Collection<Device> devices,
-      Map<String, String> refused,
+      Map<String, Unopened> unopened,
       Outbox outbox,
       MeterRegistry metrics) {
     this.version = version;
     this.devices = devices;
-    this.refused = refused;
+    this.unopened = unopened;
     this.outbox = outbox;
     this.metrics = metrics;
   }
@@ -131,7 +131,7 @@ final class ReconHandler {
 
   /// Failures of the devices, and devices that are not served.
   private long driveErrors() {
-    long errors = refused.size();
+    long errors = unopened.values().stream().filter(Unopened.Refused.class::isInstance).count();
     for (Device device : devices) {
       for (FaultCounts.Operation operation : FaultCounts.Operation.values()) {
         errors += device.store().faults().of(operation, FaultCounts.Kind.FAILED);
@@ -161,13 +161,12 @@ final class ReconHandler {
               .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
               .exceptionally(failure -> unanswered(device)));
     }
-    new TreeMap<>(refused)
-        .forEach(
-            (name, reason) ->
-                asked.add(
-                    CompletableFuture.completedFuture(
-                        new DevicesReport.Device(
-                            name, "refused", reason, null, null, null, null, null))));
+    unopened.forEach(
+        (name, why) ->
+            asked.add(
+                CompletableFuture.completedFuture(
+                    new DevicesReport.Device(
+                        name, why.state(), why.reason(), null, null, null, null, null))));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(
             all -> answer(new DevicesReport(asked.stream().map(CompletableFuture::join).toList())));
