@@ -36,6 +36,8 @@ public record ObjectServerConfig(
     Memory memory,
     Store store,
     OutboxConfig outbox) {
+  /// Each fragment of an upload takes one, also within a process: 2,200 for 200 uploads of 8+3.
+  private static final int CONNECTIONS = 4096;
 
   /// @throws IllegalArgumentException if there is too little memory for a single body; names every
   ///     such case
@@ -180,7 +182,7 @@ public record ObjectServerConfig(
             table.duration("body_timeout", timeouts.body()),
             table.duration("drain_grace", ServerTimeouts.USUAL_GRACE),
             table.duration("drain", timeouts.drain())),
-        table.integer("max_connections", HttpServerConfig.DEFAULT_CONNECTIONS, 1, 1_000_000),
+        table.integer("max_connections", CONNECTIONS, 1, 1_000_000),
         HttpServerConfig.DEFAULT_CHUNK,
         false);
   }
