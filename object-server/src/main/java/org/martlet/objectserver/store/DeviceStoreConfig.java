@@ -24,6 +24,8 @@ public record DeviceStoreConfig(
     QueueLimits queue,
     Background background,
     int leafBits) {
+  static final ByteSize INLINE_LIMIT = ByteSize.ofKiB(256);
+
   private static final int MAX_LEAF_BITS = 24;
   private static final long MAX_INLINE = ByteSize.ofMiB(4).bytes();
   private static final long MAX_VOLUME = ByteSize.ofGiB(3).bytes();
@@ -53,7 +55,7 @@ public record DeviceStoreConfig(
   public static DeviceStoreConfig of(Path root) {
     return new DeviceStoreConfig(
         root,
-        ByteSize.ofKiB(256),
+        INLINE_LIMIT,
         ByteSize.ofGiB(1),
         SpaceMarks.DEFAULT,
         QueueLimits.DEFAULT,

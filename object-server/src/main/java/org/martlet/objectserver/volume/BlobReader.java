@@ -9,7 +9,7 @@ import org.martlet.common.disk.DiskFile;
 /// Reads one blob file, whole blocks at a time, each verified.
 ///
 /// - Threads: one at a time; blocks.
-public final class BlobReader implements AutoCloseable {
+public final class BlobReader implements BlockReader {
   private static final int BLOCK = BlockChecksums.BLOCK_BYTES;
 
   private final DiskFile file;
@@ -55,15 +55,12 @@ public final class BlobReader implements AutoCloseable {
     return sums;
   }
 
-  /// The size of one block: 64 KiB, except for the last one.
+  @Override
   public int blockLength(int block) {
     return (int) Math.min(BLOCK, size - (long) block * BLOCK);
   }
 
-  /// Reads and verifies whole blocks, as many as fit into the buffer.
-  ///
-  /// @param into is advanced by the bytes read; must have room for at least the first block
-  /// @throws MalformedRecord if any of them is damaged: do not use the buffer's content then
+  @Override
   public void readBlocks(int first, ByteBuffer into) throws DiskFault, MalformedRecord {
     int start = into.position();
     int limit = into.limit();

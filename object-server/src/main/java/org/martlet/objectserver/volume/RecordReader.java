@@ -66,6 +66,28 @@ public final class RecordReader {
     }
   }
 
+  /// Reads a record's envelope, and leaves its body to be read later.
+  ///
+  /// @throws MalformedRecord if there is no valid record of this key
+  public RecordBlocks openBlocks(ObjectKey key, RecordLocation at)
+      throws DiskFault, MalformedRecord {
+    Volumes.Pin pin;
+    try {
+      pin = volumes.pin(at.volume());
+    } catch (NoSuchFileException e) {
+      throw new MalformedRecord("volume " + at.volume() + " is missing", e);
+    }
+    try {
+      ByteBuffer head = ByteBuffer.allocate(at.headLength());
+      pin.file().read(head, at.offset());
+      RecordHeader header = header(key, at, pin, head.flip());
+      return new RecordBlocks(pin, at, header, head, envelope(header, at, head));
+    } catch (DiskFault | MalformedRecord | RuntimeException e) {
+      pin.close();
+      throw e;
+    }
+  }
+
   /// A verified record.
   ///
   /// @param body the body in the record, as a view of the buffer
@@ -106,34 +128,46 @@ public final class RecordReader {
   /// Verifies the checksums of body and record, for a record at the buffer's position 0.
   static BodyChecksums verifyBody(RecordHeader header, ByteBuffer record, Seal seal, long offset)
       throws MalformedRecord {
-    int bodyFrom = header.headLength();
-    int tableFrom = bodyFrom + header.bodyLength();
+    int tailFrom = header.headLength() + header.bodyLength();
+    ByteBuffer tail = record.slice(tailFrom, header.length() - tailFrom);
+    BodyChecksums checksums = verifyTail(header, record, tail, seal, offset);
+    verifyBlocks(checksums, 0, record.slice(header.headLength(), header.bodyLength()), offset);
+    return checksums;
+  }
+
+  /// Verifies all that follows a record's body, and returns the checksums in it.
+  ///
+  /// @param head has the record's header at position 0
+  static BodyChecksums verifyTail(
+      RecordHeader header, ByteBuffer head, ByteBuffer tail, Seal seal, long offset)
+      throws MalformedRecord {
     int tableLength = Integer.BYTES * BlockChecksums.count(header.bodyLength());
-    ByteBuffer tail =
-        record.slice(tableFrom, tableLength + Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    tail.order(ByteOrder.LITTLE_ENDIAN);
     int crc =
         seal.begin(offset)
-            .update(record.slice(0, header.bytes()))
+            .update(head.slice(0, header.bytes()))
             .update(tail.slice(0, tableLength))
             .value();
     if (crc != tail.getInt(tableLength)) {
       throw new MalformedRecord("record checksum is wrong at " + offset, null);
     }
-    int paddingFrom = tableFrom + tableLength + Integer.BYTES;
-    for (int i = paddingFrom; i < header.length(); i++) {
-      if (record.get(i) != 0) {
+    for (int i = tableLength + Integer.BYTES; i < tail.limit(); i++) {
+      if (tail.get(i) != 0) {
         throw new MalformedRecord("padding is not zero at " + offset, null);
       }
     }
-    BodyChecksums checksums = BodyChecksums.read(tail, header.bodyLength(), 0);
-    for (int block = 0; block < checksums.blockCount(); block++) {
-      int from = block * BlockChecksums.BLOCK_BYTES;
-      int length = Math.min(BlockChecksums.BLOCK_BYTES, header.bodyLength() - from);
-      if (!checksums.matches(block, record.slice(bodyFrom + from, length))) {
+    return BodyChecksums.read(tail, header.bodyLength(), 0);
+  }
+
+  /// @param blocks from position 0 on
+  static void verifyBlocks(BodyChecksums checksums, int first, ByteBuffer blocks, long offset)
+      throws MalformedRecord {
+    int size = BlockChecksums.BLOCK_BYTES;
+    for (int from = 0, block = first; from < blocks.limit(); from += size, block++) {
+      if (!checksums.matches(block, blocks.slice(from, Math.min(size, blocks.limit() - from)))) {
         throw new MalformedRecord(
             "block " + block + " is damaged in the record at " + offset, null);
       }
     }
-    return checksums;
   }
 }

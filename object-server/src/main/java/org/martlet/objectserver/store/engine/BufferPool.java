@@ -19,6 +19,9 @@ final class BufferPool {
   private static final int SMALLEST_BITS = 12;
   private static final int LARGEST_BITS = 19;
 
+  /// The largest buffer that is kept.
+  static final int LARGEST = 1 << LARGEST_BITS;
+
   private final IntFunction<ByteBuffer> memory;
   private final List<ArrayDeque<ByteBuffer>> shelves =
       IntStream.rangeClosed(SMALLEST_BITS, LARGEST_BITS)

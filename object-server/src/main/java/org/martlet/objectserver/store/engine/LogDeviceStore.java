@@ -134,7 +134,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
-    this.submissions = new Submissions(parts, format, reads, queue, inlineLimit());
+    this.submissions = new Submissions(parts, format, reads, queue, repairInlineLimit());
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config);
     this.auditor =

@@ -18,6 +18,7 @@ import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
+import org.martlet.objectserver.volume.RecordBlocks;
 import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordReader.WholeRecord;
 
@@ -145,7 +146,10 @@ final class ObjectReads {
   private OpenObject open(ObjectKey key, IndexEntry entry)
       throws DiskFault, MalformedRecord, NoSuchFileException {
     return switch (entry.body()) {
-      case BodyLocation.InRecord body -> openInline(key, entry, body);
+      case BodyLocation.InRecord body ->
+          body.at().length() > BufferPool.LARGEST
+              ? openLong(key, entry, body)
+              : openInline(key, entry, body);
       case BodyLocation.InBlob blob -> openBlob(key, entry, blob.id());
       case BodyLocation.None none -> openBodiless(key, entry);
       case BodyLocation.InFragments fragments -> openBodiless(key, entry);
@@ -177,6 +181,20 @@ final class ObjectReads {
     }
   }
 
+  private OpenObject openLong(ObjectKey key, IndexEntry entry, BodyLocation.InRecord body)
+      throws DiskFault, MalformedRecord {
+    Envelope later =
+        body.at().equals(entry.record()) ? null : parts.records().readEnvelope(key, entry.record());
+    RecordBlocks reader = parts.records().openBlocks(key, body.at());
+    Envelope newest = later == null ? reader.envelope() : later;
+    return new BlockwiseOpenObject(
+        new StoredObject(newest.record(), entry.sequence()),
+        reader.envelope().bodyCrc(),
+        reader,
+        buffers,
+        reason -> damage.report(key, entry, reason));
+  }
+
   private OpenObject openBlob(ObjectKey key, IndexEntry entry, long id)
       throws DiskFault, MalformedRecord, NoSuchFileException {
     Envelope envelope = parts.records().readEnvelope(key, entry.record());
@@ -184,7 +202,7 @@ final class ObjectReads {
     long size = envelope.record().state().data().size();
     int crc32c = envelope.bodyCrc();
     BlobReader reader = BlobReader.open(parts.blobs(), id, size, crc32c);
-    return new BlobOpenObject(
+    return new BlockwiseOpenObject(
         object, crc32c, reader, buffers, reason -> damage.report(key, entry, reason));
   }
 }

@@ -12,29 +12,31 @@ import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
 import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BlockChecksums;
+import org.martlet.objectserver.volume.BlockReader;
 import org.martlet.objectserver.volume.MalformedRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An object whose body is in a blob file. Whole blocks go straight to the reader's buffer. If the
-/// reader wants only a part of a block, the verified block is kept for the next read.
-final class BlobOpenObject implements OpenObject {
-  private static final Logger LOG = LoggerFactory.getLogger(BlobOpenObject.class);
+/// An object whose body is in a blob file, or is a long one in a volume. Whole blocks go straight
+/// to the reader's buffer. If the reader wants only a part of a block, the verified block is kept
+/// for the next read.
+final class BlockwiseOpenObject implements OpenObject {
+  private static final Logger LOG = LoggerFactory.getLogger(BlockwiseOpenObject.class);
   private static final int BLOCK = BlockChecksums.BLOCK_BYTES;
 
   private final StoredObject object;
   private final int crc32c;
-  private final BlobReader reader;
+  private final BlockReader reader;
   private final BufferPool buffers;
   private final Consumer<IOException> damaged;
   private @Nullable ByteBuffer kept;
   private int keptBlock = -1;
   private boolean closed;
 
-  BlobOpenObject(
+  BlockwiseOpenObject(
       StoredObject object,
       int crc32c,
-      BlobReader reader,
+      BlockReader reader,
       BufferPool buffers,
       Consumer<IOException> damaged) {
     this.object = object;
@@ -86,9 +88,12 @@ final class BlobOpenObject implements OpenObject {
 
   @Override
   public Optional<Unverified> unverified(int firstBlock, int blocks) {
+    if (!(reader instanceof BlobReader blob)) {
+      return Optional.empty();
+    }
     try {
       return Optional.of(
-          new Unverified(reader.path(), Ints.asList(reader.checksums(firstBlock, blocks))));
+          new Unverified(blob.path(), Ints.asList(blob.checksums(firstBlock, blocks))));
     } catch (DiskFault | MalformedRecord e) {
       return Optional.empty();
     }
