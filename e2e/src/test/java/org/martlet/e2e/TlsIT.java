@@ -103,7 +103,8 @@ class TlsIT {
 
   @Test
   void aDamagedFragmentIsDecodedAndRebuilt() throws Exception {
-    byte[] content = new byte[3_000_001];
+    // So long that even a rebuilt fragment has a file of its own.
+    byte[] content = new byte[4_300_001];
     new Random(content.length).nextBytes(content);
     try (S3Client s3 = client(authority.certificates())) {
       s3.createBucket(request -> request.bucket("coded"));

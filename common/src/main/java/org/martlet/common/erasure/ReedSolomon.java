@@ -2,6 +2,7 @@ package org.martlet.common.erasure;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -102,6 +103,25 @@ public final class ReedSolomon {
           System.arraycopy(ZEROS, 0, sums[row], 0, Kernel.TILE);
         }
         done += count;
+      }
+    }
+
+    /// Adds one source's share to the first wanted fragment, which begins as zeros. Sources may
+    /// come in any order and in any pieces, so none has to be kept.
+    ///
+    /// @param column of the source among the present fragments
+    /// @param offset of the piece in its fragment
+    public void addShare(int column, ByteBuffer piece, byte[] wanted, int offset) {
+      Objects.checkIndex(column, scheme.data());
+      Kernel kernel = kernels.get();
+      byte[] s = new byte[Kernel.TILE];
+      byte[] sum = new byte[Kernel.TILE];
+      for (int done = 0; done < piece.remaining(); done += Kernel.TILE) {
+        int count = Math.min(Kernel.TILE, piece.remaining() - done);
+        piece.get(piece.position() + done, s, 0, count);
+        System.arraycopy(wanted, offset + done, sum, 0, count);
+        kernel.addToOne(s, ZEROS, matrix.at(0, column), 0, sum);
+        System.arraycopy(sum, 0, wanted, offset + done, count);
       }
     }
 

@@ -1,5 +1,6 @@
 package org.martlet.common.fragment;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,23 @@ public interface DeviceFragments {
   List<ListedFragment> list(int policy, HashRange range, Optional<FragmentName> after, int limit)
       throws ReplicaFault;
 
+  /// The same for several ranges.
+  ///
+  /// @param ranges in ascending order, without overlap; at most [FragmentLists#MAX_ITEMS]
+  default List<ListedFragment> listAll(
+      int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit)
+      throws ReplicaFault {
+    List<ListedFragment> page = new ArrayList<>();
+    for (HashRange range : ranges) {
+      boolean isPassed =
+          after.filter(name -> name.body().hash().compareTo(range.last()) > 0).isPresent();
+      if (!isPassed && page.size() < limit) {
+        page.addAll(list(policy, range, after, limit - page.size()));
+      }
+    }
+    return page;
+  }
+
   FragmentsHere look(int policy, BodyName body) throws ReplicaFault;
 
   /// The bytes, which the caller reads or closes; empty if the fragment is absent or damaged.
@@ -43,6 +61,18 @@ public interface DeviceFragments {
   ///
   /// @return false if the length or the CRC of the bytes is not that of the description
   boolean write(ObjectPath owner, CodedBody body, int index, Body bytes) throws ReplicaFault;
+
+  /// Reads many fragments, in the order of the device's disk. It leaves out those that are absent,
+  /// damaged or longer than [FragmentFrame#MAX_FRAGMENT], and may end early if it is busy.
+  ///
+  /// @param names at most [FragmentLists#MAX_ITEMS], and [FragmentFrame#MAX_PAGE] together
+  void readPage(int policy, List<FragmentName> names, PageParser.Sink sink) throws ReplicaFault;
+
+  /// The same as [#write] for a page of fragments, which share their syncs. After a fault, any of
+  /// them may be stored. Only a server of this release takes it.
+  ///
+  /// @return for each whether it is stored
+  List<Boolean> writePage(int policy, List<FragmentFrame.Whole> page) throws ReplicaFault;
 
   /// Keeps bodies from being dropped as garbage for a while, because their records are merged.
   ///

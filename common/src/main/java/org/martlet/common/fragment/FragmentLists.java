@@ -2,7 +2,9 @@ package org.martlet.common.fragment;
 
 import java.nio.ByteBuffer;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ItemList;
 
 /// The lists in requests and responses about fragments.
@@ -31,6 +33,24 @@ public final class FragmentLists {
       new ItemList<>("FHI", FragmentHint.BYTES, FragmentHint::write, FragmentHint::read);
   public static final ItemList<DropResult> DROPS =
       new ItemList<>("FDR", 1, FragmentLists::write, from -> read(DropResult.values(), from));
+
+  public static final ItemList<HashRange> RANGES =
+      new ItemList<>(
+          "FRA",
+          2 * ObjectHash.BYTES,
+          (range, to) -> {
+            range.first().write(to);
+            range.last().write(to);
+          },
+          from -> new HashRange(ObjectHash.read(from), ObjectHash.read(from)));
+
+  /// Whether a device has stored a fragment of a page.
+  public static final ItemList<Boolean> STORED =
+      new ItemList<>(
+          "FST",
+          1,
+          (isStored, to) -> to.put((byte) (isStored ? 1 : 0)),
+          from -> read(new Boolean[] {false, true}, from));
 
   /// Bit i stands for fragment i of a body.
   public static final ItemList<Integer> INDEXES =

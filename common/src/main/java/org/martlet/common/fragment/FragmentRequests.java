@@ -89,7 +89,11 @@ public record FragmentRequests(String device, int policy) {
   }
 
   Request post(String what, String query, byte[] list) {
-    return new Request("POST", target(what, query), new Headers(), Body.of(list));
+    return post(what, query, Body.of(list));
+  }
+
+  Request post(String what, String query, Body body) {
+    return new Request("POST", target(what, query), new Headers(), body);
   }
 
   private String target(String what, String query) {

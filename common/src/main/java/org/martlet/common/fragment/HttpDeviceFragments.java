@@ -1,12 +1,15 @@
 package org.martlet.common.fragment;
 
 import com.google.common.collect.Lists;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
@@ -80,11 +83,35 @@ public final class HttpDeviceFragments implements DeviceFragments {
             + after.map(name -> "&after=" + name).orElse("");
     List<ListedFragment> page =
         items(to(policy).ask("GET", "list", query), FragmentLists.LISTED, limit);
+    return checked(page, List.of(range), after);
+  }
+
+  @Override
+  public List<ListedFragment> listAll(
+      int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit)
+      throws ReplicaFault {
+    if (ranges.size() > 1) {
+      String query = "&limit=" + limit + after.map(name -> "&after=" + name).orElse("");
+      Response response = send(to(policy).post("list", query, FragmentLists.RANGES.encode(ranges)));
+      if (!isUnknown(response)) {
+        return checked(items(response, FragmentLists.LISTED, limit), ranges, after);
+      }
+    }
+    return DeviceFragments.super.listAll(policy, ranges, after, limit);
+  }
+
+  private List<ListedFragment> checked(
+      List<ListedFragment> page, List<HashRange> ranges, Optional<FragmentName> after)
+      throws ReplicaFault {
     FragmentName before = after.orElse(null);
+    int range = 0;
     for (ListedFragment listed : page) {
       FragmentName name = listed.name();
+      while (range < ranges.size() && !ranges.get(range).contains(name.body().hash())) {
+        range++;
+      }
       check(
-          range.contains(name.body().hash()) && (before == null || before.compareTo(name) < 0),
+          range < ranges.size() && (before == null || before.compareTo(name) < 0),
           "its fragments are not those of the page asked for");
       before = name;
     }
@@ -119,6 +146,72 @@ public final class HttpDeviceFragments implements DeviceFragments {
     }
     calls.readAll(calls.successful(response), 0);
     return true;
+  }
+
+  @Override
+  public void readPage(int policy, List<FragmentName> names, PageParser.Sink sink)
+      throws ReplicaFault {
+    Response response = send(to(policy).post("read", "", FragmentLists.NAMES.encode(names)));
+    try {
+      if (isUnknown(response)) {
+        for (FragmentName name : names) {
+          readAlone(policy, name, new PageParser(sink));
+        }
+      } else {
+        parse(calls.successful(response).body(), new PageParser(sink));
+      }
+    } catch (IllegalArgumentException e) {
+      throw calls.fault(ReplicaFault.Kind.PROTOCOL, "its page is invalid: " + e.getMessage());
+    }
+  }
+
+  /// For a server that knows no pages.
+  private void readAlone(int policy, FragmentName name, PageParser parser) throws ReplicaFault {
+    Optional<FragmentsHere.Described> described = look(policy, name.body()).described();
+    if (described.isEmpty()) {
+      return;
+    }
+    parser.accept(ByteBuffer.wrap(new FragmentFrame(name, described.get()).head()));
+    Optional<Body> bytes = read(policy, name);
+    try {
+      if (bytes.isPresent()) {
+        parse(bytes.get(), parser);
+      }
+    } catch (ReplicaFault brokeOff) {
+      // Damage breaks a fragment off. If the device has failed, the next request shows that.
+      if (brokeOff.kind() == ReplicaFault.Kind.STOPPED) {
+        throw brokeOff;
+      }
+    }
+  }
+
+  private void parse(Body page, PageParser parser) throws ReplicaFault {
+    try (page) {
+      page.allowLongChunks();
+      for (Chunk chunk = calls.await(page.next());
+          chunk.size() > 0;
+          chunk = calls.await(page.next())) {
+        try {
+          parser.accept(chunk.bytes());
+        } finally {
+          chunk.release();
+        }
+      }
+      parser.end();
+    }
+  }
+
+  @Override
+  public List<Boolean> writePage(int policy, List<FragmentFrame.Whole> page) throws ReplicaFault {
+    List<ByteBuffer> pieces = new ArrayList<>();
+    for (FragmentFrame.Whole one : page) {
+      pieces.add(ByteBuffer.wrap(one.frame().head()));
+      pieces.add(ByteBuffer.wrap(one.bytes()));
+    }
+    Request request = to(policy).post("write", "", Bodies.joined(pieces));
+    List<Boolean> stored = items(calls.send(0, request), FragmentLists.STORED, page.size());
+    check(stored.size() == page.size(), "it has no result for some fragments");
+    return stored;
   }
 
   @Override
@@ -167,12 +260,12 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   private <T> List<T> items(Request request, ItemList<T> form, int limit) throws ReplicaFault {
     Response response = send(request);
-    return isOfEarlierRelease(response)
-        ? List.of()
-        : calls.decoded(
-            response,
-            Math.toIntExact(form.bytes(limit)),
-            answer -> form.decode(answer.body(), limit));
+    return isOfEarlierRelease(response) ? List.of() : items(response, form, limit);
+  }
+
+  private <T> List<T> items(Response response, ItemList<T> form, int limit) throws ReplicaFault {
+    return calls.decoded(
+        response, Math.toIntExact(form.bytes(limit)), answer -> form.decode(answer.body(), limit));
   }
 
   private Response send(Request request) throws ReplicaFault {
@@ -181,6 +274,11 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   private static boolean isOfEarlierRelease(Response response) {
     return !response.headers().contains(BackendHeaders.FRAGMENTS) && endsWith(400, response);
+  }
+
+  /// A server refuses the requests of later releases as it refuses malformed ones.
+  private static boolean isUnknown(Response response) {
+    return endsWith(400, response);
   }
 
   /// Closes the response if it has this status.

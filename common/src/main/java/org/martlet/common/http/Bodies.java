@@ -1,8 +1,13 @@
 package org.martlet.common.http;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -52,6 +57,27 @@ public final class Bodies {
   /// @param ended runs once, when the last piece was taken or the body is closed
   public static Body sliced(byte[] content, Runnable ended) {
     return new SlicedBody(content, ended);
+  }
+
+  /// The remaining bytes of buffers on the heap, one after the other, without a copy. They are sent
+  /// in pieces while the receiver takes them.
+  ///
+  /// @param buffers their bytes must not be changed
+  public static Body joined(List<ByteBuffer> buffers) {
+    Queue<Chunk> chunks = new ConcurrentLinkedQueue<>();
+    long length = 0;
+    for (ByteBuffer buffer : buffers) {
+      for (int at = buffer.position(); at < buffer.limit(); at += Body.LONG_CHUNK) {
+        ByteBuffer piece = buffer.slice(at, Math.min(Body.LONG_CHUNK, buffer.limit() - at));
+        chunks.add(new ChunkPiece(Chunk.END, piece.asReadOnlyBuffer()));
+      }
+      length += buffer.remaining();
+    }
+    return pulling(
+        length,
+        () ->
+            CompletableFuture.completedFuture(Objects.requireNonNullElse(chunks.poll(), Chunk.END)),
+        chunks::clear);
   }
 
   static HttpFault tooLarge(long limit) {

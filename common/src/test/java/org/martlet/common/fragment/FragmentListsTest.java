@@ -13,6 +13,7 @@ import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ItemList;
 
 class FragmentListsTest {
@@ -23,6 +24,11 @@ class FragmentListsTest {
   @Test
   void listsHaveTheBytesOfTheProtocolAndRefuseGarbledOnes() {
     check(FragmentLists.DROPS, DropResult.KEPT, "01");
+    check(FragmentLists.STORED, true, "01");
+    check(
+        FragmentLists.RANGES,
+        new HashRange(new ObjectHash(1, 2), new ObjectHash(3, 4)),
+        "%016x%016x%016x%016x".formatted(1, 2, 3, 4));
     check(FragmentLists.NAMES, NAME, NAMED);
     check(
         FragmentLists.HINTS,

@@ -56,6 +56,13 @@ final class Disk implements AutoCloseable {
     }
   }
 
+  /// The size of the log, into which repair also writes large bodies.
+  long bytesOfVolumes() throws IOException {
+    try (Stream<Path> all = Files.list(directory.resolve("volumes"))) {
+      return all.mapToLong(volume -> volume.toFile().length()).sum();
+    }
+  }
+
   @Override
   public void close() {
     if (image != null) {

@@ -83,7 +83,7 @@ class DiskRemediesIT extends RemedyCase {
     site.await(REPLICATION_PAUSED).runCommand();
 
     site.awaitHealth();
-    assertThat(disk.blobs()).isNotEmpty();
+    assertThat(disk.bytesOfVolumes()).isGreaterThan(Site.LARGE);
   }
 
   @Test

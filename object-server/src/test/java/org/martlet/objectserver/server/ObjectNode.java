@@ -112,6 +112,9 @@ public final class ObjectNode implements AutoCloseable {
   /// Of the server, from its next start on.
   Ticker ticker = Ticker.systemTicker();
 
+  /// Of the device, from its next start on.
+  int inlineLimit = INLINE;
+
   private DeviceStore store;
   ObjectServer server;
   private HttpServer http;
@@ -139,7 +142,7 @@ public final class ObjectNode implements AutoCloseable {
     DeviceStoreConfig config =
         new DeviceStoreConfig(
             device,
-            new ByteSize(INLINE),
+            new ByteSize(inlineLimit),
             usual.volumeLimit(),
             new SpaceMarks(0, 0),
             usual.queue(),

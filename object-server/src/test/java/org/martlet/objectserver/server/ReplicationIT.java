@@ -191,6 +191,23 @@ class ReplicationIT {
   }
 
   @Test
+  void aBatchMayHaveLongerBodiesOnRequestWhichGoIntoVolumes() throws Exception {
+    to.stop();
+    to.inlineLimit = 256 << 10;
+    to.start();
+    byte[] body = bytes(2 << 20);
+    put(from, "o", 1, body);
+    byte[] name = HashList.encode(List.of(hash("o")));
+
+    assertThat(merge(to, fetch(from, "o"))).containsExactly(Outcome.BODY_NEEDED);
+    assertThat(merge(to, ask(from, "POST", "fetch?max_body=" + body.length, name).body()))
+        .containsExactly(Outcome.MERGED);
+    assertThat(to.store().volumes().liveBytes()).isGreaterThan(body.length);
+    assertThat(to.send("GET", "/a/c/o").body()).isEqualTo(body);
+    assertThat(ask(from, "POST", "fetch?max_body=5000000", name).status()).isEqualTo(400);
+  }
+
+  @Test
   void whatDiffersIsFoundPushedAndThenTheSame() throws Exception {
     for (int n = 0; n < 20; n++) {
       put(from, "o" + n, 1, bytes(100 * n));

@@ -4,6 +4,8 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ import org.martlet.replicator.plan.Leaf;
 /// Finds where devices differ: from the digests of a partition through finer ones to single bodies.
 ///
 /// - Bound: for each device, 256 digests on each level, and one page of names.
-/// - Threads: one; requests for digests run on the node's workers.
+/// - Threads: one; its requests run on the node's workers.
 record Descent(Site site, Peers peers) {
   /// A leaf of so many bodies is listed, and a larger one is split.
   static final int FEW = 256;
@@ -38,12 +40,18 @@ record Descent(Site site, Peers peers) {
   private static final int MAX_SPLIT_BITS = 8;
 
   /// Receives what a descent finds, in the order of hashes.
-  interface Visitor {
+  interface Visitor extends Reader {
     /// @return whether to look into the leaf
     boolean enter(Digests leaf);
+  }
 
+  /// Receives the bodies of lists, in the order of hashes.
+  interface Reader {
     void bodies(List<ListedBody> page) throws LocalFault;
   }
+
+  /// What to list on one device.
+  private record Listing(RingDevice device, List<HashRange> ranges) {}
 
   /// Asks each device once, for all of its leaves.
   ///
@@ -103,38 +111,88 @@ record Descent(Site site, Peers peers) {
     }
     Leaf leaf = from.leaf();
     if (from.count() <= FEW || leaf.bits() >= DeviceFragments.MAX_PART_POWER) {
-      list(leaf.range(), devices, visitor);
+      list(Map.of(leaf, devices), visitor);
       return;
     }
+    for (Digests part : parts(leaf, from.count(), devices)) {
+      descend(part, devices, visitor);
+    }
+  }
+
+  /// Splits a leaf of so many bodies.
+  List<Digests> parts(Leaf leaf, long count, List<RingDevice> devices) throws LocalFault {
     // Parts of at most half of FEW on average, so that hardly any must be split again.
-    int wanted = Long.SIZE - Long.numberOfLeadingZeros(from.count() / (FEW / 2));
+    int wanted = Long.SIZE - Long.numberOfLeadingZeros(count / (FEW / 2));
     int more =
         Math.min(Math.min(wanted, MAX_SPLIT_BITS), DeviceFragments.MAX_PART_POWER - leaf.bits());
     List<PartitionId> parts =
         IntStream.range(0, 1 << more)
             .mapToObj(part -> new PartitionId((leaf.prefix() << more) + part))
             .toList();
-    for (Digests part : digests(leaf.bits() + more, parts, devices)) {
-      descend(part, devices, visitor);
+    return digests(leaf.bits() + more, parts, devices);
+  }
+
+  /// Fragments move towards primaries. So these are asked last, and none is overlooked on its way.
+  private List<List<Listing>> rounds(Map<Leaf, List<RingDevice>> leaves) {
+    Map<RingDevice, List<HashRange>> others = new LinkedHashMap<>();
+    Map<RingDevice, List<HashRange>> primaries = new LinkedHashMap<>();
+    leaves.forEach(
+        (leaf, devices) -> {
+          HashRange range = leaf.range();
+          List<RingDevice> homes = peers.ring().primaries(peers.ring().partition(range.first()));
+          for (RingDevice device : devices) {
+            (homes.contains(device) ? primaries : others)
+                .computeIfAbsent(device, any -> new ArrayList<>())
+                .add(range);
+          }
+        });
+    return List.of(listings(others), listings(primaries));
+  }
+
+  private static List<Listing> listings(Map<RingDevice, List<HashRange>> ranges) {
+    Comparator<HashRange> ascending = Comparator.comparing(HashRange::first);
+    return ranges.entrySet().stream()
+        .map(one -> new Listing(one.getKey(), one.getValue().stream().sorted(ascending).toList()))
+        .toList();
+  }
+
+  /// The next page of each listing, in their order; empty if its device does not answer.
+  private Map<Listing, List<ListedFragment>> pages(
+      List<List<Listing>> rounds, Optional<FragmentName> after) throws LocalFault {
+    Map<Listing, List<ListedFragment>> pages = Collections.synchronizedMap(new LinkedHashMap<>());
+    for (List<Listing> round : rounds) {
+      round.forEach(listing -> pages.put(listing, List.of()));
+      site.node()
+          .workers()
+          .comparisons()
+          .together(
+              round,
+              listing ->
+                  peers
+                      .ask(
+                          listing.device(),
+                          there ->
+                              there.listAll(
+                                  site.policy(), listing.ranges(), after, FragmentLists.MAX_ITEMS))
+                      .ifPresent(page -> pages.put(listing, page)));
     }
+    return pages;
   }
 
   /// Merges pages of all devices, each time up to the first body that a page may have cut.
-  private void list(HashRange range, List<RingDevice> devices, Visitor visitor) throws LocalFault {
+  ///
+  /// @param leaves without overlap, each with the devices to ask
+  void list(Map<Leaf, List<RingDevice>> leaves, Reader reader) throws LocalFault {
+    List<List<Listing>> rounds = rounds(leaves);
     Scheme scheme = site.bodies().scheme(peers.ring());
     Optional<FragmentName> next = Optional.empty();
     do {
-      Optional<FragmentName> after = next;
       TreeMap<BodyName, ListedFragment> found = new TreeMap<>();
       ListMultimap<BodyName, Place> places = ArrayListMultimap.create();
       TreeSet<BodyName> cuts = new TreeSet<>();
-      for (RingDevice device : devices) {
-        List<ListedFragment> page =
-            peers
-                .ask(
-                    device,
-                    there -> there.list(site.policy(), range, after, FragmentLists.MAX_ITEMS))
-                .orElse(List.of());
+      for (Map.Entry<Listing, List<ListedFragment>> answer : pages(rounds, next).entrySet()) {
+        RingDevice device = answer.getKey().device();
+        List<ListedFragment> page = answer.getValue();
         for (ListedFragment listed : page) {
           found.putIfAbsent(listed.name().body(), listed);
           places.put(listed.name().body(), new Place(device, listed.name().index()));
@@ -151,7 +209,7 @@ record Descent(Site site, Peers peers) {
           cuts.isEmpty()
               ? Optional.empty()
               : Optional.of(whole.getLast().name().fragment(Scheme.MAX_FRAGMENTS - 1));
-      visitor.bodies(whole);
+      reader.bodies(whole);
     } while (next.isPresent());
   }
 }

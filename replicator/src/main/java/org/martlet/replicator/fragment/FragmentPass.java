@@ -3,13 +3,15 @@ package org.martlet.replicator.fragment;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
@@ -173,11 +175,18 @@ final class FragmentPass {
   /// The time for one kind of work. It begins at the first success, so that work which always fails
   /// cannot keep the rest from being reached.
   private final class Turn {
-    private final Duration time;
+    private Duration time;
     private @Nullable Instant began;
 
     Turn(Duration time) {
       this.time = time;
+    }
+
+    /// Every pass has to find its work anew, and must not spend most of its time on that.
+    synchronized void searchedFor(Duration search) {
+      if (began == null) {
+        time = Comparators.max(time, search.multipliedBy(WORK_PER_SURVEY));
+      }
     }
 
     synchronized void succeeded() {
@@ -200,59 +209,69 @@ final class FragmentPass {
 
   private void fill(List<Survey.Gap> gaps, Turn turn) throws LocalFault {
     progress.phase(Phase.REPAIRING, gaps.size());
-    Descent descent = new Descent(site, peers);
-    Map<PartitionId, Survey.Gap> lastOf = new HashMap<>();
-    gaps.forEach(gap -> lastOf.put(gap.partition(), gap));
-    for (Survey.Gap gap : gaps) {
-      if (!turn.goesOn()) {
-        return;
-      }
-      Filler filler = new Filler(gap, gap.equals(lastOf.get(gap.partition())), turn);
-      for (Digests digests :
-          descent.digests(peers.ring().partPower(), List.of(gap.partition()), gap.devices())) {
-        descent.descend(digests, gap.devices(), filler);
-      }
-      progress.partitionsDone(1);
+    if (!gaps.isEmpty()) {
+      // Only so many devices of a node have a window in memory.
+      site.node().workers().catchUps().each(List.of(gaps), all -> new Filler(all, turn).run());
     }
   }
 
-  /// Mends the bodies of one gap. Others may have given a body more fragments since the survey, so
-  /// the last gap of a partition takes all that remain.
-  private final class Filler implements Descent.Visitor {
-    private final Survey.Gap gap;
-    private final boolean isLast;
+  /// Mends the bodies of gaps, those with the fewest fragments first. Others may have given a body
+  /// more fragments since the survey, so the last gap of a partition takes all that remain.
+  private final class Filler implements Backlog.Taker {
+    private final SortedMap<Integer, List<Survey.Gap>> byLeft = new TreeMap<>();
+    private final Map<PartitionId, Integer> lastOf = new HashMap<>();
+    private final PageMender pages = new PageMender(mender);
+    private final Instant began = site.now();
     private final Turn turn;
 
-    Filler(Survey.Gap gap, boolean isLast, Turn turn) {
-      this.gap = gap;
-      this.isLast = isLast;
+    Filler(List<Survey.Gap> gaps, Turn turn) {
       this.turn = turn;
-    }
-
-    @Override
-    public boolean enter(Digests leaf) {
-      return leaf.mayFill(site.bodies().scheme(peers.ring()), gap.own()) && turn.goesOn();
-    }
-
-    @Override
-    public void bodies(List<ListedBody> page) throws LocalFault {
-      var due = page.stream().filter(body -> isDue(body.spread())).toList();
-      site.node().workers().catchUps().each(due, body -> mend(body.name(), body.spread()));
-    }
-
-    private boolean isDue(Spread spread) {
-      return spread.canFill(gap.own()) && (isLast || spread.left() <= gap.left());
-    }
-
-    private void mend(BodyName body, Spread spread) throws LocalFault {
-      if (!turn.goesOn()) {
-        return;
+      for (Survey.Gap gap : gaps) {
+        byLeft.computeIfAbsent(gap.left(), any -> new ArrayList<>()).add(gap);
+        lastOf.merge(gap.partition(), gap.left(), Math::max);
       }
-      Mender.Outcome outcome = mender.mend(body, gap.own(), spread);
+    }
+
+    void run() throws LocalFault {
+      for (List<Survey.Gap> gaps : byLeft.values()) {
+        new Backlog(site, peers, this).run(gaps);
+      }
+    }
+
+    private boolean isLast(Survey.Gap gap) {
+      return lastOf.getOrDefault(gap.partition(), 0) == gap.left();
+    }
+
+    @Override
+    public boolean goesOn() {
+      return turn.goesOn();
+    }
+
+    @Override
+    public boolean isDue(Survey.Gap gap, Spread spread) {
+      return spread.canFill(gap.own()) && (isLast(gap) || spread.left() <= gap.left());
+    }
+
+    @Override
+    public void mend(List<Lack> window) throws LocalFault {
+      turn.searchedFor(Duration.between(began, site.now()));
+      site.node().workers().transfers().each(Pages.of(window), this::mendPage);
+    }
+
+    private void mendPage(List<Lack> page) throws LocalFault {
+      List<Lack> rest = turn.goesOn() ? pages.mend(page, this::note) : List.of();
+      for (Lack lack : rest) {
+        if (turn.goesOn()) {
+          note(lack, mender.mend(lack.name().body(), lack.gap().own(), lack.spread()));
+        }
+      }
+    }
+
+    private void note(Lack lack, Mender.Outcome outcome) {
       switch (outcome) {
         case MENDED -> turn.succeeded();
         case NEEDLESS, PENDING -> {}
-        case POSTPONED, FAILED -> unmended.addAndGet(isLast ? 1 : 0);
+        case POSTPONED, FAILED -> unmended.addAndGet(isLast(lack.gap()) ? 1 : 0);
       }
       if (outcome == Mender.Outcome.POSTPONED) {
         postponed = true;

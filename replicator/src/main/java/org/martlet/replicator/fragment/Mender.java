@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere.Described;
 import org.martlet.common.fragment.ListedFragment;
-import org.martlet.common.http.Body;
 import org.martlet.common.peer.LocalFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,7 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
   }
 
   Outcome mend(BodyName body, Place own, Spread found) throws LocalFault {
-    Spread spread = found.rotated(Long.hashCode(body.hash().low()));
+    Spread spread = found.rotatedFor(body);
     Described described = peers.describe(body, spread).orElse(null);
     if (described == null) {
       return Outcome.FAILED;
@@ -67,8 +68,7 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
       if (sources.isEmpty()) {
         return Outcome.FAILED;
       }
-      boolean canWait = usable.left() > usable.scheme().data();
-      if (sources.size() > 1 && canWait && ringIsNew && peers.missedOneBriefly()) {
+      if (mustWait(usable, sources)) {
         return Outcome.POSTPONED;
       }
       try (Transfer transfer = new Transfer(site, described, name.index())) {
@@ -95,21 +95,34 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
     return Outcome.MENDED;
   }
 
-  /// @return the first source that cannot be read
+  /// Whether a rebuild may be needless, and can wait until a device is back.
+  boolean mustWait(Spread usable, List<Place> sources) {
+    boolean canWait = usable.left() > usable.scheme().data();
+    return sources.size() > 1 && canWait && ringIsNew && peers.missedOneBriefly();
+  }
+
+  /// Opens all sources at once.
+  ///
+  /// @return the first that cannot be read
   private Optional<Place> open(Transfer transfer, BodyName body, List<Place> sources)
       throws LocalFault {
-    for (Place source : sources) {
-      Optional<Body> bytes =
-          peers
-              .ask(
-                  source.device(),
-                  device -> device.read(site.policy(), body.fragment(source.index())))
-              .flatMap(Function.identity());
-      if (bytes.isEmpty()) {
-        return Optional.of(source);
-      }
-      transfer.add(source.index(), bytes.get());
-    }
-    return Optional.empty();
+    Set<Place> opened = ConcurrentHashMap.newKeySet();
+    site.node()
+        .workers()
+        .transfers()
+        .together(
+            sources,
+            source ->
+                peers
+                    .ask(
+                        source.device(),
+                        device -> device.read(site.policy(), body.fragment(source.index())))
+                    .flatMap(Function.identity())
+                    .ifPresent(
+                        bytes -> {
+                          transfer.add(source.index(), bytes);
+                          opened.add(source);
+                        }));
+    return sources.stream().filter(source -> !opened.contains(source)).findFirst();
   }
 }

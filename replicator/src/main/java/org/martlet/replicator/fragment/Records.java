@@ -7,6 +7,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Streams;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.fragment.BodyName;
@@ -26,18 +27,17 @@ import org.martlet.replicator.run.Space;
 ///
 /// - Threads: any that may block.
 record Records(Site site) {
-  /// The records of one policy that have the same primaries.
-  private record Group(int policy, RingHolder rings, List<RingDevice> primaries) {}
+  /// A device of the object ring of a policy.
+  private record Witness(int policy, RingHolder rings, RingDevice device) {}
 
   Liveness liveness(ListedFragment fragment) throws LocalFault {
     return Iterables.getOnlyElement(liveness(List.of(fragment)).values());
   }
 
-  /// Bodies of one partition share their requests.
+  /// Bodies share the requests to each device. Those that no first primary names go to the second.
   Map<BodyName, Liveness> liveness(List<ListedFragment> fragments) throws LocalFault {
     Map<BodyName, Liveness> found = new HashMap<>();
-    ListMultimap<Group, Question> groups =
-        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    Map<Question, List<Witness>> witnesses = new LinkedHashMap<>();
     for (ListedFragment fragment : fragments) {
       BodyName body = fragment.name().body();
       int policy = fragment.recordPolicy();
@@ -47,42 +47,54 @@ record Records(Site site) {
       } else {
         Ring ring = rings.current();
         List<RingDevice> primaries = ring.primaries(ring.partition(body.hash()));
-        groups.put(
-            new Group(policy, rings, primaries),
-            new Question(body, policy, fragment.commitBy(), primaries.size()));
+        witnesses.put(
+            new Question(body, policy, fragment.commitBy(), primaries.size()),
+            primaries.stream().map(primary -> new Witness(policy, rings, primary)).toList());
       }
     }
-    for (Group group : groups.keySet()) {
-      for (List<Question> batch : Lists.partition(groups.get(group), BodyReferences.MAX_BATCH)) {
-        ListMultimap<Question, Verdict> verdicts = ask(group, batch);
-        for (Question one : batch) {
-          boolean mayCommit = !site.now().isAfter(one.commitBy());
-          found.put(one.body(), Liveness.of(verdicts.get(one), one.primaries(), mayCommit));
-        }
-      }
+    ListMultimap<Question, Verdict> verdicts = ArrayListMultimap.create();
+    int rows = witnesses.values().stream().mapToInt(List::size).max().orElse(0);
+    for (int row = 0; row < rows; row++) {
+      askRow(row, witnesses, verdicts);
+    }
+    for (Question one : witnesses.keySet()) {
+      boolean mayCommit = !site.now().isAfter(one.commitBy());
+      found.put(one.body(), Liveness.of(verdicts.get(one), one.primaries(), mayCommit));
     }
     return found;
   }
 
-  private ListMultimap<Question, Verdict> ask(Group group, List<Question> questions)
+  private void askRow(
+      int row, Map<Question, List<Witness>> witnesses, ListMultimap<Question, Verdict> verdicts)
       throws LocalFault {
-    PeerHealth health = site.health(Space.objects(group.policy()), group.rings());
-    ListMultimap<Question, Verdict> verdicts = ArrayListMultimap.create();
-    for (RingDevice primary : group.primaries()) {
-      List<Question> open =
-          questions.stream().filter(one -> !verdicts.containsEntry(one, Verdict.NAMED)).toList();
-      try {
-        if (health.isUp(primary) && !open.isEmpty()) {
-          List<Verdict> told = site.environment().references().apply(primary).ask(open).verdicts();
-          Streams.forEachPair(open.stream(), told.stream(), verdicts::put);
-        }
-      } catch (ReplicaFault e) {
-        if (e.kind() == ReplicaFault.Kind.STOPPED) {
-          throw new LocalFault(e);
-        }
-        health.failed(primary, e);
+    ListMultimap<Witness, Question> open =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    witnesses.forEach(
+        (question, its) -> {
+          if (row < its.size() && !verdicts.containsEntry(question, Verdict.NAMED)) {
+            open.put(its.get(row), question);
+          }
+        });
+    for (Witness witness : open.keySet()) {
+      for (List<Question> batch : Lists.partition(open.get(witness), BodyReferences.MAX_BATCH)) {
+        Streams.forEachPair(batch.stream(), ask(witness, batch).stream(), verdicts::put);
       }
     }
-    return verdicts;
+  }
+
+  /// @return empty if it does not answer
+  private List<Verdict> ask(Witness witness, List<Question> questions) throws LocalFault {
+    PeerHealth health = site.health(Space.objects(witness.policy()), witness.rings());
+    try {
+      return health.isUp(witness.device())
+          ? site.environment().references().apply(witness.device()).ask(questions).verdicts()
+          : List.of();
+    } catch (ReplicaFault e) {
+      if (e.kind() == ReplicaFault.Kind.STOPPED) {
+        throw new LocalFault(e);
+      }
+      health.failed(witness.device(), e);
+      return List.of();
+    }
   }
 }

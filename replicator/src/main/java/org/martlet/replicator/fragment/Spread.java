@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.martlet.common.erasure.Scheme;
+import org.martlet.common.fragment.BodyName;
 
 /// Where the fragments of a body were found.
 record Spread(Scheme scheme, List<Place> places) {
@@ -48,9 +49,9 @@ record Spread(Scheme scheme, List<Place> places) {
   }
 
   /// The same in another order, so that not all repairs read from the same devices.
-  Spread rotated(int distance) {
+  Spread rotatedFor(BodyName body) {
     List<Place> order = new ArrayList<>(places);
-    Collections.rotate(order, distance);
+    Collections.rotate(order, Long.hashCode(body.hash().low()));
     return new Spread(scheme, order);
   }
 }

@@ -1,11 +1,11 @@
 package org.martlet.replicator.fragment;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.ReedSolomon;
 import org.martlet.common.erasure.Scheme;
@@ -30,7 +30,7 @@ final class Transfer implements AutoCloseable {
   private final Site site;
   private final Described described;
   private final int index;
-  private final List<Source> sources = new ArrayList<>();
+  private final List<Source> sources = new CopyOnWriteArrayList<>();
 
   Transfer(Site site, Described described, int index) {
     this.site = site;
@@ -38,7 +38,7 @@ final class Transfer implements AutoCloseable {
     this.index = index;
   }
 
-  /// Takes over the bytes of a fragment.
+  /// Takes over the bytes of a fragment; any thread may.
   void add(int sourceIndex, Body bytes) {
     sources.add(new Source(described.body(), sourceIndex, bytes));
   }

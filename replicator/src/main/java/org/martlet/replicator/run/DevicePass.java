@@ -4,7 +4,6 @@ import com.google.common.collect.Sets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -314,10 +313,16 @@ final class DevicePass {
     SortedMap<PartitionId, Digest> known = roots();
     SortedMap<PartitionId, Digest> ours = new TreeMap<>();
     shared.forEach(partition -> ours.put(partition, known.getOrDefault(partition, Digest.ZERO)));
-    Collection<PartitionId> differing =
-        exchange.peer(peer).differing(pass.ring().partPower(), ours).keySet();
-    Set<PartitionId> dirty = new HashSet<>(differing);
-    for (PartitionId partition : shared) {
+    Map<PartitionId, Digest> theirs = exchange.peer(peer).differing(pass.ring().partPower(), ours);
+    List<PartitionId> ordered =
+        theirs.isEmpty() ? shared : Refill.mostEndangeredFirst(pass, shared);
+    List<PartitionId> empty =
+        ordered.stream().filter(partition -> Digest.ZERO.equals(theirs.get(partition))).toList();
+    Set<PartitionId> dirty =
+        exchange.refill(pass, peer, empty)
+            ? exchange.peer(peer).differing(pass.ring().partPower(), ours).keySet()
+            : theirs.keySet();
+    for (PartitionId partition : ordered) {
       boolean isEmpty = known.getOrDefault(partition, Digest.ZERO).equals(Digest.ZERO);
       if (!pass.isCurrent().getAsBoolean()) {
         throw new ReplicaFault(ReplicaFault.Kind.STOPPED, "the ring has changed");

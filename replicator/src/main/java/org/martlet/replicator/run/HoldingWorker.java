@@ -226,7 +226,7 @@ final class HoldingWorker {
   /// A pass that may run beside the regular one, with the present ring. Only one of the two
   /// compares with a peer at a time; the other counts that peer as not reached.
   DevicePass passBeside(PassWorkers workers) {
-    NodeWorkers all = new NodeWorkers(workers, workers, workers, workers);
+    NodeWorkers all = new NodeWorkers(workers, workers, workers, workers, workers);
     return newPass(newContext(holding.ring().get()), DevicePass.Report.NONE, all);
   }
 

@@ -9,12 +9,22 @@ import java.util.concurrent.Semaphore;
 /// @param catchUps for devices that are back
 /// @param handoffs for copies that passes give away
 /// @param comparisons of passes, with one peer each
+/// @param transfers for pages of fragments. They mostly wait for other disks, so there are twice
+///     as many
 public record NodeWorkers(
-    PassWorkers repairs, PassWorkers catchUps, PassWorkers handoffs, PassWorkers comparisons) {
+    PassWorkers repairs,
+    PassWorkers catchUps,
+    PassWorkers handoffs,
+    PassWorkers comparisons,
+    PassWorkers transfers) {
   /// @param concurrency steps of each kind that run at once
   static NodeWorkers of(int concurrency) {
     return new NodeWorkers(
-        workers(concurrency), workers(concurrency), workers(concurrency), workers(concurrency));
+        workers(concurrency),
+        workers(concurrency),
+        workers(concurrency),
+        workers(concurrency),
+        workers(2 * concurrency));
   }
 
   private static PassWorkers workers(int concurrency) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ import org.martlet.replicator.plan.RecordPage;
 /// Sends objects of one storage policy from one local device to others. It pushes whole records to
 /// devices that lack them or have older ones. Records that this device lacks are pushed by others.
 ///
-/// - Bound: a page of records for each step that runs, and a batch of bodies.
+/// - Bound: a page of records for each step that runs, and two batches of bodies.
 /// - Threads: any that may block.
 public final class ObjectExchange implements SpaceExchange {
   /// How many records are compared at a time.
@@ -57,6 +58,7 @@ public final class ObjectExchange implements SpaceExchange {
 
   private final ObjectReplica local;
   private final Function<RingDevice, ObjectReplica> peers;
+  private final Executor readAhead;
   private final Pusher pusher;
   private final Orphans orphans;
   private final TombstoneReclaim tombstones;
@@ -64,16 +66,18 @@ public final class ObjectExchange implements SpaceExchange {
   /// @param local the local device, used like any other
   /// @param peers finds a device; sends nothing yet
   public ObjectExchange(ObjectReplica local, Function<RingDevice, ObjectReplica> peers) {
-    this(local, peers, PassWorkers.of(new Semaphore(TombstoneReclaim.DEVICES_AT_ONCE)));
+    this(local, peers, PassWorkers.of(new Semaphore(TombstoneReclaim.DEVICES_AT_ONCE)), Thread::startVirtualThread);
   }
 
   /// @param purges runs the requests to the devices that forget a page of tombstones
+  /// @param readAhead reads the next batch while one is sent; blocks
   ObjectExchange(
-      ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers purges) {
+      ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers purges, Executor readAhead) {
     this.tombstones = new TombstoneReclaim(local, peers, purges);
     this.local = local;
     this.peers = peers;
-    this.pusher = new Pusher(local);
+    this.readAhead = readAhead;
+    this.pusher = new Pusher(local, readAhead);
     this.orphans = new Orphans(local, peers);
   }
 
@@ -108,10 +112,7 @@ public final class ObjectExchange implements SpaceExchange {
       }
       LeafComparison found = compare(ours, theirs.page(), pass);
       same &= found.isClean();
-      Map<RecordName, Pusher.Pushed> results = new HashMap<>();
-      pusher.push(pass, peer.id(), there, found.pushes(), results);
-      isFull |= results.values().stream().anyMatch(Pusher.Pushed::isFull);
-      orphans.forgetAmong(pass, results);
+      isFull |= push(pass, peer, found.pushes()).values().stream().anyMatch(Pusher.Pushed::isFull);
       pass.missing().add(peer, found.expected());
       Set<RecordName> expected =
           found.expected().stream().map(RecordEntry::name).collect(Collectors.toSet());
@@ -128,6 +129,22 @@ public final class ObjectExchange implements SpaceExchange {
       return Comparison.PEER_FULL;
     }
     return same && rest.isEmpty() ? Comparison.SAME : Comparison.DIFFERED;
+  }
+
+  @Override
+  public boolean refill(Pass pass, RingDevice peer, List<PartitionId> empty)
+      throws ReplicaFault, LocalFault {
+    return new Refill(pass, peer, this).run(empty);
+  }
+
+  /// Sends records to another primary.
+  Map<RecordName, Pusher.Pushed> push(
+      Pass pass, RingDevice peer, List<RecordDifference.Push> pushes)
+      throws ReplicaFault, LocalFault {
+    Map<RecordName, Pusher.Pushed> results = new HashMap<>();
+    pusher.push(pass, peer.id(), peer(peer), pushes, results);
+    orphans.forgetAmong(pass, results);
+    return results;
   }
 
   private static LeafComparison compare(RecordPage ours, RecordPage theirs, Pass pass)
@@ -172,7 +189,7 @@ public final class ObjectExchange implements SpaceExchange {
     Map<RecordName, Pusher.Pushed> results = new HashMap<>();
     try {
       // The peer is the source here, and the local device is where the records go.
-      Pusher source = new Pusher(peer(from));
+      Pusher source = new Pusher(peer(from), readAhead);
       if (bodySizes(wanted).sum() > MOST_FETCHED) {
         // Those with coded bodies are complete without them.
         source.pushBatches(pass, local, wanted, results);

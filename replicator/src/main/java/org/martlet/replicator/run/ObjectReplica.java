@@ -16,7 +16,7 @@ import org.martlet.replicator.plan.RecordPage;
 /// The objects of one policy on one device.
 public interface ObjectReplica extends Replica {
   /// The longest body in a batch; longer ones travel alone ([#copyFrom]).
-  long MAX_BATCHED_BODY = 1 << 20;
+  long MAX_BATCHED_BODY = 2 << 20;
 
   /// The device's records in a range, and whether, by its own ring, it is a primary of the
   /// partition in which the range begins.
@@ -43,7 +43,7 @@ public interface ObjectReplica extends Replica {
 
   /// Whole records with their bodies, as bytes to pass on. Bodies longer than [#MAX_BATCHED_BODY],
   /// and records that are gone or damaged, are left out. The answer ends early if it would be too
-  /// large.
+  /// large. An older server, or one that is short of memory, leaves out bodies above 1 MiB, too.
   ///
   /// @return in the order of the request
   List<RecordFrame> fetch(List<RecordName> names) throws ReplicaFault;

@@ -11,6 +11,8 @@ import org.martlet.common.peer.ReplicaFault;
 
 /// The workers that run steps of replication passes, several at once.
 public interface PassWorkers {
+  int PARTS_AT_ONCE = 32;
+
   /// One step.
   interface Step<T> {
     void run(T item) throws LocalFault;
@@ -20,6 +22,12 @@ public interface PassWorkers {
   /// throws the fault when the running ones have ended.
   <T> void each(Collection<T> items, Step<T> step) throws LocalFault;
 
+  /// The same for the parts of one step, such as its requests to different devices. They need no
+  /// workers of their own, and [#PARTS_AT_ONCE] run at once.
+  default <T> void together(Collection<T> parts, Step<T> step) throws LocalFault {
+    each(parts, step);
+  }
+
   /// Virtual threads, at most as many at once as there are permits. Others who use the same permits
   /// share them.
   static PassWorkers of(Semaphore permits) {
@@ -27,6 +35,11 @@ public interface PassWorkers {
       @Override
       public <T> void each(Collection<T> items, Step<T> step) throws LocalFault {
         PassWorkers.inThreads(permits, items, step);
+      }
+
+      @Override
+      public <T> void together(Collection<T> parts, Step<T> step) throws LocalFault {
+        PassWorkers.inThreads(new Semaphore(PARTS_AT_ONCE), parts, step);
       }
     };
   }

@@ -1,13 +1,22 @@
 package org.martlet.replicator.run;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.RecordName;
@@ -21,10 +30,17 @@ import org.martlet.replicator.plan.RecordDifference;
 
 /// Sends records from the local device to another: small ones in batches, large ones alone.
 final class Pusher {
-  /// So small that clients hardly notice if their write has to wait for a batch.
-  private static final long MAX_BATCH_BYTES = 1L << 20;
+  /// The order in which the local disk has the records.
+  static final Comparator<RecordDifference.Push> LOG_ORDER =
+      Comparator.comparingLong(push -> push.ours().sequence());
 
-  private static final int MAX_BATCH = 128;
+  static final int MAX_BATCH = 128;
+
+  /// So large that a hard disk spends more time on the bytes than on the sync.
+  private static final long MAX_BATCH_BYTES = 4L << 20;
+
+  /// What every server has memory for.
+  private static final long SMALL_BATCH_BYTES = 1L << 20;
 
   /// The approximate size of a record without its body.
   private static final long RECORD_BYTES = 1024;
@@ -39,9 +55,12 @@ final class Pusher {
   }
 
   private final ObjectReplica local;
+  private final Executor readAhead;
 
-  Pusher(ObjectReplica local) {
+  /// @param readAhead reads the next batch while one is sent; blocks
+  Pusher(ObjectReplica local, Executor readAhead) {
     this.local = local;
+    this.readAhead = readAhead;
   }
 
   /// Pushes in the given order, large ones last.
@@ -60,7 +79,7 @@ final class Pusher {
   }
 
   /// The same for a device of the ring, which is spared the bodies that it has no room for. They
-  /// get the result that it would give.
+  /// get the result that it would give. Pushes in the order of the local disk.
   void push(
       Pass pass,
       DeviceId device,
@@ -68,7 +87,8 @@ final class Pusher {
       List<RecordDifference.Push> pushes,
       Map<RecordName, Pushed> results)
       throws ReplicaFault, LocalFault {
-    for (List<RecordDifference.Push> some : Lists.partition(pushes, MAX_BATCH)) {
+    List<RecordDifference.Push> ordered = pushes.stream().sorted(LOG_ORDER).toList();
+    for (List<RecordDifference.Push> some : Lists.partition(ordered, MAX_BATCH)) {
       Map<RecordName, RecordEntry> withBody = new HashMap<>();
       List<RecordDifference.Push> offered = new ArrayList<>();
       for (RecordDifference.Push push : some) {
@@ -126,62 +146,107 @@ final class Pusher {
       List<RecordDifference.Push> pushes,
       Map<RecordName, Pushed> results)
       throws ReplicaFault, LocalFault {
+    Set<RecordName> bare =
+        pushes.stream()
+            .filter(push -> push.content() == PushContent.STATE)
+            .map(push -> push.ours().name())
+            .collect(Collectors.toSet());
+    Deque<List<RecordName>> batches = new ArrayDeque<>();
+    cut(pushes, Pusher::bytesOf, MAX_BATCH_BYTES)
+        .forEach(batch -> batches.add(batch.stream().map(push -> push.ours().name()).toList()));
     List<RecordName> alone = new ArrayList<>();
-    List<RecordDifference.Push> batch = new ArrayList<>();
-    long bytes = 0;
-    for (RecordDifference.Push push : pushes) {
-      long size = push.ours().clocks().data().size();
-      boolean large = size > ObjectReplica.MAX_BATCHED_BODY;
-      // A large body is left out at first. If it is coded, the record is all there is to send.
-      long cost = RECORD_BYTES + (large ? 0 : size);
-      if (!batch.isEmpty() && (bytes + cost > MAX_BATCH_BYTES || batch.size() == MAX_BATCH)) {
-        alone.addAll(pushBatch(pass, to, batch, results));
-        batch.clear();
-        bytes = 0;
+    FutureTask<List<RecordFrame>> ahead = null;
+    while (!batches.isEmpty() && pass.isCurrent().getAsBoolean()) {
+      List<RecordName> asked = batches.removeFirst();
+      List<RecordFrame> frames = framesOf(ahead == null ? fetch(asked, Runnable::run) : ahead);
+      int reached =
+          frames.isEmpty() ? asked.size() : asked.indexOf(frames.getLast().head().name()) + 1;
+      if (reached < asked.size()) {
+        batches.addFirst(asked.subList(reached, asked.size()));
       }
-      batch.add(push);
-      bytes += cost;
+      ahead = batches.isEmpty() ? null : fetch(batches.getFirst(), readAhead);
+      if (!frames.isEmpty()) {
+        List<RecordFrame> sent =
+            frames.stream()
+                .map(frame -> bare.contains(frame.head().name()) ? frame.withoutBody() : frame)
+                .toList();
+        alone.addAll(send(pass, to, sent, results));
+      }
     }
-    alone.addAll(pushBatch(pass, to, batch, results));
     return alone;
   }
 
-  /// @return the records that need a body that was not sent
-  private List<RecordName> pushBatch(
-      Pass pass,
-      ObjectReplica to,
-      List<RecordDifference.Push> batch,
-      Map<RecordName, Pushed> results)
-      throws ReplicaFault, LocalFault {
-    Set<RecordName> bare = new HashSet<>();
-    List<RecordName> rest = new ArrayList<>();
-    for (RecordDifference.Push push : batch) {
-      rest.add(push.ours().name());
-      if (push.content() == PushContent.STATE) {
-        bare.add(push.ours().name());
-      }
-    }
-    List<RecordName> bodiless = new ArrayList<>();
-    while (!rest.isEmpty() && pass.isCurrent().getAsBoolean()) {
-      List<RecordName> asked = List.copyOf(rest);
-      List<RecordFrame> frames = LocalFault.in(() -> local.fetch(asked));
-      if (frames.isEmpty()) {
-        break;
-      }
-      rest = asked.subList(asked.indexOf(frames.getLast().head().name()) + 1, asked.size());
-      List<RecordFrame> sent =
-          frames.stream()
-              .map(frame -> bare.contains(frame.head().name()) ? frame.withoutBody() : frame)
-              .toList();
-      bodiless.addAll(send(pass, to, sent, results));
-    }
-    return bodiless;
+  /// A large body is left out at first. If it is coded, the record is all there is to send.
+  private static long bytesOf(RecordDifference.Push push) {
+    long size = sizeOf(push.ours());
+    return RECORD_BYTES + (size > ObjectReplica.MAX_BATCHED_BODY ? 0 : size);
   }
 
+  /// A batch ends with the item that brings it to so many bytes.
+  private static <T> List<List<T>> cut(List<T> items, ToLongFunction<T> bytes, long enough) {
+    List<List<T>> batches = new ArrayList<>();
+    long sum = enough;
+    for (T item : items) {
+      if (sum >= enough || batches.getLast().size() == MAX_BATCH) {
+        batches.add(new ArrayList<>());
+        sum = 0;
+      }
+      batches.getLast().add(item);
+      sum += bytes.applyAsLong(item);
+    }
+    return batches;
+  }
+
+  private FutureTask<List<RecordFrame>> fetch(List<RecordName> names, Executor executor) {
+    FutureTask<List<RecordFrame>> task = new FutureTask<>(() -> local.fetch(names));
+    executor.execute(task);
+    return task;
+  }
+
+  private static List<RecordFrame> framesOf(FutureTask<List<RecordFrame>> fetch) throws LocalFault {
+    try {
+      return fetch.get();
+    } catch (InterruptedException e) {
+      throw new LocalFault(ReplicaFault.stopped(e));
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof ReplicaFault fault) {
+        throw new LocalFault(fault);
+      }
+      Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// A server whose memory is short refuses a large batch, and gets it again in small ones.
+  private static List<MergeResult> merge(ObjectReplica to, List<RecordFrame> frames)
+      throws ReplicaFault {
+    try {
+      return to.merge(frames);
+    } catch (ReplicaFault e) {
+      long bytes = frames.stream().mapToLong(Pusher::bytesOf).sum();
+      if (e.kind() != ReplicaFault.Kind.UNAVAILABLE || bytes <= SMALL_BATCH_BYTES) {
+        throw e;
+      }
+    }
+    long half = SMALL_BATCH_BYTES / 2;
+    List<RecordFrame> small =
+        frames.stream().map(one -> bytesOf(one) > half ? one.withoutBody() : one).toList();
+    List<MergeResult> results = new ArrayList<>();
+    for (List<RecordFrame> some : cut(small, Pusher::bytesOf, half)) {
+      results.addAll(to.merge(some));
+    }
+    return results;
+  }
+
+  private static long bytesOf(RecordFrame frame) {
+    return frame.head().frameBytes();
+  }
+
+  /// @return the records that need a body that was not sent
   private List<RecordName> send(
       Pass pass, ObjectReplica to, List<RecordFrame> frames, Map<RecordName, Pushed> results)
       throws ReplicaFault {
-    List<MergeResult> answers = to.merge(frames);
+    List<MergeResult> answers = merge(to, frames);
     List<RecordName> bodiless = new ArrayList<>();
 
     boolean tryLater = false;

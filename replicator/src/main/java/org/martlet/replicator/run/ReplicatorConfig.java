@@ -18,7 +18,7 @@ import org.martlet.common.peer.Budget;
 /// @param shareBesideClients how much of both remains while clients keep the processors busy: over
 ///     0, at most 1
 /// @param concurrency how many steps of each kind (single repairs, devices that are back, handoffs,
-///     comparisons) run at once on the node, each with at most 16 MiB in memory
+///     comparisons) run at once on the node, each with about 24 MiB in memory
 /// @param timeouts of one request
 public record ReplicatorConfig(
     Duration interval,

@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import java.util.List;
 import java.util.Set;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
@@ -27,6 +28,15 @@ public interface SpaceExchange {
   ///
   /// @throws ReplicaFault if the peer does not answer
   Comparison compare(Pass pass, RingDevice peer, HashRange range) throws ReplicaFault, LocalFault;
+
+  /// Sends another primary some partitions of which it has nothing, if that is cheaper than to
+  /// compare each.
+  ///
+  /// @return whether it has sent anything
+  default boolean refill(Pass pass, RingDevice peer, List<PartitionId> empty)
+      throws ReplicaFault, LocalFault {
+    return false;
+  }
 
   /// How a comparison ended.
   enum Comparison {

@@ -1,10 +1,12 @@
 package org.martlet.replicator.fragment;
 
 import com.google.common.hash.Hashing;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,11 +29,13 @@ import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.DropResult;
 import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere;
 import org.martlet.common.fragment.FragmentsHere.Described;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.fragment.PageParser;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -56,6 +60,8 @@ final class FakeFragments implements DeviceFragments {
   final Set<FragmentName> rotten = new HashSet<>();
 
   final List<FragmentName> written = new ArrayList<>();
+  final List<FragmentName> read = new ArrayList<>();
+  boolean hasMemoryForPages = true;
   boolean full;
 
   /// An older server does not say that it is full.
@@ -164,6 +170,7 @@ final class FakeFragments implements DeviceFragments {
   }
 
   private Body stream(FragmentName name, byte[] bytes) {
+    read.add(name);
     AtomicInteger position = new AtomicInteger();
     openReads++;
     return Bodies.pulling(
@@ -203,6 +210,39 @@ final class FakeFragments implements DeviceFragments {
       hints.add(new FragmentHint(body.policy(), name, FragmentHint.Reason.HANDOFF));
     }
     return true;
+  }
+
+  /// In the order of their ids, as on a disk that has never been repaired.
+  @Override
+  public void readPage(int policy, List<FragmentName> names, PageParser.Sink sink) {
+    PageParser parser = new PageParser(sink);
+    for (FragmentName name :
+        names.stream().sorted(Comparator.comparing(one -> one.body().id())).toList()) {
+      quarantine(name);
+      Stored found = stored.get(name);
+      if (found != null) {
+        read.add(name);
+        parser.accept(ByteBuffer.wrap(new FragmentFrame(name, found.described()).head()));
+        for (int at = 0; at < found.bytes().length; at += CHUNK) {
+          parser.accept(
+              ByteBuffer.wrap(found.bytes(), at, Math.min(CHUNK, found.bytes().length - at)));
+        }
+      }
+    }
+  }
+
+  @Override
+  public List<Boolean> writePage(int policy, List<FragmentFrame.Whole> page) throws ReplicaFault {
+    if (!hasMemoryForPages) {
+      throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "too many bodies are under way");
+    }
+    List<Boolean> results = new ArrayList<>();
+    for (FragmentFrame.Whole one : page) {
+      Described described = one.frame().described();
+      int index = one.frame().name().index();
+      results.add(write(described.owner(), described.body(), index, Body.of(one.bytes())));
+    }
+    return results;
   }
 
   @Override

@@ -126,17 +126,18 @@ class FragmentRepairTest {
   @Test
   void aLongRepairReportsItsProgressAndTurnsToWhatBecomesUrgent() throws Exception {
     start(new Scheme(2, 2));
-    store(40, 0);
+    int page = Pages.FRAGMENTS;
+    store(7 * page, 0);
     cluster.beforeRequest =
         (sender, method) ->
-            cluster.clock.advance(Duration.ofSeconds(method.equals("write") ? 10 : 0));
+            cluster.clock.advance(Duration.ofSeconds(method.equals("writePage") ? 10 : 0));
     pass(0);
-    assertThat(node(0).status().done().lately()).isEqualTo(4);
-    assertThat(node(0).status().left()).isEqualTo(36);
-    assertThat(node(0).status().eta()).contains(Duration.ofSeconds(360));
+    assertThat(node(0).status().done().lately()).isEqualTo(4 * page);
+    assertThat(node(0).status().left()).isEqualTo(3 * page);
+    assertThat(node(0).status().eta()).contains(Duration.ofSeconds(30));
     store(1, 0, 1);
     pass(0);
-    assertThat(node(0).fragments.written.get(4)).isEqualTo(bodies.getLast().inRow(0));
+    assertThat(node(0).fragments.written.get(4 * page)).isEqualTo(bodies.getLast().inRow(0));
   }
 
   @Test
@@ -187,7 +188,7 @@ class FragmentRepairTest {
     ring(0, 1, 2, 4);
     cluster.beforeRequest =
         (sender, method) -> {
-          if (sender == node(4) && method.equals("read")) {
+          if (sender == node(4) && method.equals("readPage")) {
             pass(3);
           }
         };
@@ -254,7 +255,7 @@ class FragmentRepairTest {
     cluster.clock.advance(Duration.ofSeconds(1));
     cluster.beforeRequest =
         (sender, method) -> {
-          if (method.equals("write")) {
+          if (method.equals("writePage")) {
             node(0).loops.get("hints").runIfDue();
           }
         };

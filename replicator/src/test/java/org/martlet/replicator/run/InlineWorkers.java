@@ -8,7 +8,7 @@ public final class InlineWorkers implements PassWorkers {
   /// For every kind of work.
   public static NodeWorkers ofNode() {
     PassWorkers inline = new InlineWorkers();
-    return new NodeWorkers(inline, inline, inline, inline);
+    return new NodeWorkers(inline, inline, inline, inline, inline);
   }
 
   @Override

@@ -469,7 +469,8 @@ class ReplicatorTest {
             noting("repairs", used),
             noting("catch-ups", used),
             noting("handoffs", used),
-            noting("comparisons", used));
+            noting("comparisons", used),
+            noting("transfers", used));
     first.start();
     step(first, "pass-");
     primary(2).crash();

@@ -101,7 +101,8 @@ final class SimNode {
             peer ->
                 peers.computeIfAbsent(
                     peer.id().value(), id -> new SimReplica(world, this, world.nodes().get(id))),
-            new InlineWorkers());
+            new InlineWorkers(),
+            Runnable::run);
     Holding holding =
         new Holding(
             Space.objects(0),

@@ -22,10 +22,12 @@ import org.martlet.common.fragment.BodyReferences.Verdict;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.DropResult;
 import org.martlet.common.fragment.FragmentDigest;
+import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.fragment.PageParser;
 import org.martlet.common.http.Body;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
@@ -138,6 +140,16 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
 
   @Override
   public boolean write(ObjectPath owner, CodedBody body, int index, Body bytes) {
+    throw new AssertionError("not for a sweeper");
+  }
+
+  @Override
+  public void readPage(int policy, List<FragmentName> names, PageParser.Sink sink) {
+    throw new AssertionError("not for a sweeper");
+  }
+
+  @Override
+  public List<Boolean> writePage(int policy, List<FragmentFrame.Whole> page) {
     throw new AssertionError("not for a sweeper");
   }
 

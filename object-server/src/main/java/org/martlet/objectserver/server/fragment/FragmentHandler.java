@@ -37,6 +37,7 @@ public final class FragmentHandler {
   private final BodyBudget budget;
   private final ReadBuffers buffers;
   private final FragmentReads reads;
+  private final FragmentPages pages;
   private final FragmentDrops drops;
 
   public FragmentHandler(
@@ -50,6 +51,7 @@ public final class FragmentHandler {
     this.budget = budget;
     this.buffers = bodies.buffers();
     this.reads = new FragmentReads(homes, bodies);
+    this.pages = new FragmentPages(hasher, homes, new WholeBody(budget), buffers);
     this.drops = new FragmentDrops(homes, clock);
   }
 
@@ -87,6 +89,10 @@ public final class FragmentHandler {
       case "GET fragment" -> lane.call(() -> reads.get(call));
       case "GET body" -> lane.call(() -> reads.look(call));
       case "GET list" -> lane.call(() -> reads.list(call));
+      case "POST list" ->
+          with(call, FragmentLists.RANGES, some -> lane.call(() -> reads.list(call, some)));
+      case "POST read" -> with(call, FragmentLists.NAMES, some -> pages.read(call, some));
+      case "POST write" -> pages.write(call);
       case "GET digests" -> lane.call(() -> reads.digests(call));
       case "POST digests" ->
           with(call, FragmentLists.PARTITIONS, some -> lane.call(() -> reads.digests(call, some)));

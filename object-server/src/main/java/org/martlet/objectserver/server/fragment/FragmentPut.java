@@ -6,8 +6,8 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
-import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.fragment.FragmentName;
+import org.martlet.common.fragment.FragmentsHere.Described;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
@@ -23,13 +23,8 @@ import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.BodyReception;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.object.Answers;
-import org.martlet.objectserver.state.FragmentRecords;
-import org.martlet.objectserver.state.ObjectRecord;
-import org.martlet.objectserver.store.DueTargets;
-import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
-import org.martlet.objectserver.store.Precondition;
 
 /// Stores one fragment, if its length and CRC are those in the description of its body.
 final class FragmentPut implements BodyReception.Receiver {
@@ -94,10 +89,7 @@ final class FragmentPut implements BodyReception.Receiver {
   }
 
   private boolean describes(CodedBody body) {
-    return body.policy() == call.policy()
-        && body.id().equals(name.body().id())
-        && body.hasIndex(name.index())
-        && body.recordPolicy() <= 0xffff;
+    return call.takes(body) && body.id().equals(name.body().id()) && body.hasIndex(name.index());
   }
 
   @Override
@@ -137,24 +129,17 @@ final class FragmentPut implements BodyReception.Receiver {
     }
     checkFormat();
     if (isRepair()) {
-      // A download may hold the body on its former device, and needs time to learn of this one.
-      call.holds().hold(name.body());
+      call.holdForRepair(name);
     }
-    ObjectRecord record = FragmentRecords.record(owner, name.body().hash(), body, name.index());
-    Precondition changesNothing = there -> there.isEmpty() || there.get().record().equals(record);
-    return call.store().submit(new Mutation.Put(record, received, changesNothing, DueTargets.NONE));
+    return call.put(name, new Described(owner, body), received);
   }
 
   private Response answer(MutationOutcome outcome, FragmentHomes homes) {
     if (outcome instanceof MutationOutcome.Refusal refusal) {
       throw Answers.of(refusal);
     }
-    if (!(outcome instanceof MutationOutcome.Stored
-        || outcome instanceof MutationOutcome.Superseded)) {
+    if (!call.isStored(name, outcome, homes)) {
       throw new Refused(409, "Another body with this id is stored");
-    }
-    if (!homes.isHome(call, name)) {
-      call.hint(name, FragmentHint.Reason.HANDOFF);
     }
     return Response.empty(201);
   }

@@ -100,13 +100,26 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
     ReplicationQuery query = call.query();
     HashRange range =
         query.parsed("to", to -> new HashRange(query.hash("from"), ObjectHash.parse(to)));
+    return list(call, List.of(range));
+  }
+
+  Response list(FragmentCall call, List<HashRange> ranges) throws StoreFault {
+    ReplicationQuery query = call.query();
     Optional<FragmentName> after =
         query.text("after") == null
             ? Optional.empty()
             : Optional.of(query.parsed("after", FragmentName::parse));
     int limit = (int) query.number("limit", 1, MAX_ITEMS);
-    return PeerAnswers.of(
-        FragmentLists.LISTED.encode(call.store().fragments(call.policy(), range, after, limit)));
+    for (int i = 1; i < ranges.size(); i++) {
+      if (ranges.get(i - 1).last().compareTo(ranges.get(i).first()) >= 0) {
+        throw new Refused(400, "The ranges overlap, or are not in ascending order");
+      }
+    }
+    List<ListedFragment> page = new ArrayList<>();
+    for (int i = 0; i < ranges.size() && page.size() < limit; i++) {
+      page.addAll(call.store().fragments(call.policy(), ranges.get(i), after, limit - page.size()));
+    }
+    return PeerAnswers.of(FragmentLists.LISTED.encode(page));
   }
 
   Response digests(FragmentCall call) throws StoreFault {

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.replication.FrameHead;
@@ -15,10 +14,9 @@ import org.martlet.common.replication.HashList;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.objectserver.server.device.BodyBudget;
-import org.martlet.objectserver.server.device.BodyPump;
 import org.martlet.objectserver.server.device.Device;
-import org.martlet.objectserver.server.device.GatheredBody;
 import org.martlet.objectserver.server.device.ReadBuffers;
+import org.martlet.objectserver.server.device.Slices;
 import org.martlet.objectserver.server.peer.RecordMerger.Decided;
 import org.martlet.objectserver.server.peer.RecordMerger.Verdict;
 import org.martlet.objectserver.server.peer.RecordMerger.Welcome;
@@ -48,67 +46,42 @@ final class BatchMerge {
 
   CompletableFuture<Response> merge(
       Device device, int policy, RecordMerger.Addressee to, Body body) {
-    if (body.length() > MAX_BYTES) {
-      body.close();
-      throw tooLarge();
-    }
-    long bytes = body.length() < 0 ? MAX_BYTES : body.length();
-    GatheredBody gathered = new GatheredBody(body.length(), buffers);
-    return budget
-        .take(device, bytes)
-        .thenCompose(
-            taken ->
-                BodyPump.run(body, chunk -> gather(gathered, bytes, chunk))
+    return new WholeBody(budget)
+        .gather(
+            device,
+            body,
+            MAX_BYTES,
+            buffers,
+            pieces ->
+                device
+                    .lane()
+                    .call(() -> screen(device, policy, to, frames(pieces)))
                     .thenCompose(
-                        whole -> device.lane().callAsync(() -> merge(device, policy, to, gathered)))
-                    .whenComplete(
-                        (done, failure) -> {
-                          gathered.release();
-                          budget.release(device, bytes);
-                        }))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                body.close();
-              }
-            });
+                        batch ->
+                            batch.verdicts().thenCompose(all -> merge(device, all, batch.frames()))));
   }
 
-  private static Refused tooLarge() {
-    return new Refused(413, "Frames are more than " + MAX_BYTES + " bytes together");
-  }
+  /// @param verdicts may wait for other devices, which no work on the lane does
+  private record Screened(
+      List<FrameReader.Frame> frames, CompletableFuture<List<Verdict>> verdicts) {}
 
-  private static CompletableFuture<@Nullable Void> gather(
-      GatheredBody gathered, long limit, Chunk chunk) {
-    if (gathered.size() + chunk.size() > limit) {
-      chunk.release();
-      return CompletableFuture.failedFuture(tooLarge());
-    }
-    gathered.add(chunk);
-    return CompletableFuture.completedFuture(null);
-  }
-
-  private CompletableFuture<Response> merge(
-      Device device, int policy, RecordMerger.Addressee to, GatheredBody gathered) {
-    List<FrameReader.Frame> frames = frames(gathered.views());
+  private Screened screen(
+      Device device, int policy, RecordMerger.Addressee to, List<FrameReader.Frame> frames) {
     List<Verdict> verdicts =
         frames.stream()
             .map(frame -> merger.judge(device, policy, frame.head(), frame.record(), to))
             .toList();
-    return merger
-        .screen(device, verdicts)
-        .thenCompose(screened -> device.lane().resumeAsync(() -> merge(device, screened, frames)));
+    return new Screened(frames, merger.screen(device, verdicts));
   }
 
   private CompletableFuture<Response> merge(
       Device device, List<Verdict> verdicts, List<FrameReader.Frame> frames) {
-    List<CompletableFuture<MergeResult>> results = new ArrayList<>();
-    for (int i = 0; i < frames.size(); i++) {
-      results.add(merge(device, verdicts.get(i), frames.get(i)));
-    }
-    return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> PeerAnswers.merged(results.stream().map(CompletableFuture::join).toList()));
+    return Slices.submit(
+            device.lane(),
+            IntStream.range(0, frames.size()).boxed().toList(),
+            i -> frames.get(i).head().frameBytes(),
+            i -> merge(device, verdicts.get(i), frames.get(i)))
+        .thenApply(PeerAnswers::merged);
   }
 
   private static List<FrameReader.Frame> frames(List<ByteBuffer> pieces) {
@@ -137,9 +110,6 @@ final class BatchMerge {
         } catch (StoreFault e) {
           yield CompletableFuture.completedFuture(
               RecordMerger.refused(e.refusal().orElseGet(MutationOutcome.Busy::new)));
-        } catch (RuntimeException e) {
-          // Other queued records still use the memory: it is freed when all are done.
-          yield CompletableFuture.failedFuture(e);
         }
       }
     };
@@ -150,7 +120,7 @@ final class BatchMerge {
     if (welcome.bodyBytes() == FrameHead.OMITTED) {
       return merger.merge(device, welcome, Optional.empty());
     }
-    if (welcome.bodyBytes() <= device.store().inlineLimit()) {
+    if (welcome.bodyBytes() <= device.store().repairInlineLimit()) {
       NewBody inline = NewBody.inline(body);
       return RecordMerger.isBodyOf(welcome, inline)
           ? merger.merge(device, welcome, Optional.of(inline))

@@ -11,7 +11,6 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Refused;
-import org.martlet.common.replication.FrameHead;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.state.ObjectKey;
@@ -20,41 +19,56 @@ import org.martlet.objectserver.store.StoreFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The frames of many records. Each frame is read and verified as a whole before any byte of it is
-/// sent, and only after the previous one has been taken. So only one frame is in memory at a time.
-/// Damaged records are left out.
+/// The frames of many records or fragments. Each frame is read and verified as a whole before any
+/// byte of it is sent, and only after the previous one has been taken. So only one frame is in
+/// memory at a time. Damaged ones are left out.
 ///
 /// The answer ends early when enough was sent, or if there is a problem with memory or device. The
 /// last frame shows the client where to continue. An answer without any frame means that the device
 /// has none of the records.
 ///
 /// - Threads: reads run on the device's threads, one at a time.
-final class FetchedFrames {
-  /// Records with longer bodies are left out.
-  static final int MAX_BODY = 1 << 20;
+public final class FetchedFrames {
+  /// A body up to this size always finds room in the memory for responses, when that is free.
+  static final int SMALL_BODY = 1 << 20;
 
   private static final long MAX_BYTES = 8L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(FetchedFrames.class);
 
+  /// Makes the head of a frame.
+  public interface Heads {
+    /// @param withBody false if the body is too long
+    /// @return empty to leave the frame out
+    Optional<byte[]> of(OpenObject object, boolean withBody) throws StoreFault;
+  }
+
   private final Device device;
+  private final long maxBody;
+  private final Heads heads;
   private final ArrayDeque<ObjectKey> left;
   private final ReadBuffers buffers;
   private @Nullable Chunk first;
   private boolean closed;
   private long sent;
 
-  private FetchedFrames(Device device, List<ObjectKey> keys, ReadBuffers buffers) {
+  private FetchedFrames(
+      Device device, List<ObjectKey> keys, long maxBody, Heads heads, ReadBuffers buffers) {
     this.device = device;
+    this.maxBody = maxBody;
+    this.heads = heads;
     this.left = new ArrayDeque<>(keys);
     this.buffers = buffers;
   }
 
   /// Reads the first frame; called on one of the device's threads.
   ///
+  /// @param maxBody longer bodies are left out
   /// @throws Refused 503 if there is no memory for it
   /// @throws StoreFault if the device cannot answer
-  static Body begin(Device device, List<ObjectKey> keys, ReadBuffers buffers) throws StoreFault {
-    FetchedFrames frames = new FetchedFrames(device, keys, buffers);
+  public static Body begin(
+      Device device, List<ObjectKey> keys, long maxBody, Heads heads, ReadBuffers buffers)
+      throws StoreFault {
+    FetchedFrames frames = new FetchedFrames(device, keys, maxBody, heads, buffers);
     frames.first = frames.read();
     return Bodies.pulling(-1, frames::next, frames::close);
   }
@@ -121,7 +135,7 @@ final class FetchedFrames {
         return null;
       }
       try (OpenObject object = found.get()) {
-        return frame(object);
+        return frame(object, object.size() <= maxBody);
       }
     } catch (StoreFault.Damaged e) {
       LOG.debug("{} is damaged and not sent", key, e);
@@ -129,12 +143,16 @@ final class FetchedFrames {
     }
   }
 
-  private Chunk frame(OpenObject object) throws StoreFault {
-    boolean whole = object.size() <= MAX_BODY;
-    byte[] head =
-        RecordReads.head(device.store(), object, whole ? object.size() : FrameHead.OMITTED);
+  private @Nullable Chunk frame(OpenObject object, boolean whole) throws StoreFault {
+    byte[] head = heads.of(object, whole).orElse(null);
+    if (head == null) {
+      return null;
+    }
     int body = whole ? (int) object.size() : 0;
     ReadBuffers.Buffer buffer = buffers.tryAllocate(head.length + body);
+    if (buffer == null && body > SMALL_BODY) {
+      return frame(object, false);
+    }
     if (buffer == null) {
       throw new Refused(503, "Too many bodies are under way");
     }

@@ -15,6 +15,10 @@ public final class PeerAnswers {
     return Headers.of("Content-Type", "application/octet-stream");
   }
 
+  public static Response of(Body frames) {
+    return new Response(200, binary(), frames);
+  }
+
   public static Response of(byte[] content) {
     return of(binary(), content);
   }

@@ -42,6 +42,8 @@ public final class RecordReads {
   /// The longest time for which one listing may use a thread of the device.
   static final Duration TIME = Duration.ofMillis(500);
 
+  private static final int MAX_FETCHED_BODY = 4 << 20;
+
   private final Primaries primaries;
   private final WholeBody bodies;
   private final ReadBuffers buffers;
@@ -136,7 +138,11 @@ public final class RecordReads {
   }
 
   /// Whole records, one frame behind the other.
-  CompletableFuture<Response> fetch(Device device, int policy, Body body) {
+  CompletableFuture<Response> fetch(Device device, int policy, ReplicationQuery query, Body body) {
+    long maxBody = query.number("max_body", FetchedFrames.SMALL_BODY, 0, MAX_FETCHED_BODY);
+    FetchedFrames.Heads heads =
+        (object, withBody) ->
+            Optional.of(head(device.store(), object, withBody ? object.size() : FrameHead.OMITTED));
     return bodies.read(
         device,
         body,
@@ -147,9 +153,7 @@ public final class RecordReads {
           return device
               .lane()
               .call(
-                  () ->
-                      new Response(
-                          200, PeerAnswers.binary(), FetchedFrames.begin(device, keys, buffers)));
+                  () -> PeerAnswers.of(FetchedFrames.begin(device, keys, maxBody, heads, buffers)));
         });
   }
 

@@ -116,7 +116,7 @@ public final class ReplicationHandler {
       case "GET records" -> reads.records(device, policy, query);
       case "GET mark" -> reads.mark(device);
       case "GET tombstones" -> reads.tombstones(device, policy, query);
-      case "POST fetch" -> reads.fetch(device, policy, body);
+      case "POST fetch" -> reads.fetch(device, policy, query, body);
       case "GET record" -> reads.record(device, policy, query);
       case "PUT record" ->
           SingleMerge.receive(

@@ -27,12 +27,4 @@ public final class FrameReader {
     }
     return frames;
   }
-
-  /// The bytes of frames, one after the other.
-  static byte[] write(List<RecordFrame> frames) {
-    int size = frames.stream().mapToInt(frame -> frame.bytes().remaining()).sum();
-    ByteBuffer to = ByteBuffer.allocate(size);
-    frames.forEach(frame -> to.put(frame.bytes()));
-    return to.array();
-  }
 }

@@ -4,6 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.martlet.common.http.Bodies;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
@@ -132,7 +136,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   public List<RecordFrame> fetch(List<RecordName> names) throws ReplicaFault {
     return calls()
         .post(
-            path("/replication/fetch"),
+            path("/replication/fetch", "max_body", Long.toString(MAX_BATCHED_BODY)),
             NameList.encode(names),
             MAX_FETCH,
             answer -> checked(FrameReader.read(answer.body()), names));
@@ -156,12 +160,12 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
 
   @Override
   public List<MergeResult> merge(List<RecordFrame> frames) throws ReplicaFault {
+    Body body = Bodies.joined(frames.stream().map(RecordFrame::bytes).toList());
+    String target = "/" + calls().device() + path("/replication/merge") + role;
+    Response response =
+        calls().send(body.length(), new Request("POST", target, new Headers(), body));
     return calls()
-        .post(
-            path("/replication/merge") + role,
-            FrameReader.write(frames),
-            MergeResult.MAX_BYTES,
-            answer -> results(answer, frames.size()));
+        .decoded(response, MergeResult.MAX_BYTES, answer -> results(answer, frames.size()));
   }
 
   private static List<MergeResult> results(DeviceCalls.Answer answer, int expected) {

@@ -305,7 +305,7 @@ class HttpObjectReplicaIT {
   @Test
   void whatIsFetchedIsPassedOnAsItIs() throws Exception {
     byte[] sent = frame(HASH, 1000);
-    whenAsked("POST /d1/replication/fetch?policy=2", sent);
+    whenAsked("POST /d1/replication/fetch?policy=2&max_body=2097152", sent);
     List<RecordFrame> frames = replica.fetch(List.of(RecordName.of(new ObjectHash(4, 4)), HASH));
     assertThat(frames).hasSize(1);
     MergeResult merged =
@@ -322,7 +322,7 @@ class HttpObjectReplicaIT {
 
   @Test
   void recordsThatWereNotAskedForAreNotTaken() {
-    whenAsked("POST /d1/replication/fetch?policy=2", frame(HASH, 10));
+    whenAsked("POST /d1/replication/fetch?policy=2&max_body=2097152", frame(HASH, 10));
     assertFault(
         ReplicaFault.Kind.PROTOCOL,
         () -> replica.fetch(List.of(RecordName.of(new ObjectHash(4, 4)))));
