@@ -1,5 +1,6 @@
 package org.martlet.cli.plan;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.martlet.control.operator.Words;
 
@@ -18,17 +19,35 @@ record Assumptions(
     Rates rates) {
   /// What repair may use in a second.
   ///
-  /// @param budget `bytes_per_second` of each machine
-  /// @param requests `requests_per_second` of each machine
+  /// @param budget `bytes_per_second` of each machine; 0 for no limit
+  /// @param requests `requests_per_second` of each machine; 0 for no limit
   /// @param disk the bytes that one reads or writes
   /// @param network the bytes that a machine receives
-  record Rates(long budget, int requests, long disk, long network) {}
+  /// @param seekMillis what a disk needs to get to another place
+  record Rates(long budget, int requests, long disk, long network, double seekMillis) {
+    double seekSeconds() {
+      return seekMillis / 1000;
+    }
+
+    boolean isLimited() {
+      return budget > 0 || requests > 0;
+    }
+
+    private String limits() {
+      return isLimited()
+          ? "Each machine may use %s and %s requests in a second. "
+              .formatted(
+                  budget > 0 ? Words.size(budget) : "any number of bytes",
+                  requests > 0 ? Words.count(requests) : "any number of")
+          : "";
+    }
+  }
 
   /// One replica of a record, with its entries in index and listing.
   static final int RECORD_BYTES = 1024;
 
-  /// What replication brings to one device while clients send requests.
-  static final int ITEMS_PER_SECOND = 450;
+  /// What the processors of a small machine take of the smallest replicas.
+  static final int ITEMS_PER_SECOND = 3600;
 
   List<String> inWords() {
     return List.of(
@@ -39,13 +58,13 @@ record Assumptions(
                 Words.percent(failures),
                 Words.duration(Math.round(reactionHours * 3600)),
                 spreads ? "removed, and the others take its data" : "replaced"),
-        "In a second, each machine repairs with %s and %s requests, and can receive %s; a disk takes %s or %s items. Busy clients can slow repair down to a tenth."
+        "In a second, a disk reads or writes %s, and a machine receives %s or %s items. A seek takes %s ms. %sBusy clients can slow repair down to a tenth."
             .formatted(
-                Words.size(rates.budget),
-                Words.count(rates.requests),
-                Words.size(rates.network),
                 Words.size(rates.disk),
-                ITEMS_PER_SECOND),
+                Words.size(rates.network),
+                Words.count(ITEMS_PER_SECOND),
+                BigDecimal.valueOf(rates.seekMillis).stripTrailingZeros().toPlainString(),
+                rates.limits()),
         "A loss is that of any object at all. A disk counts as lost until its repair ends.",
         "Not counted: failures with a common cause (a machine, a batch of disks, fire), unreadable sectors, defects and mistakes. They matter more than any tiny chance here: keep backups.");
   }

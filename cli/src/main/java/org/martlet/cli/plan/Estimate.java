@@ -1,6 +1,5 @@
 package org.martlet.cli.plan;
 
-import com.google.common.primitives.Doubles;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -11,9 +10,6 @@ import org.martlet.common.protocol.StoragePolicies;
 /// @param replicas of records
 record Estimate(Hardware hardware, Assumptions assumed, Scheme scheme, int replicas) {
   private static final double YEAR_SECONDS = 365.25 * 86_400;
-
-  /// What the rebuild of a fragment takes besides its k reads.
-  private static final int OTHER_REQUESTS = 4;
 
   /// How many disks, or else how many machines, may fail at once.
   record Tolerance(int disks, int machines) {}
@@ -84,46 +80,19 @@ record Estimate(Hardware hardware, Assumptions assumed, Scheme scheme, int repli
 
   private double recordSeconds() {
     return seconds(
-        records(), Assumptions.RECORD_BYTES + (isCoded() ? 0.0 : (double) assumed.objectSize()));
+        records(),
+        Math.max(Assumptions.RECORD_BYTES, isCoded() ? 0 : (double) assumed.objectSize()));
   }
 
-  /// Replicas are pushed, within the budgets of the machines that have them. A fragment is pulled
-  /// from k others, within the budget of the machine that gets it.
   private double seconds(Scheme kept, double itemBytes) {
-    double share = (double) kept.fragments() / hardware.devices();
-    double items = usable() / assumed.objectSize() * share;
-    double partitions = Math.max(1, hardware.partitions() * share);
-    int takers = takers(kept);
-    double disks =
-        assumed.spreads() ? Math.clamp(takers * hardware.disks() - 1.0, 1, partitions) : 1;
-    double receivers = Math.min(takers, disks);
-    double budgets =
-        kept.isCopies() ? Math.clamp(hardware.machines() - 1.0, 1, partitions) : receivers;
-    Assumptions.Rates rates = assumed.rates();
-    double bytesPerSecond =
-        Doubles.min(
-            disks * rates.disk(),
-            budgets * rates.budget(),
-            Math.max(1.0, hardware.devices() - 1) * rates.disk() / kept.data(),
-            hardware.machines() == 1
-                ? Double.POSITIVE_INFINITY
-                : receivers * rates.network() / kept.data());
-    double itemsPerSecond =
-        Math.min(
-            Math.min(disks, budgets) * Assumptions.ITEMS_PER_SECOND,
-            budgets * rates.requests() / (kept.isCopies() ? 1 : kept.data() + OTHER_REQUESTS));
-    return Math.max(items * itemBytes / bytesPerSecond, items / itemsPerSecond);
-  }
-
-  /// The machines that get the data of a removed disk. If all have equally many devices of each
-  /// partition, it stays on its machine.
-  private int takers(Scheme kept) {
-    return kept.fragments() % hardware.machines() == 0 ? 1 : hardware.machines();
+    double items = usable() / assumed.objectSize() * kept.fragments() / hardware.devices();
+    return items
+        / new RepairRate(hardware, assumed, new ItemCost(kept, itemBytes)).itemsPerSecond();
   }
 
   /// Whether the data of a removed disk is too much for the disks that get it.
   boolean overflows() {
-    int disks = takers(bodies()) * hardware.disks();
+    int disks = RepairRate.takers(hardware, bodies()) * hardware.disks();
     return assumed.spreads() && assumed.fill() * disks > disks - 1;
   }
 

@@ -124,14 +124,14 @@ public final class PlanCommand implements Runnable {
   @Option(
       names = "--bytes-per-second",
       paramLabel = "SIZE",
-      description = "Each machine's budget, as in replicator.toml" + DEFAULT)
-  private String budget = "32MiB";
+      description = "Each machine's limit, as in replicator.toml; 0 for none" + DEFAULT)
+  private String budget = "0";
 
   @Option(
       names = "--requests-per-second",
       paramLabel = "N",
       description = "The same in requests" + DEFAULT)
-  private int requests = 500;
+  private int requests = 0;
 
   @Option(
       names = "--network-rate",
@@ -145,13 +145,20 @@ public final class PlanCommand implements Runnable {
       description = "What a disk reads or writes in a second" + DEFAULT)
   private String diskRate = "150MiB";
 
+  @Option(
+      names = "--seek-ms",
+      paramLabel = "MILLISECONDS",
+      description = "What a seek takes; about 0.1 for SSDs" + DEFAULT)
+  private double seekMillis = 8;
+
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Override
   public void run() {
     Hardware hardware = hardware();
-    check("--requests-per-second", requests, 1, 1e9);
+    check("--requests-per-second", requests, 0, 1e9);
+    check("--seek-ms", seekMillis, 0, 1000);
     check("--fill", fill, 1, 100);
     check("--failure-rate", failureRate, 0.1, 100);
     check("--reaction-hours", reactionHours, 0, 8760);
@@ -163,10 +170,13 @@ public final class PlanCommand implements Runnable {
             reactionHours,
             spreads,
             new Assumptions.Rates(
-                size("--bytes-per-second", budget, 1 << 20),
+                size("--bytes-per-second", budget, 0) == 0
+                    ? 0
+                    : size("--bytes-per-second", budget, 1 << 20),
                 requests,
                 size("--disk-rate", diskRate, 1 << 20),
-                size("--network-rate", networkRate, 1 << 20)));
+                size("--network-rate", networkRate, 1 << 20),
+                seekMillis));
     var report =
         new PlanReport(
             hardware,

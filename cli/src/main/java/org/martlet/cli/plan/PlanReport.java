@@ -65,7 +65,10 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
                         .formatted(one.name())));
     if (estimates.stream().anyMatch(one -> one.repairSeconds() > SLOW_SECONDS)) {
       notes.add(
-          "A repair takes more than a week. Try higher rates, such as --bytes-per-second"
+          "A repair takes more than a week. Try "
+              + (assumed.rates().isLimited()
+                  ? "higher limits, such as --bytes-per-second"
+                  : "more and smaller disks, or fewer data fragments")
               + (assumed.spreads() ? "." : ", or --spread."));
     }
     return notes;
@@ -103,7 +106,8 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
       long bytesPerSecond,
       int requestsPerSecond,
       long diskRate,
-      long networkRate) {}
+      long networkRate,
+      double seekMs) {}
 
   private record Layout(
       String name,
@@ -146,7 +150,8 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
             assumed.rates().budget(),
             assumed.rates().requests(),
             assumed.rates().disk(),
-            assumed.rates().network());
+            assumed.rates().network(),
+            assumed.rates().seekMillis());
     List<Layout> layouts = estimates.stream().map(Layout::of).toList();
     return Json.indented(new Shown(input, layouts, notes(), assumed.inWords())) + "\n";
   }

@@ -50,22 +50,24 @@ class PlanCommandTest {
     assertThat(Files.readString(Path.of("../docs/run/plan.md"))).contains(run(""));
   }
 
-  /// Worked out apart from the code: a disk has 12.8 TB, and a machine 33.55 MB a second. With 8+3
-  /// that is 12.2 million fragments, and 4.4 million records, which take 9,860 s.
+  /// Worked out apart from the code: a disk has 12.8 TB. That is 1.53 million replicas, each
+  /// written in 93 ms. With 8+3 it is 12.2 million fragments, each written in 10.7 ms and read in
+  /// 46.7 ms, and 5.5 million records, which take 2,930 s. Finding them adds a fifth.
   @ParameterizedTest
   @CsvSource({
     "--replicas 3, usable_bytes, 307.2e12",
     "--erasure 8+3, usable_bytes, 670.3e12",
     "--erasure 8+3 --object-size 1KiB, usable_bytes, 92.16e12",
-    "--replicas 3, repair_seconds, 81380",
-    "--replicas 3 --machines 3, repair_seconds, 190735",
-    "--erasure 8+3, repair_seconds, 391300",
-    "--erasure 8+3 --network-rate 100MB, repair_seconds, 1033900",
-    "--erasure 8+3 --bytes-per-second 1GB, repair_seconds, 302800",
-    "--erasure 8+3 --spread, repair_seconds, 65550",
-    "--erasure 4+2 --spread, repair_seconds, 382800",
-    "--erasure 8+3 --spread --disk-rate 10MB, repair_seconds, 145800",
-    "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 391300",
+    "--replicas 3, repair_seconds, 170850",
+    "--replicas 3 --seek-ms 0, repair_seconds, 97630",
+    "--replicas 3 --machines 3 --bytes-per-second 32MiB, repair_seconds, 190735",
+    "--erasure 8+3, repair_seconds, 159090",
+    "--erasure 8+3 --network-rate 100MB, repair_seconds, 1231000",
+    "--erasure 8+3 --bytes-per-second 32MiB, repair_seconds, 384200",
+    "--erasure 8+3 --requests-per-second 100, repair_seconds, 1039900",
+    "--erasure 8+3 --spread, repair_seconds, 91770",
+    "--erasure 4+2 --spread, repair_seconds, 110000",
+    "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 579800",
     "--erasure 8+3 --machines 10, survives/machines, 2",
     "--erasure 4+2 --record-replicas 3, serves/disks, 1",
     "--erasure 4+2 --machines 4, serves/disks, 1",
@@ -74,6 +76,12 @@ class PlanCommandTest {
   })
   void agreesWithPlainArithmetic(String arguments, String pointer, double expected) {
     assertThat(figure(arguments, pointer)).isCloseTo(expected, withinPercentage(1));
+  }
+
+  @Test
+  void aDiskOfAFullRackIsRebuiltWithinThreeDays() {
+    String rack = "--machines 12 --disks 24 --disk-size 20TB --erasure 8+3 --object-size 1MiB";
+    assertThat(figure(rack, "repair_seconds") / 86_400).isBetween(2.0, 3.0);
   }
 
   /// Any of six disks fails, and two of the other five within the repair.
@@ -162,6 +170,8 @@ class PlanCommandTest {
     "--machines 1000, --machines times --disks",
     "--disk-size 16, --disk-size is 16 B",
     "--disk-size big, not a size",
+    "--seek-ms -1, --seek-ms is -1",
+    "--bytes-per-second 1KiB, must be from 1",
     "--fill NaN, --fill is NaN",
     "--replicas 0, --replicas is 0",
     "--part-power 3, from 7 to 24",

@@ -109,7 +109,9 @@ class ClusterRemediesIT extends RemedyCase {
     third.reload();
 
     site.awaitHealth();
-    assertThat(disk.bytesOfVolumes()).as("a fragment of each large object").isGreaterThan(9L * Site.LARGE / 4);
+    assertThat(disk.bytesOfVolumes())
+        .as("a fragment of each large object")
+        .isGreaterThan(9L * Site.LARGE / 4);
   }
 
   /// The next pass ends the problem, so the test decides when there is one.

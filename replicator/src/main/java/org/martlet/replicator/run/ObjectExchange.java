@@ -66,13 +66,20 @@ public final class ObjectExchange implements SpaceExchange {
   /// @param local the local device, used like any other
   /// @param peers finds a device; sends nothing yet
   public ObjectExchange(ObjectReplica local, Function<RingDevice, ObjectReplica> peers) {
-    this(local, peers, PassWorkers.of(new Semaphore(TombstoneReclaim.DEVICES_AT_ONCE)), Thread::startVirtualThread);
+    this(
+        local,
+        peers,
+        PassWorkers.of(new Semaphore(TombstoneReclaim.DEVICES_AT_ONCE)),
+        Thread::startVirtualThread);
   }
 
   /// @param purges runs the requests to the devices that forget a page of tombstones
   /// @param readAhead reads the next batch while one is sent; blocks
   ObjectExchange(
-      ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers purges, Executor readAhead) {
+      ObjectReplica local,
+      Function<RingDevice, ObjectReplica> peers,
+      PassWorkers purges,
+      Executor readAhead) {
     this.tombstones = new TombstoneReclaim(local, peers, purges);
     this.local = local;
     this.peers = peers;

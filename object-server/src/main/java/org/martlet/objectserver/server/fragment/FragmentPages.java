@@ -1,7 +1,6 @@
 package org.martlet.objectserver.server.fragment;
 
 import com.google.common.collect.Lists;
-import org.martlet.common.runtime.DeviceLane;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +17,7 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.protocol.CodedBody;
+import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.device.Slices;
 import org.martlet.objectserver.server.object.Answers;
@@ -97,7 +97,11 @@ record FragmentPages(
         call.server().request().body(),
         FragmentFrame.MAX_PAGE,
         buffers,
-        pieces -> call.device().lane().call(() -> parse(call, pieces)).thenCompose(page -> write(call, page)));
+        pieces ->
+            call.device()
+                .lane()
+                .call(() -> parse(call, pieces))
+                .thenCompose(page -> write(call, page)));
   }
 
   private List<Received> parse(FragmentCall call, List<ByteBuffer> pieces) {

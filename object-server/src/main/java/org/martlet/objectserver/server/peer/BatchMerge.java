@@ -58,7 +58,9 @@ final class BatchMerge {
                     .call(() -> screen(device, policy, to, frames(pieces)))
                     .thenCompose(
                         batch ->
-                            batch.verdicts().thenCompose(all -> merge(device, all, batch.frames()))));
+                            batch
+                                .verdicts()
+                                .thenCompose(all -> merge(device, all, batch.frames()))));
   }
 
   /// @param verdicts may wait for other devices, which no work on the lane does
