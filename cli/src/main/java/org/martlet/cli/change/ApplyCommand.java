@@ -14,6 +14,7 @@ import org.martlet.control.change.DiskSurvey;
 import org.martlet.control.change.LoneMachine;
 import org.martlet.control.change.Plan;
 import org.martlet.control.change.Rollout;
+import org.martlet.control.change.UsualPartPowers;
 import org.martlet.control.change.UsualReplicas;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
@@ -21,6 +22,7 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.ErasureWish;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFormat;
+import org.martlet.control.layout.PartPowers;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +59,13 @@ public final class ApplyCommand extends LayoutCommand {
   private @Nullable Integer replicas;
 
   @Option(
+      names = "--part-power",
+      paramLabel = "N",
+      description =
+          "Raise the rings to 2^N partitions, and no further; default: as the disks need.")
+  private @Nullable Integer partPower;
+
+  @Option(
       names = "--machines",
       paramLabel = "N",
       description = "First wait until N machines have joined, and all of them answer.")
@@ -80,8 +89,11 @@ public final class ApplyCommand extends LayoutCommand {
     checkOptions();
     Optional<ErasureWish> policy = erasure.wish();
     UsualReplicas usualReplicas = new UsualReplicas(cluster);
+    UsualPartPowers usualPowers = new UsualPartPowers(client);
     UnaryOperator<Layout> wished =
-        layout -> wished(layout, policy, cluster.config().policies(), usualReplicas);
+        layout ->
+            withPartPower(
+                wished(layout, policy, cluster.config().policies(), usualReplicas), usualPowers);
     PrintWriter progress = json ? err : out;
     LayoutStore usual = LoneMachine.store(cluster, client);
     LayoutStore store = force ? usual.withoutMajority() : usual;
@@ -137,6 +149,14 @@ public final class ApplyCommand extends LayoutCommand {
           : usual.in(layout, with, policy.filter(ErasureWish::keepsOthers).isPresent());
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Layout withPartPower(Layout layout, UsualPartPowers usual) {
+    try {
+      return partPower == null ? usual.in(layout) : PartPowers.chosen(layout, partPower);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--part-power: " + e.getMessage(), e);
     }
   }
 

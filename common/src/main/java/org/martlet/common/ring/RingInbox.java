@@ -74,7 +74,18 @@ public final class RingInbox {
   /// @param line its seal, see [RingSeal]
   /// @throws Refused if it is not accepted; nothing has changed
   /// @throws IOException if it cannot be written
-  public synchronized Result take(String name, byte[] file, String line)
+  public Result take(String name, byte[] file, String line) throws Refused, IOException {
+    return take(name, file, line, 1);
+  }
+
+  /// The same for a ring of the cluster layout, whose part power may have been raised several times
+  /// while this machine was away.
+  public Result takeFromLayout(String name, byte[] file, String line) throws Refused, IOException {
+    return take(name, file, line, Ring.MAX_PART_POWER);
+  }
+
+  /// @param growth by how much the part power may be larger
+  private synchronized Result take(String name, byte[] file, String line, int growth)
       throws Refused, IOException {
     RingWatcher watcher = rings.get(name);
     if (watcher == null) {
@@ -91,7 +102,7 @@ public final class RingInbox {
     // Other processes of this machine may receive rings into the same directory at the same time.
     try (DirectoryLock lock = DirectoryLock.of(target)) {
       watcher.check();
-      return take(lock, file, sealed, watcher);
+      return take(lock, file, sealed, watcher, growth);
     }
   }
 
@@ -141,7 +152,7 @@ public final class RingInbox {
 
   /// The lock is held from the comparison with the ring in force to the rename.
   private static Result take(
-      DirectoryLock lock, byte[] file, RingSeal.Sealed sealed, RingWatcher watcher)
+      DirectoryLock lock, byte[] file, RingSeal.Sealed sealed, RingWatcher watcher, int growth)
       throws Refused, IOException {
     Path target = lock.file();
     sweep(target);
@@ -150,7 +161,7 @@ public final class RingInbox {
     try {
       write(arriving, file);
       arrived = loaded(arriving, sealed.name());
-      if (isInForce(arrived, sealed, watcher.loaded())) {
+      if (isInForce(arrived, sealed, watcher.loaded(), growth)) {
         return Result.SAME;
       }
       Optional<String> fault = watcher.rule().fault(arrived.ring());
@@ -200,7 +211,8 @@ public final class RingInbox {
 
   /// @return whether exactly this ring is in force already
   private static boolean isInForce(
-      RingFile.Loaded arrived, RingSeal.Sealed sealed, RingFile.Loaded inForce) throws Refused {
+      RingFile.Loaded arrived, RingSeal.Sealed sealed, RingFile.Loaded inForce, int growth)
+      throws Refused {
     Ring ring = arrived.ring();
     Ring current = inForce.ring();
     if (ring.version() != sealed.version()) {
@@ -226,7 +238,7 @@ public final class RingInbox {
       }
     }
     int more = ring.partPower() - current.partPower();
-    if (more < 0 || more > 1) {
+    if (more < 0 || more > growth) {
       throw new Refused(
           "its part power is %d, but the ring in force has %d: it can only grow one step at a time"
               .formatted(ring.partPower(), current.partPower()),

@@ -138,7 +138,8 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
 
   private Proposal propose(Layout layout, Optional<Wish> wish) {
     Layout marked = wish.map(one -> removal(one).marked(layout, client, false)).orElse(layout);
-    Layout wished = new UsualReplicas(cluster).in(layout, marked, false);
+    Layout wished =
+        new UsualPartPowers(client).in(new UsualReplicas(cluster).in(layout, marked, false));
     DiskSurvey survey = DiskSurvey.of(cluster, client, wished);
     Plan plan = Plan.of(wished, survey.data(), Instant.now());
     List<String> obstacles = new ArrayList<>(plan.unfit());

@@ -25,7 +25,6 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.control.recon.NodeReport;
 import org.martlet.control.ring.RingLook;
 
 /// Carries out the cluster's record: waits until all data is where its rings place it, stores the
@@ -111,12 +110,8 @@ public final class Rollout {
   private List<String> older(RingLook look) {
     List<Endpoint> servers = new ArrayList<>(look.processes());
     servers.removeAll(cluster.separateProxies());
-    return Reports.of(client, servers, NodeReport.PATH, NodeReport.class).entrySet().stream()
-        .filter(
-            node ->
-                node.getValue().map(NodeReport::knownFormat).orElse(0)
-                    < DeviceIdentity.ENCRYPTION_FORMAT)
-        .map(node -> node.getKey() + " runs a release without erasure coding: upgrade it first")
+    return Releases.before(DeviceIdentity.ENCRYPTION_FORMAT, client, servers).stream()
+        .map(server -> server + " runs a release without erasure coding: upgrade it first")
         .toList();
   }
 

@@ -90,7 +90,7 @@ public final class LayoutCopy {
     }
     byte[] content = RingFile.content(watcher.file(), ring.ring());
     try {
-      inbox.take(
+      inbox.takeFromLayout(
           ring.name(), content, seal.write(RingSeal.Sealed.of(ring.name(), version, content)));
     } catch (RingInbox.Refused e) {
       if (!e.isStale()) {

@@ -19,6 +19,7 @@ import org.martlet.control.layout.LayoutFormat;
 import org.martlet.control.layout.Member;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
 
 /// Reads and changes the cluster's record, through any machine that answers.
 ///
@@ -124,6 +125,12 @@ public final class LayoutStore {
       return before.get();
     }
     Layout next = after.withRevision(revision + 1);
+    int bytes = LayoutFormat.write(next).length;
+    if (bytes > LayoutFormat.MAX_BYTES) {
+      throw new UserMistake(
+          "the cluster's record would have %s, and machines read at most %s: choose fewer replicas or policies"
+              .formatted(Words.size(bytes), Words.size(LayoutFormat.MAX_BYTES)));
+    }
     if (!forced) {
       SealedLayout sealed = SealedLayout.of(next, cluster.ringSeal());
       if (ask("PUT", sealed.headers(), sealed.content()).status() == 409) {

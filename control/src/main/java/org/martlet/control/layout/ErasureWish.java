@@ -24,9 +24,6 @@ public record ErasureWish(
     boolean keepsOthers) {
   private static final String USUAL_CLASS = "STANDARD_IA";
 
-  /// Keeps the record small.
-  private static final int MAX_PART_POWER = 18;
-
   /// A record that has no data yet, with a default policy of this scheme and nothing pending.
   public static Layout founding(Layout first, Scheme scheme, Instant now) {
     var wish =
@@ -132,10 +129,10 @@ public record ErasureWish(
   }
 
   private Layout withRings(Layout layout, AddedPolicy policy, int replicas) {
-    int power = Math.min(MAX_PART_POWER, layout.objects().ring().partPower());
+
     Layout with;
     try {
-      with = NewRings.withFragments(layout, policy.fragmentRing(), scheme, power);
+      with = NewRings.withFragments(layout, policy.fragmentRing(), scheme);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           e.getMessage()
@@ -144,6 +141,6 @@ public record ErasureWish(
                   .orElse(""),
           e);
     }
-    return NewRings.withRecords(with, policy.recordRing(), replicas, power);
+    return NewRings.withRecords(with, policy.recordRing(), replicas);
   }
 }

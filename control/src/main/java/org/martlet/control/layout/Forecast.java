@@ -25,6 +25,9 @@ public record Forecast(long bytes, long busiest, double lost) {
       Map<String, Double> sent = new HashMap<>();
       for (LayoutRing ring : before.rings()) {
         Ring next = after.ring(ring.name()).orElseThrow().ring();
+        if (next.hasPrimariesOf(ring.ring())) {
+          continue;
+        }
         double each = (double) data.getOrDefault(ring.name(), 0L) / next.partitionCount();
         if (ring.scheme().isPresent()) {
           moveFragments(ring.ring(), next, lostIn(before, ring), each, sent);

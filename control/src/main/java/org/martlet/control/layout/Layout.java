@@ -30,7 +30,7 @@ public record Layout(
 
   static final int REPLICAS = 3;
 
-  /// A hundred partitions for each of 120 disks.
+  /// A hundred partitions for each of 120 disks. [PartPowers] raises it for more.
   static final int PART_POWER = 12;
 
   /// Only for operators who go on with `ring-builder`.

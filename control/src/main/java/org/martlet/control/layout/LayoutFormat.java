@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /// `docs/internals/disk-format.md` lists the keys. [Ports], [Zone] and [Disk] are stored with the
 /// names of their components.
 public final class LayoutFormat {
-  /// Enough for rings of a million partitions.
+  /// [PartPowers] keeps the rings within it.
   public static final int MAX_BYTES = 64 << 20;
 
   private static final String FORMAT = "martlet-layout";
@@ -70,12 +70,14 @@ public final class LayoutFormat {
     }
   }
 
+  /// @param wantedPartPower only while it is above that of the builder
   /// @param builder its file, in base64
   @JsonInclude(NON_ABSENT)
   private record StoredRing(
       String name,
       Optional<String> erasure,
       double wantedReplicas,
+      Optional<Integer> wantedPartPower,
       double bytesPerWeight,
       String builder) {
     static StoredRing of(LayoutRing ring) {
@@ -83,6 +85,7 @@ public final class LayoutFormat {
           ring.name(),
           ring.scheme().map(Scheme::toString),
           ring.wantedReplicas(),
+          ring.awaitsSplit() ? Optional.of(ring.wantedPartPower()) : Optional.empty(),
           ring.bytesPerWeight(),
           Base64.getEncoder().encodeToString(ring.builderFile()));
     }
@@ -94,7 +97,8 @@ public final class LayoutFormat {
             BuilderFormat.read(new ByteArrayInputStream(Base64.getDecoder().decode(builder))),
             wantedReplicas,
             bytesPerWeight,
-            erasure.map(Scheme::parse));
+            erasure.map(Scheme::parse),
+            wantedPartPower.orElse(0));
       } catch (RingBuilderException | IOException e) {
         throw new IllegalArgumentException("the builder of " + name + ": " + e.getMessage(), e);
       }

@@ -1,11 +1,15 @@
 package org.martlet.control.layout;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
@@ -25,6 +29,11 @@ public final class LayoutRing {
   private final double wantedReplicas;
   private final double bytesPerWeight;
   private final Optional<Scheme> scheme;
+  private final int wantedPartPower;
+  private final ImmutableListMultimap<Server, RingDevice> byServer;
+  private final Supplier<byte[]> builderFile = Suppliers.memoize(this::written);
+
+  private record Server(String ip, int port) {}
 
   /// @param name without `.ring.gz`
   /// @param wantedReplicas how many there shall be, if there are enough disks
@@ -42,6 +51,21 @@ public final class LayoutRing {
       double wantedReplicas,
       double bytesPerWeight,
       Optional<Scheme> scheme) {
+    this(name, builder, wantedReplicas, bytesPerWeight, scheme, builder.partPower());
+  }
+
+  /// @param wantedPartPower counts only if it is above that of the builder
+  LayoutRing(
+      String name,
+      RingBuilder builder,
+      double wantedReplicas,
+      double bytesPerWeight,
+      Optional<Scheme> scheme,
+      int wantedPartPower) {
+    if (wantedPartPower > RingBuilder.MAX_PART_POWER) {
+      throw new IllegalArgumentException(
+          "the ring " + name + " cannot have the part power " + wantedPartPower);
+    }
     if (scheme
         .map(Scheme::fragments)
         .filter(n -> n != wantedReplicas || n != builder.replicas())
@@ -64,6 +88,8 @@ public final class LayoutRing {
     this.scheme = scheme;
     this.builder = builder.copy();
     this.held = builder.partitionsByDevice();
+    this.byServer = Multimaps.index(builder.devices(), one -> new Server(one.ip(), one.port()));
+    this.wantedPartPower = Math.max(wantedPartPower, builder.partPower());
     this.wantedReplicas = wantedReplicas;
     this.bytesPerWeight = bytesPerWeight;
     try {
@@ -116,12 +142,25 @@ public final class LayoutRing {
     return wantedReplicas;
   }
 
+  /// The part power that it shall have; never less than it has.
+  public int wantedPartPower() {
+    return wantedPartPower;
+  }
+
+  boolean awaitsSplit() {
+    return wantedPartPower > ring.partPower();
+  }
+
   double bytesPerWeight() {
     return bytesPerWeight;
   }
 
   /// The content of a builder file.
   public byte[] builderFile() {
+    return builderFile.get().clone();
+  }
+
+  private byte[] written() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       BuilderFormat.write(builder, out);
@@ -132,11 +171,19 @@ public final class LayoutRing {
   }
 
   public LayoutRing with(RingBuilder other) {
-    return new LayoutRing(name, other, wantedReplicas, bytesPerWeight, scheme);
+    return new LayoutRing(name, other, wantedReplicas, bytesPerWeight, scheme, wantedPartPower);
   }
 
   LayoutRing wanting(double replicas) {
-    return scheme.isPresent() ? this : new LayoutRing(name, builder, replicas, bytesPerWeight);
+    return scheme.isPresent()
+        ? this
+        : new LayoutRing(name, builder, replicas, bytesPerWeight, scheme, wantedPartPower);
+  }
+
+  LayoutRing wantingPartPower(int power) {
+    return Math.max(power, ring.partPower()) == wantedPartPower
+        ? this
+        : new LayoutRing(name, builder, wantedReplicas, bytesPerWeight, scheme, power);
   }
 
   /// The weight that a disk shall have here.
@@ -151,7 +198,7 @@ public final class LayoutRing {
 
   /// The devices of a machine in this ring.
   public List<RingDevice> devicesOf(Member member) {
-    return builder.devices().stream().filter(device -> member.has(name, device)).toList();
+    return byServer.get(new Server(member.address(), member.ports().of(name)));
   }
 
   /// A disk's device in this ring; empty if it has none yet, or no longer.

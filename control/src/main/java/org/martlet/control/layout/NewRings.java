@@ -15,15 +15,15 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 final class NewRings {
   private NewRings() {}
 
-  static Layout withFragments(Layout layout, String name, Scheme scheme, int partPower) {
+  static Layout withFragments(Layout layout, String name, Scheme scheme) {
     refuse(SchemeFit.lack(scheme, SchemeFit.disks(layout, layout.objects())));
-    Layout with = with(layout, name, scheme.fragments(), partPower, Optional.of(scheme));
+    Layout with = with(layout, name, scheme.fragments(), Optional.of(scheme));
     refuse(SchemeFit.crowding(with, with.ring(name).orElseThrow()));
     return with;
   }
 
-  static Layout withRecords(Layout layout, String name, int replicas, int partPower) {
-    return with(layout, name, replicas, partPower, Optional.empty());
+  static Layout withRecords(Layout layout, String name, int replicas) {
+    return with(layout, name, replicas, Optional.empty());
   }
 
   private static void refuse(Optional<String> fault) {
@@ -32,12 +32,13 @@ final class NewRings {
     }
   }
 
-  private static Layout with(
-      Layout layout, String name, int replicas, int partPower, Optional<Scheme> scheme) {
+  private static Layout with(Layout layout, String name, int replicas, Optional<Scheme> scheme) {
     LayoutRing model = layout.objects();
     List<LayoutRing> rings = new ArrayList<>(layout.rings());
     try {
-      RingBuilder builder = RingBuilder.create(partPower, replicas, Layout.MIN_PART_HOURS);
+      RingBuilder builder =
+          RingBuilder.create(
+              PartPowers.ofNewRing(layout, replicas), replicas, Layout.MIN_PART_HOURS);
       builder.setOverload(Layout.OVERLOAD);
       for (Member member : layout.members()) {
         for (Disk disk : member.disks()) {

@@ -1,8 +1,8 @@
 package org.martlet.control.layout;
 
+import com.google.common.collect.Sets;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
@@ -49,22 +50,31 @@ public record Outage(double withoutMajority, double withoutReplica) {
   /// The same for the data of one ring.
   public static Outage ofDiskAndMachine(Layout layout, LayoutRing ring) {
     Optional<Integer> k = ring.scheme().map(Scheme::data);
-    return domains(layout, ring, (member, device) -> member.address()).stream()
-        .map(
-            machine ->
-                new Outage(
-                    withWorstDisk(ring.ring(), machine, all -> k.orElse(all / 2 + 1)),
-                    withWorstDisk(ring.ring(), machine, all -> k.orElse(1))))
-        .reduce(NONE, Outage::max);
+    HeldPartitions held = new HeldPartitions(ring.ring());
+    // With fewer than three replicas, one disk harms partitions that the machine has no part in.
+    boolean isFragile = k.isEmpty() && ring.replicas() < Layout.REPLICAS;
+    Outage worst = NONE;
+    for (Set<DeviceId> machine : domains(layout, ring, (member, device) -> member.address())) {
+      int[] parts =
+          isFragile ? IntStream.range(0, ring.ring().partitionCount()).toArray() : held.of(machine);
+      worst =
+          worst.max(
+              new Outage(
+                  withWorstDisk(ring.ring(), parts, machine, all -> k.orElse(all / 2 + 1)),
+                  withWorstDisk(ring.ring(), parts, machine, all -> k.orElse(1))));
+    }
+    return worst;
   }
 
   /// The share of partitions with too few devices, if one more fails besides these.
   ///
+  /// @param parts those that can be affected
   /// @param needed by the number of a partition's devices
-  private static double withWorstDisk(Ring ring, Set<DeviceId> failed, IntUnaryOperator needed) {
+  private static double withWorstDisk(
+      Ring ring, int[] parts, Set<DeviceId> failed, IntUnaryOperator needed) {
     int anyway = 0;
     Map<DeviceId, Integer> dependent = new HashMap<>();
-    for (int part = 0; part < ring.partitionCount(); part++) {
+    for (int part : parts) {
       List<DeviceId> primaries = ring.assigned(new PartitionId(part));
       List<DeviceId> left = primaries.stream().filter(one -> !failed.contains(one)).toList();
       int spare = left.size() - needed.applyAsInt(primaries.size());
@@ -80,14 +90,14 @@ public record Outage(double withoutMajority, double withoutReplica) {
 
   /// The same for a ring without a record, whose machines are its addresses.
   public static Outage ofAddress(Ring ring, Optional<Scheme> scheme) {
-    return ring.devices().stream()
-        .collect(
-            Collectors.groupingBy(
-                RingDevice::ip, Collectors.mapping(RingDevice::id, Collectors.toSet())))
-        .values()
-        .stream()
-        .map(devices -> of(ring, scheme, devices))
-        .reduce(NONE, Outage::max);
+    return worst(
+        ring,
+        scheme,
+        ring.devices().stream()
+            .collect(
+                Collectors.groupingBy(
+                    RingDevice::ip, Collectors.mapping(RingDevice::id, Collectors.toSet())))
+            .values());
   }
 
   /// The worst that the failure of one machine does at any time of a change. At its beginning, the
@@ -96,11 +106,11 @@ public record Outage(double withoutMajority, double withoutReplica) {
     Outage worst = steps.stream().map(Outage::ofMachine).reduce(NONE, Outage::max);
     for (LayoutRing ring : from.rings()) {
       Set<DeviceId> lost = Forecast.lostIn(from, ring);
-      for (Set<DeviceId> devices : domains(from, ring, (member, device) -> member.endpoint())) {
-        Set<DeviceId> failed = new HashSet<>(devices);
-        failed.addAll(lost);
-        worst = worst.max(of(ring, failed));
-      }
+      List<Set<DeviceId>> failures =
+          domains(from, ring, (member, device) -> member.endpoint()).stream()
+              .<Set<DeviceId>>map(devices -> Sets.union(devices, lost).immutableCopy())
+              .toList();
+      worst = worst.max(worst(ring.ring(), ring.scheme(), failures));
     }
     return worst;
   }
@@ -128,13 +138,17 @@ public record Outage(double withoutMajority, double withoutReplica) {
 
   /// @param domain equal for devices that fail together
   private static Outage worst(Layout layout, BiFunction<Member, RingDevice, Object> domain) {
-    Outage worst = NONE;
-    for (LayoutRing ring : layout.rings()) {
-      for (Set<DeviceId> devices : domains(layout, ring, domain)) {
-        worst = worst.max(of(ring, devices));
-      }
-    }
-    return worst;
+    return layout.rings().stream()
+        .map(ring -> worst(ring.ring(), ring.scheme(), domains(layout, ring, domain)))
+        .reduce(NONE, Outage::max);
+  }
+
+  private static Outage worst(
+      Ring ring, Optional<Scheme> scheme, Collection<Set<DeviceId>> failures) {
+    HeldPartitions held = new HeldPartitions(ring);
+    return failures.stream()
+        .map(failed -> of(ring, scheme, held.of(failed), failed))
+        .reduce(NONE, Outage::max);
   }
 
   private static Collection<Set<DeviceId>> domains(
@@ -151,14 +165,14 @@ public record Outage(double withoutMajority, double withoutReplica) {
   }
 
   static Outage of(LayoutRing ring, Set<DeviceId> failed) {
-    return of(ring.ring(), ring.scheme(), failed);
+    return failed.isEmpty() ? NONE : worst(ring.ring(), ring.scheme(), List.of(failed));
   }
 
   /// @param scheme that of a fragment ring, whose bodies need k fragments instead of a majority
-  private static Outage of(Ring ring, Optional<Scheme> scheme, Set<DeviceId> failed) {
+  private static Outage of(Ring ring, Optional<Scheme> scheme, int[] parts, Set<DeviceId> failed) {
     int withoutMajority = 0;
     int withoutReplica = 0;
-    for (int part = 0; part < ring.partitionCount(); part++) {
+    for (int part : parts) {
       List<DeviceId> primaries = ring.assigned(new PartitionId(part));
       long left = primaries.stream().filter(device -> !failed.contains(device)).count();
       withoutMajority += left < scheme.map(Scheme::data).orElse(primaries.size() / 2 + 1) ? 1 : 0;

@@ -8,7 +8,7 @@ import org.martlet.common.ring.RingDevice;
 
 /// The changes that a record asks for and its rings do not have yet, in the operator's words.
 ///
-/// @param lines one for each machine or disk, and one for the replicas
+/// @param lines one for each machine or disk, and those for replicas and part powers
 public record Pending(List<String> lines) {
   public Pending {
     lines = List.copyOf(lines);
@@ -26,6 +26,13 @@ public record Pending(List<String> lines) {
         lines.add("keep " + replicas + (layout.schemes().isEmpty() ? "" : content(layout, ring)));
       }
     }
+    layout.movableRings().stream()
+        .filter(LayoutRing::awaitsSplit)
+        .forEach(
+            ring ->
+                lines.add(
+                    "raise the part power of the ring %s to %d"
+                        .formatted(ring.name(), ring.wantedPartPower())));
     layout.policies().stream()
         .filter(policy -> !policy.open())
         .forEach(

@@ -92,7 +92,7 @@ public final class SchemeFit {
               return lack(end, last)
                   .or(
                       () ->
-                          last.ring().placesAs(ring.ring())
+                          last.ring().hasPrimariesOf(ring.ring())
                               ? Optional.empty()
                               : crowding(judged, ring.name()))
                   .stream();

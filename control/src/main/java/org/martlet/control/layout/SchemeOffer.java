@@ -31,12 +31,7 @@ public record SchemeOffer(Scheme scheme, long room, int machines) {
 
   private static Optional<Trial> tried(Layout layout, Scheme scheme) {
     try {
-      Layout with =
-          NewRings.withFragments(
-              layout,
-              TRIAL,
-              scheme,
-              Math.min(Layout.PART_POWER, layout.objects().ring().partPower()));
+      Layout with = NewRings.withFragments(layout, TRIAL, scheme);
       LayoutRing ring = with.ring(TRIAL).orElseThrow();
       boolean bearsTwo = FiveReplicas.suit(with) && SchemeFit.mostOnMachine(ring) < scheme.parity();
       return Optional.of(new Trial(of(with, ring), bearsTwo));

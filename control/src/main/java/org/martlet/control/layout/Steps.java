@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.ringbuilder.builder.PartitionPower;
 import org.martlet.ringbuilder.builder.RingBuilder;
 import org.martlet.ringbuilder.builder.RingBuilderException;
 
@@ -14,6 +15,9 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 /// A step may be taken when all data is where the present rings place it. It gives each partition
 /// at most one new primary, apart from those that replace lost ones. So a majority before the step
 /// shares a device with every majority after it, and no clock has to wait for `min_part_hours`.
+///
+/// Partitions are split first, in steps that do nothing else. Every name keeps its primaries and
+/// every fragment its row, and new disks then get their exact share at once.
 public final class Steps {
   /// A change takes a step for each replica that a partition gains or moves, and a few more.
   private static final int MOST = 100;
@@ -45,6 +49,14 @@ public final class Steps {
   ///
   /// @throws IllegalArgumentException if the cluster cannot be like that
   public static Optional<Layout> next(Layout from, Instant now) {
+    List<LayoutRing> coarse = from.movableRings().stream().filter(LayoutRing::awaitsSplit).toList();
+    if (!coarse.isEmpty() && !isUrgent(from)) {
+      return Optional.of(
+          from.withRings(
+              from.rings().stream()
+                  .map(ring -> coarse.contains(ring) ? split(ring) : ring)
+                  .toList()));
+    }
     Layout next =
         from.withMembers(remaining(from))
             .withRings(from.rings().stream().map(ring -> next(from, ring, now)).toList());
@@ -59,6 +71,16 @@ public final class Steps {
     next(marked, now);
     if (!marked.schemes().isEmpty()) {
       SchemeFit.check(marked, all(marked, now));
+    }
+  }
+
+  private static LayoutRing split(LayoutRing ring) {
+    try {
+      RingBuilder builder = PartitionPower.increased(ring.builder());
+      PartitionPower.finish(builder);
+      return ring.with(builder);
+    } catch (RingBuilderException e) {
+      throw new IllegalArgumentException("the ring " + ring.name() + ": " + e.getMessage(), e);
     }
   }
 

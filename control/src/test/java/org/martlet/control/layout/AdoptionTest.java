@@ -105,7 +105,7 @@ class AdoptionTest {
       throws RingBuilderException {
     builders.put("fragments", ring(3, 6200, "d1", 100));
     Layout layout =
-        NewRings.withFragments(adopt(Optional.empty()), "fragments-2", new Scheme(2, 2), 6);
+        NewRings.withFragments(adopt(Optional.empty()), "fragments-2", new Scheme(2, 2));
 
     assertThat(layout.schemes()).containsExactly(new Scheme(2, 1), new Scheme(2, 2));
     assertThat(layout.ring("fragments-2").orElseThrow().ring().devices())
