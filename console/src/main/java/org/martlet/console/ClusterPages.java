@@ -52,6 +52,7 @@ final class ClusterPages {
   }
 
   private interface Answer {
+    /// A message, or its JSON.
     Object make() throws IOException, ClusterFacts.Refused;
   }
 
@@ -150,7 +151,11 @@ final class ClusterPages {
 
   private static Response made(Answer answer, ObjectWriter json) {
     try {
-      return new Response(200, Actions.headers(), Body.of(json.writeValueAsBytes(answer.make())));
+      Object made = answer.make();
+      return new Response(
+          200,
+          Actions.headers(),
+          Body.of(made instanceof byte[] ready ? ready : json.writeValueAsBytes(made)));
     } catch (IllegalArgumentException e) {
       return Actions.told(400, String.valueOf(e.getMessage()));
     } catch (ClusterFacts.Refused e) {

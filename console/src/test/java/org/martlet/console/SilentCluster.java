@@ -11,8 +11,6 @@ import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogLevel;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.status.AccountSurvey;
-import org.martlet.control.status.ClusterStatus;
-import org.martlet.control.status.History;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
@@ -54,12 +52,12 @@ final class SilentCluster implements ClusterFacts {
   }
 
   @Override
-  public ClusterStatus status() throws IOException {
+  public byte[] status() throws IOException {
     throw new IOException("no server answers");
   }
 
   @Override
-  public History.Lately lately() {
+  public byte[] lately() {
     throw new IllegalArgumentException("it has no history");
   }
 

@@ -47,6 +47,9 @@ import tools.jackson.core.JacksonException;
 /// too. Waiting has a price: requests need a majority by the previous ring, which one further
 /// failure would take away.
 ///
+/// - Cost: every proxy does this, so a round asks a few servers in turn, and stays with one that
+///   is not done. Only after a whole lap without such a server does it ask all, and only those
+///   answers count. In a large cluster, `martlet cluster apply` usually tells the end before that.
 /// - Threads: a virtual one of its own, which asks while there is a previous ring.
 public final class PreviousRings implements AutoCloseable {
   /// A server that left the ring is no longer waited for after this time without an answer.
@@ -55,6 +58,7 @@ public final class PreviousRings implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PreviousRings.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_ANSWER = 8 << 20;
+  private static final int SERVERS_IN_A_ROUND = 8;
 
   private final ClusterRings rings;
   private final HttpClient http;
@@ -62,6 +66,34 @@ public final class PreviousRings implements AutoCloseable {
   private final InstantSource clock;
   private final Thread thread;
   private final Map<Endpoint, Instant> silentSince = new HashMap<>();
+  private final Map<String, Lap> laps = new HashMap<>();
+
+  /// The answers of the present round, by ring; empty for a server that does not answer.
+  private final Map<Endpoint, Optional<Map<String, ReplicationReport.RingState>>> answers =
+      new HashMap<>();
+
+  /// A walk through the servers of a ring that goes on from round to round.
+  private static final class Lap {
+    private int next;
+    private int inARow;
+
+    /// Whether all servers have been done, one after the other. Then a new lap begins.
+    boolean advance(List<Endpoint> servers, Predicate<Endpoint> isDone) {
+      for (int asked = 0; asked < SERVERS_IN_A_ROUND; asked++) {
+        next %= servers.size();
+        if (!isDone.test(servers.get(next))) {
+          inARow = 0;
+          return false;
+        }
+        next++;
+        if (++inARow >= servers.size()) {
+          inARow = 0;
+          return true;
+        }
+      }
+      return false;
+    }
+  }
 
   PreviousRings(ClusterRings rings, HttpClient http, BackendConfig config, InstantSource clock) {
     this.rings = rings;
@@ -104,6 +136,7 @@ public final class PreviousRings implements AutoCloseable {
 
   /// Asks the servers once, for every ring that has a previous one.
   void check() {
+    answers.clear();
     byName().forEach(this::check);
     if (byName().values().stream().allMatch(holder -> holder.previous().isEmpty())) {
       silentSince.clear();
@@ -130,10 +163,10 @@ public final class PreviousRings implements AutoCloseable {
   private boolean hasSettled(String name, Ring current, List<Ring> previous) {
     Set<Endpoint> servers = servers(current);
     boolean copies = previous.stream().anyMatch(before -> needsCopies(before, current));
-    for (Endpoint server : servers) {
-      if (!settled(server, name, current, copies).orElse(false)) {
-        return false;
-      }
+    Predicate<Endpoint> isDone = server -> settled(server, name, current, copies).orElse(false);
+    if (!laps.computeIfAbsent(name, first -> new Lap()).advance(List.copyOf(servers), isDone)
+        || !servers.stream().allMatch(isDone)) {
+      return false;
     }
     Set<Endpoint> old = new HashSet<>();
     previous.forEach(ring -> old.addAll(servers(ring)));
@@ -199,21 +232,25 @@ public final class PreviousRings implements AutoCloseable {
   /// says nothing.
   private Optional<Boolean> says(
       Endpoint server, String name, Predicate<ReplicationReport.RingState> fact) {
+    return answers
+        .computeIfAbsent(server, this::ask)
+        .map(rings -> Optional.ofNullable(rings.get(name)).filter(fact).isPresent());
+  }
+
+  private Optional<Map<String, ReplicationReport.RingState>> ask(Endpoint server) {
     try {
-      Request request = Request.withoutBody("GET", ReplicationReport.PATH, new Headers());
+      Request request = Request.withoutBody("GET", ReplicationReport.ONLY_RINGS, new Headers());
       Response response = BlockingHandlers.await(http.send(server, request, timeouts).response());
       byte[] body = BlockingHandlers.await(Bodies.readAll(response.body(), MAX_ANSWER));
       silentSince.remove(server);
       return Optional.of(
-          response.isSuccess()
-              && Optional.ofNullable(Json.read(body, ReplicationReport.class).rings().get(name))
-                  .filter(fact)
-                  .isPresent());
+          response.isSuccess() ? Json.read(body, ReplicationReport.class).rings() : Map.of());
     } catch (JacksonException e) {
       LOG.debug("the report of {} cannot be read", server, e);
-      return Optional.of(false);
+      return Optional.of(Map.of());
+
     } catch (HttpFault e) {
-      LOG.debug("{} does not tell whether ring {} is settled", server, name, e);
+      LOG.debug("{} does not tell whether its rings are settled", server, e);
       return Optional.empty();
     }
   }

@@ -6,12 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -27,6 +32,8 @@ class PreviousRingsTest {
   private final RingHolder moving = new RingHolder(ring(1, 0, 1));
   private final RingHolder still = new RingHolder(ring(1, 0, 1));
   private final Map<String, String> answers = new TreeMap<>();
+  private final List<String> asked = new ArrayList<>();
+  private final Set<String> heard = new HashSet<>();
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
   private final PreviousRings rings =
       new PreviousRings(
@@ -191,9 +198,57 @@ class PreviousRingsTest {
     assertThat(moving.previous()).isNotEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {25, 250})
+  void whileTheLastServerMovesDataOnlyThatOneIsAskedAndOnlyForItsRings(int servers) {
+    moving.replace(ringOf(servers));
+    for (int device = 0; device < servers; device++) {
+      answers(device, device != 7, 2);
+    }
+    for (int round = 0; round < 100; round++) {
+      rings.check();
+    }
+    asked.clear();
+
+    rings.check();
+
+    assertThat(asked).containsExactly("/recon/martlet/replication?only=rings");
+    answers(7, true, 2);
+    for (int round = 0; round < servers && !moving.previous().isEmpty(); round++) {
+      rings.check();
+    }
+    assertThat(moving.previous()).isEmpty();
+    assertThat(asked).hasSizeLessThanOrEqualTo(2 * servers + 1);
+  }
+
+  @Test
+  void whatAServerHasSaidInAnEarlierRoundDoesNotEndTheMove() {
+    moving.replace(ringOf(25));
+    for (int device = 0; device < 25; device++) {
+      answers(device, true, 2);
+    }
+    rings.check();
+    assertThat(asked).hasSizeLessThan(25);
+    for (int device = 0; device < 25; device++) {
+      answers(device, !heard.contains("10.0.0." + device + ":6200"), 2);
+    }
+
+    for (int round = 0; round < 25; round++) {
+      rings.check();
+    }
+
+    assertThat(moving.moving()).isNotEmpty();
+  }
+
+  private static Ring ringOf(int servers) {
+    return ring(2, IntStream.range(0, servers).toArray());
+  }
+
   private CompletableFuture<Response> answer(Endpoint to, Request request) {
     String text = answers.get(to.toString());
-    if (text == null || !request.target().equals("/recon/martlet/replication")) {
+    asked.add(request.target());
+    heard.add(to.toString());
+    if (text == null || !request.rawPath().equals("/recon/martlet/replication")) {
       return CompletableFuture.failedFuture(new HttpFault(HttpFault.Kind.CONNECT, "refused"));
     }
     return CompletableFuture.completedFuture(

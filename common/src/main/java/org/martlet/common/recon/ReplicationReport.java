@@ -3,9 +3,13 @@ package org.martlet.common.recon;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.common.ring.Departure;
@@ -28,6 +32,34 @@ public record ReplicationReport(
     List<Service> services,
     @OrEmpty long waitingPartBytes) {
   public static final String PATH = "/recon/martlet/replication";
+
+  /// Asks for a report whose lists are empty. Older releases ignore the query, and send all.
+  public static final String ONLY_RINGS = PATH + "?only=rings";
+
+  /// Asks for [#notable]; the same holds.
+  public static final String ONLY_NOTABLE = PATH + "?only=notable";
+
+  /// Without the holdings that have nothing to tell. Of those, the one of each ring stays whose
+  /// last complete pass is the oldest.
+  public ReplicationReport notable() {
+    List<Holding> kept = new ArrayList<>();
+    Map<String, Holding> oldest = new TreeMap<>();
+    for (Holding holding : holdings) {
+      if (holding.isQuiet()) {
+        oldest.merge(
+            holding.space(),
+            holding,
+            BinaryOperator.minBy(
+                Comparator.comparing(
+                    one -> requireNonNullElse(one.pass().lastComplete(), Instant.EPOCH))));
+      } else {
+        kept.add(holding);
+      }
+    }
+    kept.addAll(oldest.values());
+    return new ReplicationReport(
+        paused, rings, kept, fragments, repairs, services, waitingPartBytes);
+  }
 
   /// A server that does not know a ring has done nothing by it.
   public RingState ring(String name) {
@@ -72,7 +104,17 @@ public record ReplicationReport(
       Moved moved,
       Backlog backlog,
       Handover ring,
-      List<PeerFault> faults) {}
+      List<PeerFault> faults) {
+
+    private boolean isQuiet() {
+      return pass.number() > 0
+          && pass.waiting().isEmpty()
+          && pass.peersDown().isEmpty()
+          && faults.isEmpty()
+          && backlog.handoffPartitions() == 0
+          && backlog.handoffsHeld() == 0;
+    }
+  }
 
   /// @param peersDown absent means none
   public record Pass(

@@ -6,8 +6,6 @@ import org.martlet.common.json.OrEmpty;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.status.AccountSurvey;
-import org.martlet.control.status.ClusterStatus;
-import org.martlet.control.status.History;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
@@ -17,10 +15,10 @@ public interface ClusterFacts {
   /// The output of `martlet status --json`, at most some seconds old.
   ///
   /// @throws IOException with the reason as a text, if no server answers
-  ClusterStatus status() throws IOException;
+  byte[] status() throws IOException;
 
-  /// What has happened in the last 24 hours.
-  History.Lately lately();
+  /// What has happened in the last 24 hours: the JSON of `History.Lately`.
+  byte[] lately() throws IOException;
 
   /// The latest warnings and errors of all servers, as `martlet log --json` prints them.
   ///

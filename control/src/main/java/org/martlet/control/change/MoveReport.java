@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutCopies;
@@ -27,6 +28,7 @@ import org.martlet.control.ring.RingLook;
 final class MoveReport {
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final int REASONS = 2;
+  private static final int CHANGES = 20;
   private static final double MEASURABLE = 0.02;
 
   private final NodeClient client;
@@ -73,7 +75,17 @@ final class MoveReport {
         new Progress.Figures(
             taken, steps(), copied, plan.forecast().bytes(), partitions, secondsLeft());
     copies.announce(
-        layout, new Progress(by, started.toEpochMilli(), state, plan.changes(), figures, reasons));
+        layout, new Progress(by, started.toEpochMilli(), state, changes(), figures, reasons));
+  }
+
+  /// The first of them: every server hears them every few seconds.
+  private List<String> changes() {
+    List<String> all = plan.changes();
+    return all.size() <= CHANGES
+        ? all
+        : Stream.concat(
+                all.stream().limit(CHANGES), Stream.of((all.size() - CHANGES) + " more changes"))
+            .toList();
   }
 
   /// By the plan at first, and then by the speed so far.

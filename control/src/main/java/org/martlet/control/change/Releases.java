@@ -9,7 +9,7 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.recon.NodeReport;
 
 /// Which servers are not upgraded yet. The newest disk format that a server knows tells its
-// release.
+/// release.
 final class Releases {
 
   private Releases() {}

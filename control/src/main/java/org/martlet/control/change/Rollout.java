@@ -33,8 +33,8 @@ import org.martlet.control.ring.RingLook;
 /// A step is stored only in place of the record whose data was seen in place. So rivals take turns,
 /// and none takes a step too early.
 public final class Rollout {
-  private static final ExponentialBackoff BACKOFF =
-      new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(2), 1.1);
+  /// Each look asks all machines, so the longest pause grows with them.
+  private static final long MILLIS_FOR_EACH_MACHINE = 50;
 
   private final Cluster cluster;
   private final NodeClient client;
@@ -266,7 +266,10 @@ public final class Rollout {
     if (deadline.filter(Instant.now()::isAfter).isPresent()) {
       throw new UserMistake("the time is over, but " + why);
     }
-    Pause.of(BACKOFF.pause(pauses++));
+    int machines = cluster.layout().map(layout -> layout.members().size()).orElse(0);
+    Duration longest =
+        Duration.ofMillis(Math.clamp(machines * MILLIS_FOR_EACH_MACHINE, 2_000, 30_000));
+    Pause.of(new ExponentialBackoff(Duration.ofMillis(100), longest, 1.1).pause(pauses++));
   }
 
   /// @throws UserMistake if there is an obstacle

@@ -12,7 +12,7 @@ import org.martlet.control.layout.PartPowers;
 /// Applies [PartPowers] to a plan in which the operator has chosen no part power. It waits for the
 /// end of an upgrade: older releases pay for each peer of a disk, and cannot skip a part power when
 /// they return from a backup. It asks the cluster once at most, so what is stored is what was
-// shown.
+/// shown.
 public final class UsualPartPowers {
 
   private final NodeClient client;

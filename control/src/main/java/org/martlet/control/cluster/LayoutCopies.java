@@ -1,17 +1,21 @@
 package org.martlet.control.cluster;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
@@ -25,10 +29,17 @@ import org.slf4j.LoggerFactory;
 
 /// The copies of the record on all machines. A server that takes a copy puts its rings in force.
 ///
+/// - Cost: a record grows with the cluster, so servers are asked by its revision first. It goes
+///   only to those that lack it, and comes from one that has it.
 /// - Threads: one; blocks.
 public final class LayoutCopies {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutCopies.class);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /// So many bytes of a record are on their way at once, so that each arrives in time.
+  private static final int IN_FLIGHT = 256 << 20;
+
+  private static final long NO_LATER_REVISION = 999_999_999_999_999_999L;
 
   private final Cluster cluster;
   private final NodeClient client;
@@ -47,8 +58,8 @@ public final class LayoutCopies {
     List<Endpoint> oldest = layout.living().stream().limit(1).flatMap(layout::serversOf).toList();
     List<Endpoint> others = new ArrayList<>(servers(layout));
     others.removeAll(oldest);
-    Map<Endpoint, String> missing = put(LayoutPage.COPY, layout, others);
-    missing.putAll(put(LayoutPage.COPY, layout, oldest));
+    Map<Endpoint, String> missing = deliver(LayoutPage.COPY, layout, others);
+    missing.putAll(deliver(LayoutPage.COPY, layout, oldest));
     try {
       cluster.layoutCopy().take(layout);
     } catch (IOException e) {
@@ -62,17 +73,17 @@ public final class LayoutCopies {
   ///
   /// @return the servers that have not heard it, each with the reason
   public Map<Endpoint, String> settle(Layout layout) {
-    return put(LayoutPage.SETTLED, layout, servers(layout));
+    return deliver(LayoutPage.SETTLED, layout, servers(layout));
   }
 
   /// Gives a record to some servers, as far as they answer.
   void give(Layout layout, List<Endpoint> servers) {
-    put(LayoutPage.COPY, layout, servers);
+    deliver(LayoutPage.COPY, layout, servers);
   }
 
   /// Gives a record to the servers of a machine that it no longer names, as far as they answer.
   public void dismiss(Layout before, Member gone, Layout layout) {
-    put(LayoutPage.COPY, layout, before.serversOf(gone).toList());
+    deliver(LayoutPage.COPY, layout, before.serversOf(gone).toList());
   }
 
   /// Tells this process and all servers how far a change is, for their consoles.
@@ -95,42 +106,73 @@ public final class LayoutCopies {
 
   /// The newest copy that these servers have, if its revision is above a known one.
   public Optional<Layout> newest(Collection<Endpoint> servers, long after) {
-    return newest(ask(servers, after));
+    return newest(revisions(servers), after);
   }
 
   /// The same for a known record, which those get that have an older one: they may not know this
   /// machine, or its address.
   Optional<Layout> compare(Collection<Endpoint> servers, Layout known) {
-    Map<Endpoint, NodeClient.Reply> replies = ask(servers, known.revision());
-    List<Endpoint> behind =
-        servers.stream().filter(one -> isBehind(replies.get(one), known.revision())).toList();
-    if (!behind.isEmpty()) {
-      give(known, behind);
+    Map<Endpoint, OptionalLong> revisions = revisions(servers);
+    give(
+        known,
+        List.copyOf(
+            Maps.filterValues(revisions, theirs -> theirs.orElse(Long.MAX_VALUE) < known.revision())
+                .keySet()));
+    return newest(revisions, known.revision());
+  }
+
+  /// Of the servers that answer. Those without a copy, and those of older releases, name none.
+  Map<Endpoint, OptionalLong> revisions(Collection<Endpoint> servers) {
+    Map<Endpoint, OptionalLong> revisions = new LinkedHashMap<>();
+    ask("GET", copyAfter(NO_LATER_REVISION), servers)
+        .forEach(
+            (server, reply) -> {
+              String theirs = reply.headers().getOr(BackendHeaders.LAYOUT_REVISION, "");
+              if (reply.fault() == null) {
+                revisions.put(
+                    server,
+                    theirs.matches("[0-9]{1,18}")
+                        ? OptionalLong.of(Long.parseLong(theirs))
+                        : OptionalLong.empty());
+              }
+            });
+    return revisions;
+  }
+
+  private static String copyAfter(long revision) {
+    return LayoutPage.COPY + "?" + LayoutPage.AFTER + revision;
+  }
+
+  /// Fetches from one server after the other, the best first, while one may have a newer copy.
+  private Optional<Layout> newest(Map<Endpoint, OptionalLong> revisions, long after) {
+    Optional<Layout> newest = Optional.empty();
+    for (Map.Entry<Endpoint, OptionalLong> server :
+        revisions.entrySet().stream()
+            .sorted(Comparator.comparingLong(one -> -one.getValue().orElse(0)))
+            .toList()) {
+      long best = newest.map(Layout::revision).orElse(after);
+      if (server.getValue().orElse(Long.MAX_VALUE) > best) {
+        Optional<Layout> theirs =
+            ask("GET", copyAfter(best), List.of(server.getKey())).values().stream()
+                .filter(reply -> reply.status() == 200)
+                .flatMap(this::opened)
+                .filter(one -> one.revision() > best)
+                .findFirst();
+        newest = theirs.isPresent() ? theirs : newest;
+      }
     }
-    return newest(replies);
+    return newest;
   }
 
-  private static boolean isBehind(NodeClient.@Nullable Reply reply, long revision) {
-    String theirs = reply == null ? "" : reply.headers().getOr(BackendHeaders.LAYOUT_REVISION, "");
-    return theirs.matches("[0-9]{1,18}") && Long.parseLong(theirs) < revision;
-  }
-
-  private Map<Endpoint, NodeClient.Reply> ask(Collection<Endpoint> servers, long after) {
-    String target = LayoutPage.COPY + "?" + LayoutPage.AFTER + after;
+  private Map<Endpoint, NodeClient.Reply> ask(
+      String method, String target, Collection<Endpoint> servers) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
-    servers.forEach(one -> calls.computeIfAbsent(one, to -> client.send(to, "GET", target)));
+    servers.forEach(one -> calls.computeIfAbsent(one, to -> client.send(to, method, target)));
     Map<Endpoint, NodeClient.Reply> replies = new LinkedHashMap<>();
     calls.forEach(
         (one, call) -> replies.put(one, NodeClient.reply(call, deadline, LayoutFormat.MAX_BYTES)));
     return replies;
-  }
-
-  private Optional<Layout> newest(Map<Endpoint, NodeClient.Reply> replies) {
-    return replies.values().stream()
-        .filter(reply -> reply.status() == 200)
-        .flatMap(this::opened)
-        .max(Comparator.comparingLong(Layout::revision));
   }
 
   private Stream<Layout> opened(NodeClient.Reply reply) {
@@ -142,9 +184,51 @@ public final class LayoutCopies {
     }
   }
 
-  private Map<Endpoint, String> put(String path, Layout layout, List<Endpoint> servers) {
+  /// The ports of a machine are usually one process, so one of them gets the record first.
+  ///
+  /// @return the servers that have not taken it, each with the reason
+  private Map<Endpoint, String> deliver(String path, Layout layout, List<Endpoint> servers) {
+    Map<Endpoint, String> missing = new LinkedHashMap<>();
+    List<Endpoint> lacking = offer(path, layout, servers, missing);
+    if (lacking.isEmpty()) {
+      return missing;
+    }
     SealedLayout sealed = SealedLayout.of(layout, cluster.ringSeal());
-    return put(path, sealed.headers(), sealed.content(), servers);
+    Set<String> hosts = new HashSet<>();
+    List<Endpoint> firsts = new ArrayList<>();
+    List<Endpoint> others = new ArrayList<>();
+    lacking.forEach(server -> (hosts.add(server.host()) ? firsts : others).add(server));
+    missing.putAll(send(path, sealed, firsts));
+    missing.putAll(send(path, sealed, offer(path, layout, others, missing)));
+    return missing;
+  }
+
+  /// Lets servers act on their own copy of a record. Those of older releases refuse that.
+  ///
+  /// @param silent gets the servers that do not answer
+  /// @return the servers that need the record itself
+  private List<Endpoint> offer(
+      String path, Layout layout, List<Endpoint> servers, Map<Endpoint, String> silent) {
+    List<Endpoint> lacking = new ArrayList<>();
+    ask("POST", path + "?" + LayoutPage.REVISION + layout.revision(), servers)
+        .forEach(
+            (server, reply) -> {
+              if (reply.status() == 0) {
+                silent.put(server, String.valueOf(reply.fault()));
+              } else if (reply.fault() != null) {
+                lacking.add(server);
+              }
+            });
+    return lacking;
+  }
+
+  private Map<Endpoint, String> send(String path, SealedLayout sealed, List<Endpoint> servers) {
+    Map<Endpoint, String> missing = new LinkedHashMap<>();
+    for (List<Endpoint> some :
+        Lists.partition(servers, Math.max(1, IN_FLIGHT / sealed.content().length))) {
+      missing.putAll(put(path, sealed.headers(), sealed.content(), some));
+    }
+    return missing;
   }
 
   private Map<Endpoint, String> put(

@@ -24,6 +24,7 @@ public final class LayoutCopy {
   private final RingInbox inbox;
   private final RingSeal seal;
   private volatile Optional<Layout> current = Optional.empty();
+  private Optional<LayoutFile.Stamp> read = Optional.empty();
   private boolean complained;
   private Consumer<Layout> listener = layout -> {};
 
@@ -43,7 +44,12 @@ public final class LayoutCopy {
   /// nothing, since servers only need their rings.
   public synchronized Optional<Layout> reload() {
     try {
-      file.read().filter(this::isNewer).ifPresent(this::putInForce);
+      // Before reading: a file that is replaced in between is read again next time.
+      Optional<LayoutFile.Stamp> stamp = file.stamp();
+      if (!stamp.equals(read)) {
+        file.read().filter(this::isNewer).ifPresent(this::putInForce);
+        read = stamp;
+      }
       complained = false;
     } catch (IOException e) {
       if (!complained) {

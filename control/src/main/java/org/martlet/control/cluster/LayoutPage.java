@@ -50,6 +50,9 @@ public final class LayoutPage implements AutoCloseable {
   /// In the query for a copy: it is only wanted if its revision is above this.
   static final String AFTER = "after=";
 
+  /// In the query of a POST, which stands for the PUT of a record that the server has already.
+  static final String REVISION = "revision=";
+
   /// The status of a process that cannot reach the stored record, since it has no proxy.
   static final int NO_PROXY = 501;
 
@@ -129,6 +132,8 @@ public final class LayoutPage implements AutoCloseable {
         case "GET " + COPY -> giveCopy(request.rawQuery());
         case "PUT " + COPY -> take(received(request));
         case "PUT " + SETTLED -> settle(received(request));
+        case "POST " + COPY -> take(known(request));
+        case "POST " + SETTLED -> settle(known(request));
         case "PUT " + PROGRESS -> note(request);
         default -> Response.text(405, "The method is not allowed here");
       };
@@ -160,6 +165,22 @@ public final class LayoutPage implements AutoCloseable {
     return new SealedLayout(request.headers(), content).open(cluster.ringSeal());
   }
 
+  private Layout known(Request request) {
+    long revision = number(request.rawQuery(), REVISION);
+    return cluster
+        .layoutCopy()
+        .reload()
+        .filter(copy -> copy.revision() == revision)
+        .orElseThrow(() -> new Refused(412, "this machine has another revision of the record"));
+  }
+
+  private static long number(String query, String key) {
+    if (!query.matches(key + "[0-9]{1,18}")) {
+      throw new Refused(400, "The query is not " + key + "REVISION");
+    }
+    return Long.parseLong(query.substring(key.length()));
+  }
+
   private Response note(Request request) throws HttpFault {
     Optional<Progress> news =
         Progress.read(BlockingHandlers.await(Bodies.readAll(request.body(), Progress.MAX_BYTES)));
@@ -170,10 +191,8 @@ public final class LayoutPage implements AutoCloseable {
   }
 
   private Response giveCopy(String query) {
-    if (!query.matches(AFTER + "[0-9]{1,18}")) {
-      return Response.text(400, "The query is not " + AFTER + "REVISION");
-    }
-    long after = Long.parseLong(query.substring(AFTER.length()));
+    long after = number(query, AFTER);
+
     Optional<Layout> copy = cluster.layout();
     return copy.isPresent() && copy.get().revision() <= after
         ? Response.empty(

@@ -1,15 +1,11 @@
 package org.martlet.control.cluster;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.http.HttpClient;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFormat;
 import org.martlet.control.layout.Member;
@@ -21,7 +17,6 @@ import org.martlet.control.operator.UserMistake;
 ///
 /// - Threads: one; blocks.
 public final class LayoutRescue {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final Cluster cluster;
   private final NodeClient client;
@@ -33,15 +28,7 @@ public final class LayoutRescue {
     this.cluster = cluster;
     this.client = client;
     this.copies = new LayoutCopies(cluster, client);
-    Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
-    String nothing = LayoutPage.COPY + "?" + LayoutPage.AFTER + "9".repeat(18);
-    servers.stream().distinct().forEach(one -> calls.put(one, client.send(one, "GET", nothing)));
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    this.answering =
-        calls.entrySet().stream()
-            .filter(one -> NodeClient.reply(one.getValue(), deadline, 1 << 16).fault() == null)
-            .map(Map.Entry::getKey)
-            .toList();
+    this.answering = List.copyOf(copies.revisions(servers).keySet());
   }
 
   public boolean answers(Endpoint server) {

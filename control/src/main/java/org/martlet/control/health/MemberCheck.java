@@ -85,7 +85,7 @@ public final class MemberCheck {
 
   /// A machine of an older release does not tell, and gets its time.
   private boolean isReachedBy(List<Member> others) {
-    return Report.ask(client, others.stream().map(Member::endpoint).toList(), Report.Page.PEERS)
+    return Report.askAbout(self, client, others.stream().map(Member::endpoint).toList())
         .values()
         .stream()
         .noneMatch(report -> report.isOlder() || report.misses(self).isPresent());

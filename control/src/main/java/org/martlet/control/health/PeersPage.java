@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
@@ -27,6 +28,9 @@ import org.martlet.control.cluster.Cluster;
 public final class PeersPage {
   static final String PATH = "/recon/martlet/peers";
   static final String RESERVATION = "/health/reservation";
+
+  /// In the query: no other server is probed. Older releases ignore it.
+  static final String SERVER = "server";
 
   /// A reservation ends with the process, or after this time.
   static final Duration RESERVED = Duration.ofMinutes(2);
@@ -76,7 +80,8 @@ public final class PeersPage {
       if (!request.method().equals("GET")) {
         throw notAllowed("GET");
       }
-      return reach.unreached().thenApply(this::report);
+      String only = QueryString.parse(request.rawQuery()).get(SERVER);
+      return (only == null ? reach.unreached() : reach.unreached(only)).thenApply(this::report);
     }
     reservedAt =
         switch (request.method()) {

@@ -18,6 +18,7 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.log.LogPage;
@@ -26,6 +27,8 @@ import org.martlet.control.log.LogPage;
 ///
 /// - Bound: it probes only when it is asked, and each server at most once in [#FRESH], however many
 ///   ask. No probe touches a disk.
+/// - Cost: load balancers ask every machine. So in a large cluster, a process first probes the
+///   servers of a few partitions, and all servers only if one of those lacks its quorum.
 /// - Threads: any; never blocks.
 public final class Reach {
   static final Duration FRESH = Duration.ofSeconds(2);
@@ -40,6 +43,7 @@ public final class Reach {
   private static final double ENOUGH = 0.4;
 
   private static final int SAMPLE = 512;
+  private static final int GLANCE = 4;
 
   /// An odd number, whose multiples spread evenly over the partitions.
   private static final int SPREAD = 0x9E3779B9;
@@ -49,6 +53,8 @@ public final class Reach {
   private final Ticker ticker;
   private final Executor threads;
   private @Nullable Round last;
+  private @Nullable Round lastGlance;
+  private int glances;
 
   /// @param probe blocks for a limited time, and returns why a server was not reached
   /// @param threads one for each probe
@@ -83,7 +89,12 @@ public final class Reach {
   /// Why this process should get no clients; empty if it reaches enough servers. It does not wait
   /// for servers that it can do without. The reason names none, because anybody may ask.
   public CompletableFuture<List<String>> whyIsolated() {
-    return round().whyIsolated.copy();
+    return glance()
+        .map(
+            few ->
+                few.whyIsolated.thenCompose(
+                    why -> why.isEmpty() ? few.whyIsolated : round().whyIsolated))
+        .orElseGet(() -> round().whyIsolated.copy());
   }
 
   /// The servers that this process does not reach, each with the reason.
@@ -91,28 +102,81 @@ public final class Reach {
     return round().unreached.copy();
   }
 
+  /// The same about one server, which alone is probed.
+  CompletableFuture<Map<Endpoint, String>> unreached(String server) {
+    return CompletableFuture.supplyAsync(
+        () ->
+            Quorum.servers(quorums.get()).stream()
+                .filter(one -> one.toString().equals(server))
+                .findFirst()
+                .flatMap(one -> probe.apply(one).map(why -> Map.of(one, why)))
+                .orElse(Map.of()),
+        threads);
+  }
+
   private synchronized Round round() {
     long now = ticker.read();
     if (last == null || now - last.began >= FRESH.toNanos()) {
-      last = new Round(now, quorums.get());
+      List<Quorum> rings = quorums.get();
+      last = new Round(now, rings, Quorum.servers(rings), new Sample(0, SAMPLE, ENOUGH));
       last.begin();
     }
     return last;
   }
 
-  /// One probe of every server.
+  /// Empty if it would save less than half of the probes.
+  private synchronized Optional<Round> glance() {
+    long now = ticker.read();
+    if (lastGlance == null || now - lastGlance.began >= FRESH.toNanos()) {
+      List<Quorum> rings = quorums.get();
+      Sample sample = new Sample(GLANCE * glances++, GLANCE, 1);
+      List<Endpoint> servers =
+          rings.stream()
+              .filter(quorum -> !(quorum.of() instanceof Quorum.Of.Fragments))
+              .flatMap(quorum -> sample.of(quorum.ring()).stream())
+              .flatMap(List::stream)
+              .map(Quorum::server)
+              .distinct()
+              .toList();
+      if (2 * servers.size() > Quorum.servers(rings).size()) {
+        return Optional.empty();
+      }
+      lastGlance = new Round(now, rings, servers, sample);
+      lastGlance.begin();
+    }
+    return Optional.of(lastGlance);
+  }
+
+  /// Some partitions of each ring.
+  ///
+  /// @param enough the share of them that must have a quorum
+  private record Sample(int first, int count, double enough) {
+
+    /// Their primaries.
+    List<List<RingDevice>> of(Ring ring) {
+      return IntStream.range(0, Math.min(count, ring.partitionCount()))
+          .mapToObj(i -> new PartitionId(((first + i) * SPREAD) & (ring.partitionCount() - 1)))
+          .map(ring::primaries)
+          .toList();
+    }
+  }
+
+  /// One probe of each of some servers.
   private final class Round {
     private final long began;
     private final List<Quorum> rings;
     private final List<Endpoint> servers;
+    private final Sample sample;
+
     private final Map<Endpoint, Optional<String>> faults = new ConcurrentHashMap<>();
     private final CompletableFuture<List<String>> whyIsolated = new CompletableFuture<>();
     private final CompletableFuture<Map<Endpoint, String>> unreached = new CompletableFuture<>();
 
-    Round(long began, List<Quorum> rings) {
+    Round(long began, List<Quorum> rings, List<Endpoint> servers, Sample sample) {
       this.began = began;
       this.rings = rings;
-      this.servers = Quorum.servers(rings);
+      this.servers = servers;
+      this.sample = sample;
     }
 
     void begin() {
@@ -156,15 +220,12 @@ public final class Reach {
     }
 
     private boolean isEnough(Quorum quorum) {
-      Ring ring = quorum.ring();
-      int sample = Math.min(SAMPLE, ring.partitionCount());
+      List<List<RingDevice>> partitions = sample.of(quorum.ring());
       long met =
-          IntStream.range(0, sample)
-              .mapToObj(i -> new PartitionId((i * SPREAD) & (ring.partitionCount() - 1)))
-              .map(ring::primaries)
+          partitions.stream()
               .filter(primaries -> quorum.isMet(primaries, one -> isReached(Quorum.server(one))))
               .count();
-      return met >= ENOUGH * sample;
+      return met >= sample.enough() * partitions.size();
     }
 
     private boolean isReached(Endpoint server) {

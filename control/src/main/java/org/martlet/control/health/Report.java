@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.recon.DevicesReport;
@@ -25,7 +26,7 @@ import org.martlet.control.operator.Sheet;
 import tools.jackson.core.JacksonException;
 
 /// What one server says on the pages for which it was asked. What cannot be read counts as not
-// said.
+/// said.
 public record Report(Map<Page, Said> pages) {
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -67,6 +68,21 @@ public record Report(Map<Page, Said> pages) {
 
   /// Asks all servers at once, and blocks for at most [#PATIENCE].
   static Map<Endpoint, Report> ask(NodeClient client, Collection<Endpoint> servers, Page... pages) {
+    return ask(client, servers, "", pages);
+  }
+
+  /// The same for [#misses] of one server.
+  static Map<Endpoint, Report> askAbout(
+      Endpoint one, NodeClient client, Collection<Endpoint> servers) {
+    return ask(
+        client,
+        servers,
+        "?" + QueryString.empty().add(PeersPage.SERVER, one.toString()),
+        Page.PEERS);
+  }
+
+  private static Map<Endpoint, Report> ask(
+      NodeClient client, Collection<Endpoint> servers, String query, Page... pages) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Map<Endpoint, Report> reports = new LinkedHashMap<>();
     // A thread for each answer, so that a server that hangs uses up no other's time.
@@ -75,7 +91,7 @@ public record Report(Map<Page, Said> pages) {
         Map<Page, Said> said = new ConcurrentHashMap<>();
         reports.put(server, new Report(said));
         for (Page page : pages) {
-          HttpClient.Call call = client.send(server, "GET", page.path);
+          HttpClient.Call call = client.send(server, "GET", page.path + query);
           readers.execute(
               () -> said.put(page, page.said(NodeClient.reply(call, deadline, MAX_ANSWER))));
         }

@@ -62,6 +62,9 @@ public record Forecast(long bytes, long busiest, double lost) {
       List<DeviceId> had = before.assigned(partition);
       List<DeviceId> has = after.assigned(partition);
       long copies = has.stream().filter(device -> !had.contains(device)).count();
+      if (copies == 0) {
+        continue;
+      }
       List<RingDevice> living =
           before.primaries(partition).stream().filter(one -> !lost.contains(one.id())).toList();
       List<RingDevice> leaving = living.stream().filter(one -> !has.contains(one.id())).toList();

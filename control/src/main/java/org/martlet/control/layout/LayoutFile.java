@@ -5,8 +5,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.ring.DirectoryOwner;
 import org.martlet.common.ring.RingFile;
@@ -35,6 +38,19 @@ public final class LayoutFile {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       throw new IOException(path() + " is not a cluster's record: " + e.getMessage(), e);
+    }
+  }
+
+  /// Changes whenever the file does.
+  public record Stamp(FileTime time, long size, @Nullable Object inode) {}
+
+  /// Empty if there is no copy.
+  public Optional<Stamp> stamp() throws IOException {
+    try {
+      BasicFileAttributes found = Files.readAttributes(path(), BasicFileAttributes.class);
+      return Optional.of(new Stamp(found.lastModifiedTime(), found.size(), found.fileKey()));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
     }
   }
 

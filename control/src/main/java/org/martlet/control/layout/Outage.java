@@ -3,6 +3,7 @@ package org.martlet.control.layout;
 import com.google.common.collect.Sets;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +104,20 @@ public record Outage(double withoutMajority, double withoutReplica) {
   /// The worst that the failure of one machine does at any time of a change. At its beginning, the
   /// replicas of lost disks are missing, too.
   public static Outage ofMachineDuring(Layout from, List<Layout> steps) {
-    Outage worst = steps.stream().map(Outage::ofMachine).reduce(NONE, Outage::max);
+    Outage worst = NONE;
+    Set<LayoutRing> judged = new HashSet<>();
+    for (Layout step : steps) {
+      for (LayoutRing ring : step.rings()) {
+        if (judged.add(ring)) {
+          worst =
+              worst.max(
+                  worst(
+                      ring.ring(),
+                      ring.scheme(),
+                      domains(step, ring, (member, device) -> member.endpoint())));
+        }
+      }
+    }
     for (LayoutRing ring : from.rings()) {
       Set<DeviceId> lost = Forecast.lostIn(from, ring);
       List<Set<DeviceId>> failures =
@@ -174,7 +188,11 @@ public record Outage(double withoutMajority, double withoutReplica) {
     int withoutReplica = 0;
     for (int part : parts) {
       List<DeviceId> primaries = ring.assigned(new PartitionId(part));
-      long left = primaries.stream().filter(device -> !failed.contains(device)).count();
+      int left = 0;
+      for (DeviceId device : primaries) {
+        left += failed.contains(device) ? 0 : 1;
+      }
+
       withoutMajority += left < scheme.map(Scheme::data).orElse(primaries.size() / 2 + 1) ? 1 : 0;
       withoutReplica += left < scheme.map(Scheme::data).orElse(1) ? 1 : 0;
     }

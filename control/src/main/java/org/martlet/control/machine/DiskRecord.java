@@ -6,9 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
@@ -18,6 +21,7 @@ import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingFileException;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFile;
+import org.martlet.control.layout.LayoutFormat;
 import org.martlet.control.layout.LayoutRing;
 import org.martlet.control.operator.UserMistake;
 
@@ -55,10 +59,20 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
 
   /// Those that can be read, the newest first.
   public static List<DiskRecord> readAll(List<Path> directories, String cluster) {
+    // A record can take many megabytes, and most disks have the same.
+    Map<Long, Layout> byRevision = new HashMap<>();
     return directories.stream()
         .flatMap(directory -> read(directory, cluster).stream())
+        .map(
+            record ->
+                record.sharing(
+                    byRevision.computeIfAbsent(record.layout.revision(), first -> record.layout)))
         .sorted(BY_REVISION.reversed())
         .toList();
+  }
+
+  private DiskRecord sharing(Layout other) {
+    return LayoutFormat.same(layout, other) ? new DiskRecord(disk, machine, other) : this;
   }
 
   /// The object server of its machine.
@@ -76,11 +90,23 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
     return "the disk %s of %s".formatted(disk.name(), server());
   }
 
+  /// Whether disks may get the record of a home. It reads all of it, so ask once for all disks.
+  public static boolean isSound(Home home) {
+    try {
+      return home.isWhole() && new LayoutFile(home.rings()).read().isPresent();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /// Brings the record on a disk up to date.
-  public static void update(Home home, Path disk) throws IOException {
-    if (!home.isWhole() || new LayoutFile(home.rings()).read().isEmpty()) {
+  ///
+  /// @param isSound see [#isSound]
+  public static void update(Home home, Path disk, Supplier<Boolean> isSound) throws IOException {
+    if (!isSound.get()) {
       throw new IOException(home.root() + " is damaged");
     }
+
     Home copy = on(disk);
     checkMounted(disk);
     home.own(Files.createDirectories(copy.root()));

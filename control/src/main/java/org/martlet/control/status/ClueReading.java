@@ -51,7 +51,8 @@ record ClueReading(Survey survey, Cluster cluster) {
                     case DevicesReport.PATH -> Clues.Silence.Of.DEVICES;
                     case OutboxReport.PATH -> Clues.Silence.Of.LISTING_UPDATES;
                     case Survey.RINGS -> Clues.Silence.Of.RINGS;
-                    case ReplicationReport.PATH -> Clues.Silence.Of.REPLICATION;
+                    case ReplicationReport.PATH, ReplicationReport.ONLY_NOTABLE ->
+                        Clues.Silence.Of.REPLICATION;
                     default -> null;
                   };
               if (of != null && reply.message() == null && survey.isNode(question.server())) {

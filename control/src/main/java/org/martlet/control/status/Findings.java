@@ -3,6 +3,7 @@ package org.martlet.control.status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ final class Findings {
   private final ClusterStatus status;
   private final List<Warning> warnings = new ArrayList<>();
 
+  /// By each address of a process, its first.
+  private final Map<String, String> processes = new HashMap<>();
+
   /// The addresses of servers that are cut off from the others.
   private final Set<String> cutOff = new HashSet<>();
 
@@ -33,6 +37,10 @@ final class Findings {
 
   Findings(ClusterStatus status) {
     this.status = status;
+    status
+        .nodes()
+        .forEach(
+            node -> node.addresses().forEach(one -> processes.putIfAbsent(one, node.address())));
   }
 
   void add(Problem kind, Level level, String about, String problem, Remedy remedy) {
@@ -83,11 +91,7 @@ final class Findings {
 
   /// The first address of the process that has this one.
   String process(String address) {
-    return status.nodes().stream()
-        .filter(node -> node.addresses().contains(address))
-        .map(Node::address)
-        .findFirst()
-        .orElse(address);
+    return processes.getOrDefault(address, address);
   }
 
   /// An address without its port.

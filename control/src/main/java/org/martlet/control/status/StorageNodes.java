@@ -39,7 +39,7 @@ import tools.jackson.core.JacksonException;
 ///   Anything beyond that, or beyond the bounds of [Lenient], counts as a fault of the server.
 /// - Threads: one.
 public final class StorageNodes implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int AT_ONCE = 64;
   private static final int MAX_ANSWER = 8 << 20;
   private static final int UNAUTHORIZED = 401;
@@ -57,9 +57,14 @@ public final class StorageNodes implements AutoCloseable {
 
   /// @param patience the time for one answer, and for all requests of one call
   public StorageNodes(Cluster cluster, Duration patience) {
+    this(cluster, patience, new NodeClient(cluster, patience));
+  }
+
+  /// @param client is closed with this
+  public StorageNodes(Cluster cluster, Duration patience, NodeClient client) {
     this.cluster = cluster;
     this.patience = patience;
-    this.client = new NodeClient(cluster, patience);
+    this.client = client;
   }
 
   public Cluster cluster() {

@@ -60,6 +60,8 @@ public final class Survey {
           OutboxReport.class,
           ReplicationReport.PATH,
           ReplicationReport.class,
+          ReplicationReport.ONLY_NOTABLE,
+          ReplicationReport.class,
           RINGS,
           RingVersions.class,
           ProxyPage.PATH,
@@ -77,6 +79,7 @@ public final class Survey {
   private final Map<Endpoint, Endpoint> processes = new LinkedHashMap<>();
   private Instant asked;
   private boolean countsParts;
+  private String replicationPage = ReplicationReport.PATH;
 
   public Survey(StorageNodes nodes, InstantSource clock) {
     this.nodes = nodes;
@@ -152,6 +155,12 @@ public final class Survey {
   /// The same survey, which also reads listings to tell the parts of uploads from objects.
   public Survey countingParts() {
     countsParts = true;
+    return this;
+  }
+
+  /// The same survey, whose status lacks most of the passes that have nothing to tell.
+  public Survey ofNotablePasses() {
+    replicationPage = ReplicationReport.ONLY_NOTABLE;
     return this;
   }
 
@@ -254,7 +263,7 @@ public final class Survey {
         processes.values().stream()
             .flatMap(
                 first ->
-                    Stream.of(RINGS, ReplicationReport.PATH, READY, SIGNED)
+                    Stream.of(RINGS, replicationPage, READY, SIGNED)
                         .map(target -> new StorageNodes.Question(first, target)));
     Stream<StorageNodes.Question> ofProxies = proxies.stream().flatMap(ProxyReading::questions);
     rest =
@@ -287,7 +296,7 @@ public final class Survey {
   }
 
   private ReplicationReport replication(Endpoint server) {
-    return report(server, ReplicationReport.PATH, ReplicationReport.class)
+    return report(server, replicationPage, ReplicationReport.class)
         .orElseGet(() -> Lenient.nothing(ReplicationReport.class));
   }
 

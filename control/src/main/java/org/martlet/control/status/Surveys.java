@@ -1,15 +1,18 @@
 package org.martlet.control.status;
 
+import com.google.common.collect.Comparators;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.Rate;
@@ -17,6 +20,7 @@ import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.UserMistake;
@@ -27,10 +31,17 @@ import org.slf4j.LoggerFactory;
 /// seconds while somebody asks, and every minute otherwise, for the history. The history begins
 /// when somebody first looks, or with [#watch].
 ///
+/// In a large cluster, the [Surveyor] does that for all consoles, and less often while somebody
+/// asks. The others pass on its answers as they are.
+///
 /// - Threads: any; callers at the same time share one result.
 public final class Surveys implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Surveys.class);
   private static final Duration FRESH = Duration.ofSeconds(5);
+  private static final Duration FRESH_FOR_EACH_PROXY = Duration.ofMillis(100);
+
+  /// Other consoles ask every minute. After this time without them, the history ends here.
+  private static final Duration WANTED = Duration.ofMinutes(3);
 
   /// Also before the first sample: devices that have just started may not have reported yet.
   private static final int CAPACITY_MINUTES = 15;
@@ -39,7 +50,8 @@ public final class Surveys implements AutoCloseable {
   private final InstantSource clock;
   private final LogPage log;
   private final Traffic traffic;
-  private final History history;
+  private final Surveyor surveyor;
+  private final Function<Duration, NodeClient> clients;
   private final CapacityHistory capacity;
   private final CopyMeters copies;
   private final ScheduledExecutorService minutes =
@@ -52,24 +64,29 @@ public final class Surveys implements AutoCloseable {
   private @Nullable LogSurvey lastLog;
   private String lastText = "";
   private Instant logTaken = Instant.EPOCH;
+  private History history = new History();
+  private Instant wanted = Instant.EPOCH;
   private boolean watching;
 
   /// @param registry with the proxy's requests; gets the number of copies that are online
   /// @param instance identifies this process
   /// @param log that of this process
+  /// @param clients makes one that waits so long for an answer; it is closed with this
   public Surveys(
       Cluster cluster,
       MeterRegistry registry,
       UUID instance,
       LogPage log,
       InstantSource clock,
-      CapacityHistory capacity) {
+      CapacityHistory capacity,
+      Function<Duration, NodeClient> clients) {
     this.capacity = capacity;
     this.cluster = cluster;
     this.log = log;
     this.clock = clock;
     this.traffic = new Traffic(registry, instance.toString());
-    this.history = new History();
+    this.clients = clients;
+    this.surveyor = new Surveyor(cluster, clients);
     this.copies = new CopyMeters(cluster.policies(), registry);
   }
 
@@ -89,11 +106,53 @@ public final class Surveys implements AutoCloseable {
   /// The output of `martlet status --json`.
   ///
   /// @throws IOException if no server answers
-  public synchronized ClusterStatus status() throws IOException {
+  public byte[] status() throws IOException {
+    return fromAnybody(SurveyPage.Part.STATUS);
+  }
+
+  /// Holds no lock while it asks: the surveyor may be this process.
+  private byte[] fromAnybody(SurveyPage.Part part) throws IOException {
     watch();
-    if (last == null || taken.plus(FRESH).isBefore(clock.instant())) {
+    Optional<byte[]> told = surveyor.ask(part);
+    return told.isPresent() ? told.get() : forOthers(part);
+  }
+
+  /// From the surveys of this process.
+  byte[] forOthers(SurveyPage.Part part) throws IOException {
+    if (part != SurveyPage.Part.PRESENCE) {
+      want();
+    }
+    return switch (part) {
+      case PRESENCE -> new byte[0];
+      case STATUS -> Json.bytes(own(fresh()));
+      case LATELY -> Json.bytes(ownLately());
+      case COPIES -> Json.bytes(own(WANTED).copies());
+    };
+  }
+
+  private synchronized void want() {
+    if (!isWanted()) {
+      history = new History();
+      history.begin(clock.instant());
+      traffic.forget();
+    }
+    wanted = clock.instant();
+  }
+
+  private synchronized boolean isWanted() {
+    return !surveyor.isNeeded() || wanted.plus(WANTED).isAfter(clock.instant());
+  }
+
+  private Duration fresh() {
+    return Comparators.max(FRESH, FRESH_FOR_EACH_PROXY.multipliedBy(cluster.proxies().size()));
+  }
+
+  private synchronized ClusterStatus own(Duration fresh) throws IOException {
+    if (last == null || taken.plus(fresh).isBefore(clock.instant())) {
       try {
-        ClusterStatus status = new Survey(nodes(), clock).take();
+        Survey survey = new Survey(nodes(), clock);
+        ClusterStatus status = (surveyor.isNeeded() ? survey.ofNotablePasses() : survey).take();
+
         history.looked(status);
         proxies = status.proxies();
         copies.set(status.copies());
@@ -110,7 +169,10 @@ public final class Surveys implements AutoCloseable {
   }
 
   private StorageNodes nodes() {
-    StorageNodes found = nodes == null ? new StorageNodes(cluster) : nodes;
+    StorageNodes found =
+        nodes == null
+            ? new StorageNodes(cluster, StorageNodes.PATIENCE, clients.apply(StorageNodes.PATIENCE))
+            : nodes;
     nodes = found;
     return found;
   }
@@ -133,9 +195,13 @@ public final class Surveys implements AutoCloseable {
     return survey.report();
   }
 
-  /// The events and figures of the last 24 hours, and the history of the capacity.
-  public History.Lately lately() {
-    watch();
+  /// The events and figures of the last 24 hours, and the history of the capacity:
+  /// [History.Lately].
+  public byte[] lately() throws IOException {
+    return fromAnybody(SurveyPage.Part.LATELY);
+  }
+
+  private History.Lately ownLately() {
     List<CapacityHistory.Trend> trends = space().stream().map(capacity::trend).toList();
     synchronized (this) {
       return history.lately(trends);
@@ -143,7 +209,7 @@ public final class Surveys implements AutoCloseable {
   }
 
   private synchronized List<CapacityHistory.Reading> space() {
-    return history.space(clock.instant());
+    return isWanted() ? history.space(clock.instant()) : List.of();
   }
 
   private void keepCapacity() {
@@ -186,9 +252,25 @@ public final class Surveys implements AutoCloseable {
     }
   }
 
-  private synchronized void minute() {
+  void minute() {
     try {
-      status();
+      surveyor
+          .ask(SurveyPage.Part.COPIES)
+          .ifPresentOrElse(
+              told -> copies.set(Lenient.read(told, ClusterStatus.Copies.class)), this::want);
+    } catch (RuntimeException e) {
+      LOG.warn("cannot read another console's survey of the cluster", e);
+    }
+    ownMinute();
+  }
+
+  private synchronized void ownMinute() {
+    if (!isWanted()) {
+      last = null;
+      return;
+    }
+    try {
+      own(fresh());
     } catch (IOException e) {
       LOG.debug("no survey of the cluster", e);
     } catch (RuntimeException e) {
@@ -200,6 +282,7 @@ public final class Surveys implements AutoCloseable {
   @Override
   public void close() {
     minutes.shutdownNow();
+    surveyor.close();
     synchronized (this) {
       if (nodes != null) {
         nodes.close();

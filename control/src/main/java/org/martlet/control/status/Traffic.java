@@ -84,6 +84,11 @@ final class Traffic {
     return new Look(Since.of(all), proxies);
   }
 
+  /// The next look counts nothing.
+  void forget() {
+    last.clear();
+  }
+
   /// Earlier requests to a process that was not known do not count.
   private ClientFigures since(String process, ClientFigures now) {
     ClientFigures before = last.remove(process);

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.martlet.common.http.Endpoint;
 
 /// Records for tests.
-final class Layouts {
+public final class Layouts {
   static final long TERABYTE = 1_000_000_000_000L;
   static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -21,6 +21,11 @@ final class Layouts {
             .toList();
     String address = "10.0.0." + number;
     return Member.of(address, Ports.USUAL, Optional.of(new Endpoint(address, 8080)), zone, disks);
+  }
+
+  /// Few partitions make a test quick.
+  public static Layout first(Member member, int partPower) {
+    return Layout.first(member, partPower);
   }
 
   static Endpoint at(int number) {

@@ -20,12 +20,11 @@ final class BackgroundJson {
 
   static ReplicationReport of(BackgroundService service) {
     ReplicationStatus status = service.status();
-    Map<String, ReplicationReport.RingState> rings = new LinkedHashMap<>();
-    service.spaces().forEach(space -> rings.put(space.toString(), ring(service, space)));
+
     List<FragmentStatus> used = status.fragments().stream().filter(of -> !of.isUnused()).toList();
     return new ReplicationReport(
         status.paused(),
-        rings,
+        rings(service),
         status.holdings().stream()
             .filter(holding -> isShown(holding, used))
             .map(BackgroundJson::holding)
@@ -34,6 +33,17 @@ final class BackgroundJson {
         status.repairs(),
         service.serviceStatus().stream().map(BackgroundJson::service).toList(),
         service.waitingPartBytes());
+  }
+
+  static ReplicationReport ofRings(BackgroundService service) {
+    return new ReplicationReport(
+        service.status().paused(), rings(service), List.of(), List.of(), List.of(), List.of(), 0);
+  }
+
+  private static Map<String, ReplicationReport.RingState> rings(BackgroundService service) {
+    Map<String, ReplicationReport.RingState> rings = new LinkedHashMap<>();
+    service.spaces().forEach(space -> rings.put(space.toString(), ring(service, space)));
+    return rings;
   }
 
   private static ReplicationReport.RingState ring(BackgroundService service, Space space) {

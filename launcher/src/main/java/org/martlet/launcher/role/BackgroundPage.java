@@ -75,7 +75,12 @@ final class BackgroundPage {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET, HEAD"));
     }
-    return Response.json(BackgroundJson.of(running()));
+    return Response.json(
+        switch (request.target()) {
+          case ReplicationReport.ONLY_RINGS -> BackgroundJson.ofRings(running());
+          case ReplicationReport.ONLY_NOTABLE -> BackgroundJson.of(running()).notable();
+          default -> BackgroundJson.of(running());
+        });
   }
 
   /// The background work in the form for Swift's tools.

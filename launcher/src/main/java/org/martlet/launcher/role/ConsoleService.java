@@ -29,8 +29,6 @@ import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.ring.RingPlans;
 import org.martlet.control.status.AccountSurvey;
-import org.martlet.control.status.ClusterStatus;
-import org.martlet.control.status.History;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogLevels;
 import org.martlet.control.status.LogSurvey;
@@ -85,7 +83,8 @@ public final class ConsoleService {
                 runtime.instance().id(),
                 runtime.log(),
                 runtime.clock(),
-                CapacityHistory.in(proxy::ownObjects)));
+                CapacityHistory.in(proxy::ownObjects),
+                patience -> new NodeClient(cluster, patience)));
     this.console =
         new Console(
             new ConsoleSettings(
@@ -148,6 +147,7 @@ public final class ConsoleService {
             runtime.clock());
     running.addPublic("console", server, List.of(server));
     surveys.watch();
+    runtime.surveys().servedBy(surveys);
     return server.port();
   }
 
@@ -161,12 +161,12 @@ public final class ConsoleService {
       ClusterChanges changes)
       implements ClusterFacts {
     @Override
-    public ClusterStatus status() throws IOException {
+    public byte[] status() throws IOException {
       return surveys.status();
     }
 
     @Override
-    public History.Lately lately() {
+    public byte[] lately() throws IOException {
       return surveys.lately();
     }
 

@@ -211,6 +211,10 @@ public final class ProxyService {
                         .beforeProxy(
                             runtime
                                 .layout()
-                                .beforeProxy(page.before(runtime.jobs().beforeProxy(api))))));
+                                .beforeProxy(
+                                    page.before(
+                                        runtime
+                                            .jobs()
+                                            .beforeProxy(runtime.surveys().beforeProxy(api)))))));
   }
 }

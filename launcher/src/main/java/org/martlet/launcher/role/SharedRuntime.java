@@ -54,6 +54,7 @@ import org.martlet.control.log.LogPage;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.control.log.StorageAccessLog;
 import org.martlet.control.recon.ReconContext;
+import org.martlet.control.status.SurveyPage;
 
 /// The parts that all servers in one process share: event loops, the client's connections, the
 /// memory of the databases, clocks, meters, and a timer for small regular work.
@@ -75,6 +76,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final RingPage rings;
   private final LayoutPage layout;
   private final JobsPage jobs;
+  private final SurveyPage surveys;
   private final LayoutFollowing following;
   private final ReconContext.Instance instance;
   private final Readiness readiness = new Readiness();
@@ -145,6 +147,7 @@ public final class SharedRuntime implements AutoCloseable {
             instance.id(),
             cluster.signature(clock),
             waiting);
+    this.surveys = new SurveyPage(cluster.signature(clock), cluster.ringSeal(), waiting);
     this.following = LayoutFollowing.start(cluster, client);
     this.health =
         new HealthPage(
@@ -275,6 +278,11 @@ public final class SharedRuntime implements AutoCloseable {
   /// The process's part of the list of jobs and services.
   JobsPage jobs() {
     return jobs;
+  }
+
+  /// The surveys of this process's console, for other consoles.
+  SurveyPage surveys() {
+    return surveys;
   }
 
   /// What this process tells about its log.

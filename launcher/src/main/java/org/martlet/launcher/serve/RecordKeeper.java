@@ -1,5 +1,6 @@
 package org.martlet.launcher.serve;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.machine.DiskRecord;
 import org.martlet.control.machine.Disks;
@@ -74,7 +76,8 @@ final class RecordKeeper implements AutoCloseable {
         }
         seen = now;
         Machine machine = home.machine();
-        machine.disks().forEach(disk -> begin(machine, disk, now));
+        Supplier<Boolean> isSound = Suppliers.memoize(() -> DiskRecord.isSound(home));
+        machine.disks().forEach(disk -> begin(machine, disk, now, isSound));
       }
     } catch (IOException | UserMistake e) {
       LOG.debug("the home cannot be read now", e);
@@ -89,21 +92,23 @@ final class RecordKeeper implements AutoCloseable {
     }
   }
 
-  private void begin(Machine machine, MachineDisk disk, List<FileTime> times) {
+  private void begin(
+      Machine machine, MachineDisk disk, List<FileTime> times, Supplier<Boolean> isSound) {
     writing.values().removeIf(CompletableFuture::isDone);
     if (!times.equals(written.get(disk)) && !writing.containsKey(disk.name())) {
       writing.put(
           disk.name(),
           CompletableFuture.runAsync(
-              () -> write(machine, disk, times),
+              () -> write(machine, disk, times, isSound),
               Thread.ofPlatform().daemon().name("record-" + disk.name())::start));
     }
   }
 
-  private void write(Machine machine, MachineDisk disk, List<FileTime> times) {
+  private void write(
+      Machine machine, MachineDisk disk, List<FileTime> times, Supplier<Boolean> isSound) {
     try {
       if (Disks.whyMissing(machine, disk).isEmpty()) {
-        DiskRecord.update(home, disk.path());
+        DiskRecord.update(home, disk.path(), isSound);
         written.put(disk, times);
         complaints.remove(disk.name());
       }

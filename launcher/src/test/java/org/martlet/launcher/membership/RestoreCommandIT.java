@@ -77,7 +77,7 @@ class RestoreCommandIT {
       new LayoutFile(home.rings()).install(grown);
       for (Path disk : disks(home)) {
         Files.createDirectory(disk.resolve("volumes"));
-        DiskRecord.update(home, disk);
+        DiskRecord.update(home, disk, () -> DiskRecord.isSound(home));
       }
     }
   }
