@@ -13,7 +13,6 @@ import org.martlet.background.backend.ObjectView;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
-import org.martlet.background.backend.Workers;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -47,7 +46,6 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   private final EventNotes events;
   private final ObjectReader reader;
   private final ExpiredVersions versions;
-  private final Workers workers;
 
   /// @param events makes the events of deletions
   /// @param devices of this node with objects
@@ -63,7 +61,6 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     this.events = events;
     this.reader = new ObjectReader(backends);
     this.versions = new ExpiredVersions(backends, events);
-    this.workers = new Workers(config.concurrency());
   }
 
   @Override
@@ -71,7 +68,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     long due = clock().instant().minus(config.grace()).getEpochSecond();
     Page.eachPage(
         after -> device.source().expiring(due, after, PAGE),
-        objects -> workers.each(objects, object -> expire(device, object, due)));
+        objects -> backends.workers(config.concurrency()).each(objects, object -> expire(device, object, due)));
   }
 
   private void expire(LocalDevice<?> device, Expiring object, long due) {

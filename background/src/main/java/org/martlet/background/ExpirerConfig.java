@@ -11,7 +11,7 @@ import org.martlet.common.config.ConfigTable;
 /// @param concurrency how many objects to handle at once
 public record ExpirerConfig(Duration interval, Duration grace, int concurrency) {
   public static final ExpirerConfig DEFAULT =
-      new ExpirerConfig(Duration.ofMinutes(1), Duration.ofSeconds(30), 4);
+      new ExpirerConfig(Duration.ofMinutes(1), Duration.ofSeconds(30), 500);
 
   public ExpirerConfig {
     if (!interval.isPositive() || grace.isNegative() || concurrency < 1) {
@@ -24,6 +24,6 @@ public record ExpirerConfig(Duration interval, Duration grace, int concurrency) 
     return new ExpirerConfig(
         table.duration("interval", DEFAULT.interval),
         table.duration("grace", DEFAULT.grace),
-        table.integer("concurrency", DEFAULT.concurrency, 1, 64));
+        table.integer("concurrency", DEFAULT.concurrency, 1, 1000));
   }
 }

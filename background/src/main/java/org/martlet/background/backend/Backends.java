@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
@@ -25,6 +26,7 @@ import org.martlet.common.http.RangeRequest;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.BatchingClient;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
@@ -49,9 +51,16 @@ public final class Backends {
   private final Transport transport;
   private final StorageCluster cluster;
   private final Budget budget;
+  private final IntUnaryOperator callers;
 
   /// @param budget pays for the requests of the cluster; the transport pays for its own
   public Backends(Transport transport, StorageCluster cluster, Budget budget) {
+    this(transport, cluster, budget, wanted -> wanted);
+  }
+
+  private Backends(
+      Transport transport, StorageCluster cluster, Budget budget, IntUnaryOperator callers) {
+    this.callers = callers;
     this.transport = transport;
     this.cluster = cluster;
     this.budget = budget;
@@ -66,6 +75,19 @@ public final class Backends {
         new HttpTransport(wire),
         view.client(wire.client(), config, limiter, ignored, clock),
         wire.budget());
+  }
+
+  /// The same for a service that works on many objects at once: their requests to one server
+  /// travel, and are paid for, as one.
+  public static Backends batching(ClusterView view, CallEnvironment wire, InstantSource clock) {
+    BatchingClient client = new BatchingClient(wire, System::nanoTime, Thread::sleep);
+    Backends through = over(view, client.environment(), clock);
+    return new Backends(through.transport, through.cluster, through.budget, client::callers);
+  }
+
+  /// Workers for so many objects at once, or for fewer while a server takes no batches.
+  public Workers workers(int wanted) {
+    return new Workers(callers.applyAsInt(wanted));
   }
 
   /// The indexes of all storage policies.

@@ -6,6 +6,7 @@ import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.event.EventRules;
@@ -41,10 +42,13 @@ public final class ContainerEventNotes implements EventNotes {
   public Optional<String> of(EventKind kind, ObjectPath object) throws ReplicaFault {
     ObjectPath container =
         ObjectPath.container(object.account(), String.valueOf(object.container()));
-    EventRules rules = known.getIfPresent(container);
-    if (rules == null) {
-      rules = ask(container);
-      known.put(container, rules);
+    EventRules rules;
+    try {
+      rules = known.get(container, () -> ask(container));
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof ReplicaFault fault
+          ? fault
+          : new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, container + ": " + e.getMessage(), e);
     }
     return rules
         .find(kind, String.valueOf(object.object()))

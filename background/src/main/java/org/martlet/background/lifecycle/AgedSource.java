@@ -1,14 +1,14 @@
 package org.martlet.background.lifecycle;
 
 import java.util.Optional;
-import org.martlet.background.backend.ContainerSource;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.FoundContainers;
 import org.martlet.common.work.Page;
 
 /// Finds a device's containers with rules, and lists their objects by age.
-public interface AgedSource extends ContainerSource {
+public interface AgedSource {
   /// Which part of what a container lists.
   enum Part {
     /// What names stand for. The age counts from when the body came.
@@ -36,6 +36,11 @@ public interface AgedSource extends ContainerSource {
       long most,
       boolean isKnown,
       Optional<String> warmerThan) {}
+
+  /// The containers with rules, and their digests.
+  ///
+  /// @param from the `next` of the previous page; empty for the first
+  Page<FoundContainers.Found> containers(Optional<String> from, int limit) throws ReplicaFault;
 
   /// Continues to make a container's index by age.
   ///

@@ -2,6 +2,7 @@ package org.martlet.background.lifecycle;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ObjectReader;
 import org.martlet.background.backend.ObjectView;
@@ -17,10 +18,15 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.work.AgedObjects.Aged;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Mover;
 
 /// Moves single versions to another storage class, if they have not changed since they were listed,
 /// and a rule still selects them. What rules are about to remove for good does not move.
 final class DueMoves {
+  /// A move streams a whole body, so a few of them use up the budget.
+  static final int MAX_AT_ONCE = 4;
+
+  private final Semaphore places = new Semaphore(MAX_AT_ONCE);
   private final Backends backends;
   private final ObjectReader reader;
   private final ClassMover mover;
@@ -101,10 +107,20 @@ final class DueMoves {
     return Outcome.STAYS;
   }
 
+  private Mover.Result inTurn(ObjectPath path, ObjectHead head, String storageClass)
+      throws InterruptedException {
+    places.acquire();
+    try {
+      return mover.transition(path, head, storageClass);
+    } finally {
+      places.release();
+    }
+  }
+
   private Outcome transition(ObjectPath path, ObjectHead head, String storageClass)
       throws ReplicaFault {
     try {
-      return switch (mover.transition(path, head, storageClass)) {
+      return switch (inTurn(path, head, storageClass)) {
         case MOVED -> Outcome.DONE;
         case IN_PLACE, MISSING -> Outcome.STAYS;
         case DEVICES_AWAY -> Outcome.LEFT;

@@ -2,7 +2,6 @@ package org.martlet.background.lifecycle;
 
 import java.util.Optional;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerSource;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.json.StrictJson;
@@ -13,6 +12,7 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.AgedObjects;
 import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.FoundContainers;
 import org.martlet.common.work.Page;
 
 /// A device's objects by age, over HTTP.
@@ -30,8 +30,11 @@ public final class HttpAgedSource implements AgedSource {
   }
 
   @Override
-  public Page<ObjectPath> containers(Optional<String> from, int limit) throws ReplicaFault {
-    return ContainerSource.having(calls, ListingAttributes.LIFECYCLE).containers(from, limit);
+  public Page<FoundContainers.Found> containers(Optional<String> from, int limit)
+      throws ReplicaFault {
+    String path =
+        "/replication/containers?digests=true&having=" + ListingAttributes.LIFECYCLE + "&limit=";
+    return Page.get(calls, path + limit, "from", from, MAX_ANSWER, FoundContainers.class);
   }
 
   @Override

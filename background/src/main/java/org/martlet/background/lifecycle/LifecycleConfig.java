@@ -8,8 +8,8 @@ import org.martlet.common.config.ConfigTable;
 /// @param interval between the starts of two passes
 /// @param concurrency how many objects to handle at once
 public record LifecycleConfig(Duration interval, int concurrency) {
-  /// A removal waits for syncs of disks most of the time. Several at once share them.
-  public static final LifecycleConfig DEFAULT = new LifecycleConfig(Duration.ofHours(1), 16);
+  /// Removals at once share their requests to each server, and the syncs of its disks.
+  public static final LifecycleConfig DEFAULT = new LifecycleConfig(Duration.ofHours(1), 500);
 
   public LifecycleConfig {
     if (!interval.isPositive() || concurrency < 1) {
@@ -21,6 +21,6 @@ public record LifecycleConfig(Duration interval, int concurrency) {
   public static LifecycleConfig read(ConfigTable table) {
     return new LifecycleConfig(
         table.duration("interval", DEFAULT.interval),
-        table.integer("concurrency", DEFAULT.concurrency, 1, 64));
+        table.integer("concurrency", DEFAULT.concurrency, 1, 4000));
   }
 }

@@ -13,9 +13,6 @@ import org.martlet.common.work.AgedObjects.Aged;
 ///
 /// - Cost: devices do not list what has the class already, so no finished object is read again.
 public final class LifecycleTransitions extends RuleService {
-  /// A move streams a whole body, so a few of them use up the budget.
-  private static final int MAX_AT_ONCE = 4;
-
   private final DueMoves moves;
 
   /// @param devices of this node with containers
@@ -27,7 +24,7 @@ public final class LifecycleTransitions extends RuleService {
       InstantSource clock) {
     super(
         "transitions",
-        new LifecycleConfig(config.interval(), Math.min(MAX_AT_ONCE, config.concurrency())),
+        new LifecycleConfig(config.interval(), Math.min(DueMoves.MAX_AT_ONCE, config.concurrency())),
         backends,
         devices,
         clock);

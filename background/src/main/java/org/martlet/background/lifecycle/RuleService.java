@@ -2,6 +2,7 @@ package org.martlet.background.lifecycle;
 
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,12 +13,15 @@ import java.util.function.Function;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Workers;
+import org.martlet.background.backend.Place;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Sha256;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.AgedObjects.Aged;
 import org.martlet.common.work.Page;
 
@@ -28,21 +32,34 @@ import org.martlet.common.work.Page;
 /// the next pass.
 ///
 /// - Cost: depends on the due objects. For a rule with tags, each old object is read once more
-///   after a restart.
+///   after a restart. A completed container costs no request while its day and its digest stay.
 /// - Threads: [#pass] one at a time; it blocks.
 abstract class RuleService extends DeviceService<AgedSource> {
-  /// So many objects may still go by rules that their owner has just changed.
-  private static final int PAGE = 100;
+  /// The objects of one page may still go by rules that their owner has just changed. So the first
+  /// is small, and pages grow until they fill the workers of all shares.
+  private static final int FIRST_PAGE = 100;
+
+  private static final int GROWTH = 4;
+
+  /// The most that a device lists at once.
+  private static final int MAX_LISTED = 1000;
 
   private static final int MAX_CONTAINERS = 100_000;
 
   final Backends backends;
-  private final Workers workers;
+  private final int concurrency;
 
   /// The completed work, by device and container.
-  private final Map<Task, Round> rounds = new HashMap<>();
+  private final Map<Task, Done> completed = new HashMap<>();
+
+  /// Whether a replica has answered in this pass, for any container.
+  private final Map<RingDevice, Boolean> answered = new HashMap<>();
 
   private record Task(String device, ObjectPath container) {}
+
+  /// @param digest of the container, before its replicas were last asked
+  /// @param leftToOthers whether the other shares had work, which this device may have to take over
+  private record Done(Round round, String digest, List<RingDevice> answering, boolean leftToOthers) {}
 
   /// The conditions under which a container was completed.
   ///
@@ -78,7 +95,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
       InstantSource clock) {
     super(name, config.interval(), devices, clock);
     this.backends = backends;
-    this.workers = new Workers(config.concurrency());
+    this.concurrency = config.concurrency();
   }
 
   /// Does the work that is due in one device's share of a container.
@@ -88,35 +105,70 @@ abstract class RuleService extends DeviceService<AgedSource> {
   protected void pass(LocalDevice<AgedSource> device) throws ReplicaFault {
     Set<Task> seen = new HashSet<>();
     Page.each(
-        from -> device.source().containers(from, PAGE),
+        from -> device.source().containers(from, MAX_LISTED),
         container -> {
-          Task task = new Task(device.name(), container);
-          if (backends.place(container).indexOf(device.isIt()) >= 0) {
+          Task task = new Task(device.name(), container.path());
+          Place place = backends.place(container.path());
+          if (place.indexOf(device.isIt()) >= 0) {
             seen.add(task);
-            apply(device, task);
+            if (!rests(task, place, container.digest())) {
+              apply(device, task, container.digest());
+            }
           }
         });
-    rounds.keySet().removeIf(task -> task.device.equals(device.name()) && !seen.contains(task));
+    completed.keySet().removeIf(task -> task.device.equals(device.name()) && !seen.contains(task));
   }
 
-  private void apply(LocalDevice<AgedSource> device, Task task) throws ReplicaFault {
+  @Override
+  protected final void finish() {
+    answered.clear();
+  }
+
+  /// Whether asking the replicas would only show that the work is done.
+  private boolean rests(Task task, Place place, String digest) {
+    Done done = completed.get(task);
+    if (done == null
+        || !done.digest.equals(digest)
+        || done.round.today != Days.of(clock().instant().minus(BackendSignature.WINDOW))) {
+      return false;
+    }
+    return !done.leftToOthers
+        || (answered.keySet().containsAll(place.primaries())
+            && place.primaries().stream()
+                .filter(primary -> answered.getOrDefault(primary, false))
+                .toList()
+                .equals(done.answering));
+  }
+
+  private void apply(LocalDevice<AgedSource> device, Task task, String digest) throws ReplicaFault {
     progress().endIfPaused();
     try {
       RuledContainer container = RuledContainer.of(backends, task.container);
+      for (RingDevice primary : backends.place(task.container).primaries()) {
+        answered.put(primary, container.answering().contains(primary));
+      }
       int share = container.shareOf(device.isIt());
+      if (share < 0) {
+        return;
+      }
       Round round = Round.of(container, share);
-      Round before = rounds.get(task);
-      if (share < 0 || round.equals(before)) {
+      Done before = completed.get(task);
+      if (before != null && round.equals(before.round)) {
+        // Rows that have come since may be due in another share.
+        boolean leftToOthers = before.leftToOthers || !digest.equals(before.digest);
+        completed.put(task, new Done(round, digest, container.answering(), leftToOthers));
         return;
       }
       while (!device.source().index(task.container)) {
         // The next pass continues where this one stopped.
       }
-      boolean isKnown = before != null && round.goesOn(before);
+      boolean isKnown = before != null && round.goesOn(before.round);
       Share mine = new Share(device.source(), container, round, isKnown);
       work(mine);
-      if (mine.isDone && rounds.size() < MAX_CONTAINERS) {
-        rounds.put(task, round);
+      if (mine.isDone && (before != null || completed.size() < MAX_CONTAINERS)) {
+        completed.put(task, new Done(round, digest, container.answering(), mine.leftToOthers));
+      } else if (before != null) {
+        completed.put(task, new Done(before.round, "", before.answering, true));
       }
     } catch (ReplicaFault e) {
       if (e.kind() == ReplicaFault.Kind.STOPPED) {
@@ -140,6 +192,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
     private final Round round;
     private final boolean isKnown;
     private volatile boolean isDone = true;
+    private boolean leftToOthers;
 
     private Share(AgedSource source, RuledContainer container, Round round, boolean isKnown)
         throws ReplicaFault {
@@ -159,15 +212,23 @@ abstract class RuleService extends DeviceService<AgedSource> {
     /// @return whether the rules are still the same
     boolean eachListed(AgedSource.Wanted wanted, Step<Aged> step) throws ReplicaFault {
       Optional<String> from = Optional.empty();
+      int size = FIRST_PAGE;
       do {
-        Page<Aged> page = source.aged(container.path(), wanted, from, PAGE);
+        List<Aged> listed = new ArrayList<>();
+        do {
+          Page<Aged> page =
+              source.aged(container.path(), wanted, from, Math.min(MAX_LISTED, size - listed.size()));
+          listed.addAll(page.items());
+          from = page.next();
+          progress().endIfPaused();
+        } while (from.isPresent() && listed.size() < size);
         // A pass may take hours. An owner who removes the rules wants to keep what remains.
         if (!RuledContainer.of(backends, container.path()).isRuledAs(container)) {
           isDone = false;
           return false;
         }
-        each(page.items(), Aged::name, step);
-        from = page.next();
+        each(listed, Aged::name, step);
+        size = Math.max(FIRST_PAGE, Math.min(GROWTH * size, concurrency * round.shares));
       } while (from.isPresent());
       return true;
     }
@@ -175,9 +236,9 @@ abstract class RuleService extends DeviceService<AgedSource> {
     /// Handles those whose names are in this share, several at once.
     <T> void each(List<T> all, Function<T, String> name, Step<T> step) throws ReplicaFault {
       progress().endIfPaused();
-      workers.each(
-          all.stream().filter(one -> round.isMine(name.apply(one))).toList(),
-          one -> run(step, one, name.apply(one)));
+      List<T> mine = all.stream().filter(one -> round.isMine(name.apply(one))).toList();
+      leftToOthers |= mine.size() < all.size();
+      backends.workers(concurrency).each(mine, one -> run(step, one, name.apply(one)));
     }
 
     private <T> void run(Step<T> step, T listed, String name) {

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.background.Pauses;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.model.ObjectPath;
@@ -147,6 +149,29 @@ class LifecycleExpirerTest {
     world.pass(0);
     assertThat(world.asked.stream().map(AgedSource.Wanted::isKnown)).containsExactly(false, true);
     assertThat(deletions()).isZero();
+  }
+
+  private int requestsOfAPass() {
+    world.requests = 0;
+    world.pass(0);
+    return world.requests;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 30})
+  void bucketsCostNothingUntilTheDayOrTheirRulesOrRowsChange(int buckets) {
+    IntStream.range(1, buckets).forEach(i -> world.addContainer("c" + i));
+    assertThat(requestsOfAPass()).isEqualTo(6 * buckets);
+    world.now = world.now.plus(Duration.ofHours(1));
+    assertThat(requestsOfAPass()).isZero();
+    world.now = world.now.plus(Duration.ofHours(12));
+    assertThat(requestsOfAPass()).isEqualTo(6 * buckets);
+    world.rules(AFTER_A_DAY + "0");
+    assertThat(requestsOfAPass()).isEqualTo(6);
+    assertThat(requestsOfAPass()).isZero();
+    world.put("tmp/1", LifecycleWorld.PRIMARIES);
+    assertThat(requestsOfAPass()).isEqualTo(3 * buckets);
+    assertThat(requestsOfAPass()).as("only to see who is away").isEqualTo(3);
   }
 
   private FakeVersions.Version write(String name, boolean isMarker, List<Integer> hear) {

@@ -32,6 +32,7 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.common.work.FoundContainers;
 import org.martlet.common.work.Page;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Mover;
@@ -60,6 +61,7 @@ final class LifecycleWorld implements Transport {
   final List<String> moved = new ArrayList<>();
 
   boolean refusesMoves;
+  int requests;
 
   /// The replicas of the container that had no room for its rules.
   final Set<Integer> full = new HashSet<>();
@@ -70,6 +72,12 @@ final class LifecycleWorld implements Transport {
   LifecycleWorld(String rules) {
     listings.containers.put("AUTH_a", new HashSet<>(Set.of("c")));
     rules(rules);
+  }
+
+  /// A further container with the same rules, which lists the same names.
+  void addContainer(String name) {
+    listings.containers.get("AUTH_a").add(name);
+    listings.attributes.put(name, listings.attributes.get("c"));
   }
 
   /// Opens an upload to `tmp/big`.
@@ -177,6 +185,7 @@ final class LifecycleWorld implements Transport {
 
   @Override
   public Response send(RingDevice device, Request request) throws ReplicaFault {
+    requests++;
     if (isAwaited.test(request)) {
       isAwaited = other -> false;
       meanwhile.run();
@@ -207,8 +216,16 @@ final class LifecycleWorld implements Transport {
     }
 
     @Override
-    public Page<ObjectPath> containers(Optional<String> from, int limit) {
-      return Page.of(List.of(CONTAINER), Optional.empty());
+    public Page<FoundContainers.Found> containers(Optional<String> from, int limit) {
+      List<FoundContainers.Found> all = new ArrayList<>();
+      for (String name : new TreeSet<>(listings.containers.get("AUTH_a"))) {
+        long there = names.stream().filter(LifecycleWorld.this::isThere).count();
+        String digest =
+            "%s %d %d"
+                .formatted(listings.attributes.get(name).toString() + listings.attributes.get(name).get(ListingAttributes.LIFECYCLE), there, versions.all.stream().mapToInt(one -> one.listed.size() + one.unlisted.size()).sum());
+        all.add(new FoundContainers.Found("AUTH_a", name, digest));
+      }
+      return Page.of(all, Optional.empty());
     }
 
     @Override

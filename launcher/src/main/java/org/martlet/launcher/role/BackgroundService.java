@@ -292,6 +292,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         NodeStorage storage,
         SealedEtags etags) {
       Backends backends = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
+      Backends batching = Backends.batching(cluster.view(runtime.clock()), wire, runtime.clock());
       EventNotes notes =
           cluster.eventReceivers().isEmpty()
               ? EventNotes.NONE
@@ -302,7 +303,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       LocalServer objects = services.objects();
       if (objects != null) {
         Iterable<LocalDevice<ExpiringSource>> devices = devices(objects, ExpiringSource::over);
-        made.add(new Expirer(config.expirer(), backends, notes, devices, runtime.clock()));
+        made.add(new Expirer(config.expirer(), batching, notes, devices, runtime.clock()));
         Iterable<LocalDevice<DeviceQueue<PartNote>>> ended = devices(objects, PartNote::queue);
         made.add(PartRemover.over(config.segments(), backends, holds, ended, runtime.clock()));
         made.addAll(
@@ -337,7 +338,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
         made.add(
             new LifecycleExpirer(
-                config.lifecycle(), backends, notes, storage::transition, aged, runtime.clock()));
+                config.lifecycle(), batching, notes, storage::transition, aged, runtime.clock()));
         made.add(
             new LifecycleTransitions(
                 config.lifecycle(), backends, storage::transition, aged, runtime.clock()));

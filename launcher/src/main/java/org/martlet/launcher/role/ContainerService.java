@@ -17,6 +17,7 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
+import org.martlet.common.peer.BatchHandler;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.roots.RootsPage;
 import org.martlet.containerserver.listing.DigestKey;
@@ -106,7 +107,7 @@ final class ContainerService implements AutoCloseable {
         new DevicePage(watch, cluster.signature(runtime.clock()))
             .before(
                 new ReconPage(context, "container", disks)
-                    .before(roots.apply(ListingKind.CONTAINER).before(server.containerHandler())));
+                    .before(roots.apply(ListingKind.CONTAINER).before(new BatchHandler(cluster.signature(runtime.clock()), server.containerHandler(), System::nanoTime))));
     HttpHandler ofAccounts =
         new ReconPage(context, "account", disks)
             .before(roots.apply(ListingKind.ACCOUNT).before(server.accountHandler()));

@@ -23,6 +23,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.peer.BatchHandler;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -114,7 +115,7 @@ final class ObjectService implements AutoCloseable {
     DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
     HttpHandler service =
         WitnessWiring.roots(server::roots, witnesses, cluster, runtime)
-            .before(runtime.mounted(server));
+            .before(runtime.mounted(new BatchHandler(cluster.signature(runtime.clock()), server, System::nanoTime)));
     HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(service))));
     @Nullable HttpServer http = null;
     try {

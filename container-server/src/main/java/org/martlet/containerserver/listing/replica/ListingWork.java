@@ -16,6 +16,7 @@ import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.kv.KeyValueSnapshot;
+import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -164,10 +165,13 @@ public final class ListingWork {
     return values;
   }
 
+  /// @param digest of its own state and all its rows
+  public record FoundContainer(ObjectPath path, Digest digest) {}
+
   /// Containers.
   ///
   /// @param next where the next page begins; empty at the end
-  public record FoundContainers(List<ListingId> containers, Optional<ObjectHash> next) {}
+  public record FoundContainers(List<FoundContainer> containers, Optional<ObjectHash> next) {}
 
   /// Existing containers with an attribute that is true, in order of hash.
   ///
@@ -206,14 +210,14 @@ public final class ListingWork {
   private FoundContainers containers(
       Predicate<SortedMap<String, MetadataValue>> wanted, ObjectHash from, int limit, Duration time)
       throws ListingFault {
-    Found<ListingId> found =
+    Found<FoundContainer> found =
         search(
             ListingKind.CONTAINER,
             from,
             ScanLimit.of(limit, time, store.environment().ticker()),
             (id, info, totals) ->
                 wanted.test(info.metadata()) && !info.isDeleted(totals)
-                    ? Optional.of(id)
+                    ? Optional.of(new FoundContainer(id.path(), totals.digest()))
                     : Optional.empty());
     return new FoundContainers(found.all, found.next);
   }

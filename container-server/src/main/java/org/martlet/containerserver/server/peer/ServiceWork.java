@@ -22,7 +22,6 @@ import org.martlet.common.work.ReapableAccounts;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.replica.ListingWork;
 import org.martlet.containerserver.listing.replica.MisplacedRows;
-import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.MisplacedMark;
@@ -153,9 +152,12 @@ final class ServiceWork {
             : work(device).containersWith(query.text("with"), from, limit, ReplicationHandler.SCAN);
     List<FoundContainers.Found> page =
         found.containers().stream()
-            .map(ListingId::path)
             .map(
-                path -> new FoundContainers.Found(path.account(), String.valueOf(path.container())))
+                one ->
+                    new FoundContainers.Found(
+                        one.path().account(),
+                        String.valueOf(one.path().container()),
+                        query.isTrue("digests") ? one.digest().toString() : ""))
             .toList();
     return PeerAnswers.json(new FoundContainers(page, found.next().map(ObjectHash::toString)));
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.ListingRow;
@@ -314,7 +315,7 @@ class ListingReplicasTest {
     TreeMap<String, String> values = new TreeMap<>(Map.of("x-container-sysmeta-list-a", "1"));
     await(listings.containers().post(ID, new MetadataUpdate(at(2), values), false));
     for (String wanted : List.of("List-a", "List-", "List-A")) {
-      assertThat(having(work, wanted)).as(wanted).containsExactly(ID);
+      assertThat(having(work, wanted)).as(wanted).containsExactly(ID.path());
     }
     for (String other : List.of("List", "List-b", "Lisp-", "List-a-")) {
       assertThat(having(work, other)).as(other).isEmpty();
@@ -324,9 +325,11 @@ class ListingReplicasTest {
     assertThat(having(work, "List-")).isEmpty();
   }
 
-  private static List<ListingId> having(ListingWork work, String name) throws ListingFault {
+  private static List<ObjectPath> having(ListingWork work, String name) throws ListingFault {
     String attribute = "X-Container-Sysmeta-" + name;
-    return work.containersHaving(attribute, Exchange.ALL.first(), 10, TIME).containers();
+    return work.containersHaving(attribute, Exchange.ALL.first(), 10, TIME).containers().stream()
+        .map(found -> found.path())
+        .toList();
   }
 
   @Test
