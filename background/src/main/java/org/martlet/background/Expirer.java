@@ -68,7 +68,10 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     long due = clock().instant().minus(config.grace()).getEpochSecond();
     Page.eachPage(
         after -> device.source().expiring(due, after, PAGE),
-        objects -> backends.workers(config.concurrency()).each(objects, object -> expire(device, object, due)));
+        objects ->
+            backends
+                .workers(config.concurrency())
+                .each(objects, object -> expire(device, object, due)));
   }
 
   private void expire(LocalDevice<?> device, Expiring object, long due) {

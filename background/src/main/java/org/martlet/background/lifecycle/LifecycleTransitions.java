@@ -24,7 +24,8 @@ public final class LifecycleTransitions extends RuleService {
       InstantSource clock) {
     super(
         "transitions",
-        new LifecycleConfig(config.interval(), Math.min(DueMoves.MAX_AT_ONCE, config.concurrency())),
+        new LifecycleConfig(
+            config.interval(), Math.min(DueMoves.MAX_AT_ONCE, config.concurrency())),
         backends,
         devices,
         clock);

@@ -59,7 +59,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
 
   /// @param digest of the container, before its replicas were last asked
   /// @param leftToOthers whether the other shares had work, which this device may have to take over
-  private record Done(Round round, String digest, List<RingDevice> answering, boolean leftToOthers) {}
+  private record Done(
+      Round round, String digest, List<RingDevice> answering, boolean leftToOthers) {}
 
   /// The conditions under which a container was completed.
   ///
@@ -217,7 +218,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
         List<Aged> listed = new ArrayList<>();
         do {
           Page<Aged> page =
-              source.aged(container.path(), wanted, from, Math.min(MAX_LISTED, size - listed.size()));
+              source.aged(
+                  container.path(), wanted, from, Math.min(MAX_LISTED, size - listed.size()));
           listed.addAll(page.items());
           from = page.next();
           progress().endIfPaused();

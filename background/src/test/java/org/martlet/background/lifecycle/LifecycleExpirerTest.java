@@ -161,13 +161,13 @@ class LifecycleExpirerTest {
   @ValueSource(ints = {3, 30})
   void bucketsCostNothingUntilTheDayOrTheirRulesOrRowsChange(int buckets) {
     IntStream.range(1, buckets).forEach(i -> world.addContainer("c" + i));
-    assertThat(requestsOfAPass()).isEqualTo(6 * buckets);
+    assertThat(requestsOfAPass()).isEqualTo(12 * buckets);
     world.now = world.now.plus(Duration.ofHours(1));
     assertThat(requestsOfAPass()).isZero();
     world.now = world.now.plus(Duration.ofHours(12));
-    assertThat(requestsOfAPass()).isEqualTo(6 * buckets);
+    assertThat(requestsOfAPass()).isEqualTo(12 * buckets);
     world.rules(AFTER_A_DAY + "0");
-    assertThat(requestsOfAPass()).isEqualTo(6);
+    assertThat(requestsOfAPass()).isEqualTo(12);
     assertThat(requestsOfAPass()).isZero();
     world.put("tmp/1", LifecycleWorld.PRIMARIES);
     assertThat(requestsOfAPass()).isEqualTo(3 * buckets);

@@ -222,7 +222,13 @@ final class LifecycleWorld implements Transport {
         long there = names.stream().filter(LifecycleWorld.this::isThere).count();
         String digest =
             "%s %d %d"
-                .formatted(listings.attributes.get(name).toString() + listings.attributes.get(name).get(ListingAttributes.LIFECYCLE), there, versions.all.stream().mapToInt(one -> one.listed.size() + one.unlisted.size()).sum());
+                .formatted(
+                    listings.attributes.get(name).toString()
+                        + listings.attributes.get(name).get(ListingAttributes.LIFECYCLE),
+                    there,
+                    versions.all.stream()
+                        .mapToInt(one -> one.listed.size() + one.unlisted.size())
+                        .sum());
         all.add(new FoundContainers.Found("AUTH_a", name, digest));
       }
       return Page.of(all, Optional.empty());

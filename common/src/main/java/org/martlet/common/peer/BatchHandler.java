@@ -164,7 +164,8 @@ public final class BatchHandler implements HttpHandler {
 
     private List<CompletableFuture<Void>> begin(Lane lane, List<Frame.Ask> asks) {
       Map<String, List<Frame.Ask>> byTarget = new LinkedHashMap<>();
-      asks.forEach(ask -> byTarget.computeIfAbsent(ask.target(), any -> new ArrayList<>()).add(ask));
+      asks.forEach(
+          ask -> byTarget.computeIfAbsent(ask.target(), any -> new ArrayList<>()).add(ask));
       Queue<List<Frame.Ask>> left = new ConcurrentLinkedQueue<>(byTarget.values());
       return IntStream.range(0, Math.min(left.size(), lane.reads() ? 1 : CHANGES_AT_ONCE))
           .mapToObj(
@@ -219,7 +220,9 @@ public final class BatchHandler implements HttpHandler {
         }
       }
       return new Response(
-          200, Headers.of("Content-Type", "application/octet-stream"), Body.of(Frames.encode(frames)));
+          200,
+          Headers.of("Content-Type", "application/octet-stream"),
+          Body.of(Frames.encode(frames)));
     }
 
     private static Frame refusal(Frame.Ask ask, int status) {

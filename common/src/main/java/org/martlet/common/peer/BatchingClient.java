@@ -279,7 +279,8 @@ public final class BatchingClient implements HttpClient {
           }
         }
       } catch (BadMessage e) {
-        throw new HttpFault(HttpFault.Kind.PROTOCOL, to + " answered a batch wrongly: " + e.reason(), e);
+        throw new HttpFault(
+            HttpFault.Kind.PROTOCOL, to + " answered a batch wrongly: " + e.reason(), e);
       }
       List<Waiting> settled = new ArrayList<>();
       List<Waiting> notBegun = new ArrayList<>();
@@ -287,7 +288,8 @@ public final class BatchingClient implements HttpClient {
         Waiting call = calls.get(id);
         Frame.Answer answer = byId.get(id);
         if (answer != null) {
-          Optional.ofNullable(outer.get("Date")).ifPresent(date -> answer.headers().set("Date", date));
+          Optional.ofNullable(outer.get("Date"))
+              .ifPresent(date -> answer.headers().set("Date", date));
           call.request().body().close();
           call.response()
               .complete(new Response(answer.status(), answer.headers(), Body.of(answer.body())));

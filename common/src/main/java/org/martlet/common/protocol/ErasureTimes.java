@@ -6,15 +6,24 @@ import java.time.Duration;
 ///
 /// @param commitWindow how long after the end of an upload its record can be written
 /// @param grace the time between the two denials after which a fragment goes
-/// @param sweepInterval how often a device looks at all its fragments
-public record ErasureTimes(Duration commitWindow, Duration grace, Duration sweepInterval) {
+/// @param sweepInterval the pause between two scans of all fragments of a device
+/// @param sweepIntervalMax up to which that pause grows on a device with many fragments
+public record ErasureTimes(
+    Duration commitWindow, Duration grace, Duration sweepInterval, Duration sweepIntervalMax) {
   public static final ErasureTimes DEFAULT =
-      new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofDays(1));
+      new ErasureTimes(
+          Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofDays(1), Duration.ofDays(30));
+
+  /// With a pause that does not grow.
+  public ErasureTimes(Duration commitWindow, Duration grace, Duration sweepInterval) {
+    this(commitWindow, grace, sweepInterval, sweepInterval);
+  }
 
   public ErasureTimes {
     check("commit_window", commitWindow);
     check("grace", grace);
     check("sweep_interval", sweepInterval);
+    check("sweep_interval_max", sweepIntervalMax);
   }
 
   /// How long a denial justifies an order to drop, from the start of its round.

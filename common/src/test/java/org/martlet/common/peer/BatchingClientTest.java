@@ -124,7 +124,8 @@ class BatchingClientTest {
   @ValueSource(ints = {120, 1200})
   void eachServerGetsOneQuestionAndOneBatchAndEachCallerItsOwnResponse(int count) {
     List<Response> responses = readAll(count, 12, 1);
-    IntStream.range(0, count).forEach(i -> assertThat(text(responses.get(i))).isEqualTo("/d0/" + i));
+    IntStream.range(0, count)
+        .forEach(i -> assertThat(text(responses.get(i))).isEqualTo("/d0/" + i));
     assertThat(sent).hasSize(24).containsOnly(BatchHandler.PATH);
     assertThat(client.callers(500)).isEqualTo(500);
   }
@@ -166,7 +167,8 @@ class BatchingClientTest {
   void changesOfOneObjectKeepTheirOrder() {
     List<String> methods = List.of("POST", "PUT", "DELETE");
     List<CompletableFuture<Response>> all = new ArrayList<>();
-    methods.forEach(method -> IntStream.range(0, 200).forEach(i -> all.add(send(0, method, "/d/" + i))));
+    methods.forEach(
+        method -> IntStream.range(0, 200).forEach(i -> all.add(send(0, method, "/d/" + i))));
     allWait.countDown();
     all.forEach(CompletableFuture::join);
     for (int i = 0; i < 200; i++) {
@@ -178,7 +180,8 @@ class BatchingClientTest {
   @Test
   void aLongResponseComesAlone() {
     service = one -> Response.text(200, "x".repeat(one.target().endsWith("/1") ? 100_000 : 1));
-    assertThat(readAll(3, 1, 1).stream().map(one -> text(one).length())).containsExactly(1, 100_000, 1);
+    assertThat(readAll(3, 1, 1).stream().map(one -> text(one).length()))
+        .containsExactly(1, 100_000, 1);
   }
 
   @Test
@@ -194,11 +197,13 @@ class BatchingClientTest {
     byte[] good =
         Frames.encode(
             IntStream.range(0, 3)
-                .mapToObj(id -> new Frame.Ask(id, "HEAD", "/d/" + id, Headers.of("A", "b"), Chunk.END))
+                .mapToObj(
+                    id -> new Frame.Ask(id, "HEAD", "/d/" + id, Headers.of("A", "b"), Chunk.END))
                 .toList());
     Request unsigned = new Request("POST", "/batch?patience=1", new Headers(), Body.of(good));
     assertThat(batches.handle(new Arrived(unsigned)).join().status()).isEqualTo(401);
-    HttpHandler open = new BatchHandler(BackendSignature.none(InstantSource.system()), any, nanos::get);
+    HttpHandler open =
+        new BatchHandler(BackendSignature.none(InstantSource.system()), any, nanos::get);
     Random random = new Random(1);
     for (int i = 0; i < 500; i++) {
       byte[] bad = Arrays.copyOf(good, good.length - random.nextInt(3));

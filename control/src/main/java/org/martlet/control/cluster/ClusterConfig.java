@@ -84,10 +84,12 @@ public record ClusterConfig(
 
   private static ErasureTimes erasure(ConfigTable table) {
     ErasureTimes usual = ErasureTimes.DEFAULT;
+    Optional<Duration> interval = table.optionalDuration("sweep_interval");
     return new ErasureTimes(
         table.duration("commit_window", usual.commitWindow()),
         table.duration("grace", usual.grace()),
-        table.duration("sweep_interval", usual.sweepInterval()));
+        interval.orElse(usual.sweepInterval()),
+        table.duration("sweep_interval_max", interval.orElse(usual.sweepIntervalMax())));
   }
 
   /// The table `[cluster]`.

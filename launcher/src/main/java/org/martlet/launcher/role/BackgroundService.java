@@ -1,6 +1,7 @@
 package org.martlet.launcher.role;
 
 import com.google.common.base.Ticker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             new HttpRootServers(wire, services::endpoint),
             runtime.clock(),
             runtime.metrics().registry());
-    Wiring wiring = new Wiring(cluster, wire, replicator);
+    Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator);
     NodeStorage storage =
         new NodeStorage(() -> ProxyService.storageOfNode(encryption, cluster, runtime), budget);
     SealedEtags etags = encryption.isPresent() ? storage::etag : (object, etag) -> Optional.empty();
@@ -180,6 +181,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// Builds the parts of the replicator.
   private static final class Wiring {
     private final Cluster cluster;
+    private final Duration reclaimAge;
     private final CallEnvironment wire;
     private final Replicator replicator;
     private final Map<Space, RingHolder> rings = new ConcurrentSkipListMap<>();
@@ -194,7 +196,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       }
     }
 
-    Wiring(Cluster cluster, CallEnvironment wire, Replicator replicator) {
+    Wiring(Duration reclaimAge, Cluster cluster, CallEnvironment wire, Replicator replicator) {
+      this.reclaimAge = reclaimAge;
       this.cluster = cluster;
       this.policies = new PolicyWork(cluster.policies());
       this.wire = wire;
@@ -266,7 +269,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       ListingExchange exchange =
           new ListingExchange(
               new HttpListingReplica(local(server, device)),
-              peer -> new HttpListingReplica(peer(peer)));
+              peer -> new HttpListingReplica(peer(peer)),
+              reclaimAge);
       return holding(space, ring, server, device, exchange);
     }
 

@@ -107,7 +107,14 @@ final class ContainerService implements AutoCloseable {
         new DevicePage(watch, cluster.signature(runtime.clock()))
             .before(
                 new ReconPage(context, "container", disks)
-                    .before(roots.apply(ListingKind.CONTAINER).before(new BatchHandler(cluster.signature(runtime.clock()), server.containerHandler(), System::nanoTime))));
+                    .before(
+                        roots
+                            .apply(ListingKind.CONTAINER)
+                            .before(
+                                new BatchHandler(
+                                    cluster.signature(runtime.clock()),
+                                    server.containerHandler(),
+                                    System::nanoTime))));
     HttpHandler ofAccounts =
         new ReconPage(context, "account", disks)
             .before(roots.apply(ListingKind.ACCOUNT).before(server.accountHandler()));

@@ -115,7 +115,10 @@ final class ObjectService implements AutoCloseable {
     DevicePage devices = new DevicePage(watch, cluster.signature(runtime.clock()));
     HttpHandler service =
         WitnessWiring.roots(server::roots, witnesses, cluster, runtime)
-            .before(runtime.mounted(new BatchHandler(cluster.signature(runtime.clock()), server, System::nanoTime)));
+            .before(
+                runtime.mounted(
+                    new BatchHandler(
+                        cluster.signature(runtime.clock()), server, System::nanoTime)));
     HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(service))));
     @Nullable HttpServer http = null;
     try {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.martlet.background.Gate;
 import org.martlet.background.Service;
 import org.martlet.background.ServiceStatus;
@@ -17,6 +18,7 @@ import org.martlet.common.fragment.HttpBodyReferences;
 import org.martlet.common.fragment.HttpDeviceFragments;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.peer.BatchingClient;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
@@ -27,6 +29,7 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.device.DeviceWork;
 import org.martlet.replicator.sweep.HttpHandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;
+import org.martlet.replicator.sweep.ScanNotes;
 import org.martlet.replicator.sweep.Sweeper;
 import org.martlet.replicator.sweep.SweptCluster;
 
@@ -49,7 +52,7 @@ final class SweepService implements Service {
     this.clock = clock;
     this.sweeper =
         new Sweeper(
-            swept(cluster, wire, reclaimAge),
+            swept(cluster, wire, SweepService::batching, reclaimAge),
             clock,
             System::nanoTime,
             new Random(),
@@ -66,7 +69,9 @@ final class SweepService implements Service {
             Budget.unlimited());
     var check =
         new OrphanCheck(
-            swept(cluster, wire, reclaimAge), System::nanoTime, Thread::startVirtualThread);
+            swept(cluster, wire, alone -> alone, reclaimAge),
+            System::nanoTime,
+            Thread::startVirtualThread);
     FunctionCounter.builder("martlet.replication.orphans.found", check, OrphanCheck::found)
         .description("records without a body that this server has refused")
         .register(runtime.metrics().registry());
@@ -77,16 +82,29 @@ final class SweepService implements Service {
     return check;
   }
 
-  private static SweptCluster swept(Cluster cluster, CallEnvironment wire, Duration reclaimAge) {
-    Function<RingDevice, DeviceCalls> peers =
-        peer ->
-            new DeviceCalls(
-                wire, new Endpoint(peer.replicationIp(), peer.replicationPort()), peer.device());
+  private static CallEnvironment batching(CallEnvironment wire) {
+    return new BatchingClient(wire, System::nanoTime, Thread::sleep).environment();
+  }
+
+  private static Function<RingDevice, DeviceCalls> peers(CallEnvironment wire) {
+    return peer ->
+        new DeviceCalls(
+            wire, new Endpoint(peer.replicationIp(), peer.replicationPort()), peer.device());
+  }
+
+  /// @param way how questions and orders travel
+  private static SweptCluster swept(
+      Cluster cluster,
+      CallEnvironment wire,
+      UnaryOperator<CallEnvironment> way,
+      Duration reclaimAge) {
+    CallEnvironment unpaced =
+        new CallEnvironment(wire.client(), wire.signature(), wire.timeouts(), Budget.unlimited());
     return new SweptCluster(
         policy -> cluster.policies().find(policy).map(cluster::objectRing),
         policy -> cluster.policies().find(policy).map(cluster::bodyRing),
-        peers.andThen(HttpBodyReferences::new),
-        peers.andThen(SweepService::fragments),
+        peers(way.apply(wire)).andThen(HttpBodyReferences::new),
+        peers(way.apply(unpaced)).andThen(SweepService::fragments),
         new HttpHandoverReports(wire),
         cluster.erasureTimes(),
         reclaimAge);
@@ -118,6 +136,7 @@ final class SweepService implements Service {
     return sweeper.add(
         new HttpBodyReferences(device),
         fragments(device),
+        ScanNotes.over(device),
         all.stream().map(StoragePolicy::index).toList());
   }
 

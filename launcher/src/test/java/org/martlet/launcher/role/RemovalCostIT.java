@@ -10,12 +10,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Workers;
+import org.martlet.background.lifecycle.LifecycleConfig;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.DeviceId;
@@ -37,7 +41,7 @@ import org.martlet.common.runtime.Waiting;
 /// Counts all requests to the servers of three replicas while lifecycle rules remove versions.
 @Tag("repair")
 class RemovalCostIT extends NodeCase {
-  private static final int COUNT = Integer.getInteger("removal.count", 200);
+  private static final int COUNT = Integer.getInteger("removal.count", 600);
 
   enum Kind {
     CURRENT,
@@ -55,8 +59,10 @@ class RemovalCostIT extends NodeCase {
         root.resolve("replicator.toml"),
         """
         replication = { interval = "1 h", requests_per_second = 0, percent_beside_clients = 100 }
-        lifecycle.interval = "1 s"
-        """);
+        lifecycle = { interval = "4 s", concurrency = %d }
+        """
+            .formatted(
+                Integer.getInteger("removal.concurrency", LifecycleConfig.DEFAULT.concurrency())));
     for (String name : List.of("object", "container")) {
       Path file = root.resolve(name + ".ring.gz");
       int port = RingFile.read(file).devices().getFirst().port();
@@ -80,18 +86,31 @@ class RemovalCostIT extends NodeCase {
     if (kept > 0) {
       setOnAll(bucket, ListingAttributes.VERSIONING, "true");
     }
-    new Workers(32).eachOrFault(IntStream.range(0, COUNT).boxed().toList(), n -> write(account, n, kind));
+    new Workers(32)
+        .eachOrFault(IntStream.range(0, COUNT).boxed().toList(), n -> write(account, n, kind));
     int held = kind == Kind.LOCKABLE ? 1 : 0;
     Waiting.await("all rows", () -> lists(bucket, COUNT + kept));
 
-    long before = requests();
-    setOnAll(bucket, ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&" + (kept > 0 ? "old=1" : "days=1"));
+    Map<String, Long> before = requests();
+    setOnAll(
+        bucket,
+        ListingAttributes.LIFECYCLE,
+        "id=r&on=true&form=single&" + (kept > 0 ? "old=1" : "days=1"));
     polls = 0;
     Waiting.await("the removals on all replicas", () -> lists(bucket, kept + held));
-    long requests = requests() - before - polls;
-    System.out.printf("%s: %d requests for %d versions%n", kind, requests, COUNT);
-    assertThat(requests).isLessThan(COUNT);
+    Map<String, Long> sent = requests();
+    before.forEach((what, count) -> sent.merge(what, -count, Long::sum));
+    sent.merge("container container HEAD", (long) -polls, Long::sum);
+    sent.values().removeIf(count -> count == 0);
+    System.out.printf("%s: requests for %d versions: %s%n", kind, COUNT, sent);
+    assertThat(sent.values().stream().mapToLong(count -> count).sum())
+        .as("%s", sent)
+        .isLessThan(COUNT);
     setOnAll(bucket, ListingAttributes.LIFECYCLE, "");
+  }
+
+  private static Timestamp daysAgo(int days) {
+    return Timestamp.of(Instant.now().minus(Duration.ofDays(days)));
   }
 
   private int polls;
@@ -119,9 +138,10 @@ class RemovalCostIT extends NodeCase {
   private void write(String account, int n, Kind kind) throws ReplicaFault {
     Place object = devices.place(ObjectPath.object(account, "c", "o" + n), 0);
     for (int age = 5; age >= (kind == Kind.CURRENT ? 5 : 4); age--) {
-      long ticks = Timestamp.of(Instant.now().minus(Duration.ofDays(age))).ticks();
+      long ticks = daysAgo(age).ticks();
       Timestamp at =
-          new Timestamp(ticks, kind == Kind.CURRENT ? 0 : LockableVersion.offset(n, kind == Kind.LOCKABLE));
+          new Timestamp(
+              ticks, kind == Kind.CURRENT ? 0 : LockableVersion.offset(n, kind == Kind.LOCKABLE));
       DeviceCommand put =
           new DeviceCommand.Put(
               kind == Kind.CURRENT ? Versioning.NEVER : Versioning.ON,
@@ -131,17 +151,27 @@ class RemovalCostIT extends NodeCase {
               Transfer.plain(Md5.hex(new byte[1])),
               Optional.empty());
       for (RingDevice device : object.primaries()) {
-        assertThat(devices.change(device, object, put.at(at), Body.of(new byte[1])).status()).isEqualTo(201);
+        assertThat(devices.change(device, object, put.at(at), Body.of(new byte[1])).status())
+            .isEqualTo(201);
       }
     }
   }
 
-  private long requests() throws ReplicaFault {
+  /// By server, resource and verb.
+  private Map<String, Long> requests() throws ReplicaFault {
     RingDevice any = devices.place(ObjectPath.container("a", "c")).primaries().getFirst();
-    return new String(devices.askServer(any, "/metrics").body(), StandardCharsets.UTF_8)
-        .lines()
-        .filter(line -> line.startsWith("martlet_http_requests_total{"))
-        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .sum();
+    Matcher line =
+        Pattern.compile(
+                "martlet_http_requests_total\\{.*resource=\"(\\w+)\",server=\"(\\w+)\",verb=\"(\\w+)\"} (.*)")
+            .matcher(new String(devices.askServer(any, "/metrics").body(), StandardCharsets.UTF_8));
+    Map<String, Long> counts = new TreeMap<>();
+    while (line.find()) {
+      counts.merge(
+          line.group(2) + " " + line.group(1) + " " + line.group(3),
+          (long) Double.parseDouble(line.group(4)),
+          Long::sum);
+    }
+    assertThat(counts).isNotEmpty();
+    return counts;
   }
 }

@@ -124,6 +124,12 @@ public interface DeviceStore extends AutoCloseable {
 
   Tombstones tombstones();
 
+  /// When the garbage collector last checked all fragments of a policy, and left nothing open.
+  Optional<Instant> lastScan(int policy);
+
+  /// Notes that, durably.
+  void scanned(int policy, Instant moment) throws StoreFault;
+
   /// The full record, verified, also for tombstones; empty if the device has nothing.
   Optional<StoredObject> read(ObjectKey key) throws StoreFault;
 

@@ -564,6 +564,15 @@ class ReplicationIT {
   }
 
   @Test
+  void theEndOfAScanForGarbageOutlastsARestart() throws Exception {
+    assertThat(get(from, "last-scan?policy=1").text()).isEqualTo("{\"ended\":0,\"fragments\":0}");
+    assertThat(ask(from, "POST", "last-scan?policy=1", new byte[0]).status()).isEqualTo(204);
+    from.stop();
+    from.start();
+    assertThat(get(from, "last-scan?policy=1").text()).contains(":" + from.clock.millis() + ",");
+  }
+
+  @Test
   void tombstonesOfAnAgeAreListedPageByPage() throws Exception {
     for (int n = 0; n < 5; n++) {
       delete(from, "d" + n, n);

@@ -1,17 +1,16 @@
 package org.martlet.replicator.listing;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.martlet.common.exchange.ListingRows;
 import org.martlet.common.exchange.RowExchange;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
@@ -43,11 +42,19 @@ public final class ListingExchange implements SpaceExchange {
   private static final int HANDOVER_ATTEMPTS = 5;
 
   private final ListingReplica local;
+  private final RowReclaim rows;
   private final Function<RingDevice, ListingReplica> peers;
 
   /// @param local the local device, used like any other
   /// @param peers finds a device; sends nothing yet
   public ListingExchange(ListingReplica local, Function<RingDevice, ListingReplica> peers) {
+    this(local, peers, Duration.ZERO);
+  }
+
+  /// @param reclaimAge deleted rows are forgotten in seven steps for each such time
+  public ListingExchange(
+      ListingReplica local, Function<RingDevice, ListingReplica> peers, Duration reclaimAge) {
+    this.rows = new RowReclaim(local, reclaimAge);
     this.local = local;
     this.peers = peers;
   }
@@ -221,63 +228,15 @@ public final class ListingExchange implements SpaceExchange {
     return new Reclaim() {
       @Override
       public Reclaimed finish(Set<PartitionId> clean) throws LocalFault {
-        return reclaim(pass, clean, local::reclaim);
+        return rows.among(pass, clean);
       }
 
       @Override
       public Reclaimed finishAlone(Set<PartitionId> partitions) throws LocalFault {
         return pass.progress().space().equals(Space.CONTAINERS)
-            ? reclaimAlone(pass, partitions)
+            ? rows.alone(pass, partitions)
             : Reclaimed.NOTHING;
       }
     };
-  }
-
-  private Reclaimed reclaimAlone(Pass pass, Set<PartitionId> partitions) throws LocalFault {
-    try {
-      return reclaim(pass, partitions, local::reclaimAlone);
-    } catch (LocalFault e) {
-      if (e.fault().kind() == ReplicaFault.Kind.PROTOCOL) {
-        // During an upgrade, an older server does not know this request, and keeps its rows.
-        return Reclaimed.NOTHING;
-      }
-      throw e;
-    }
-  }
-
-  private interface ReclaimCall {
-    ListingReplica.ReclaimStep run(ListingReplica.ReclaimFrom from, Timestamp before)
-        throws ReplicaFault;
-  }
-
-  private Reclaimed reclaim(Pass pass, Set<PartitionId> partitions, ReclaimCall call)
-      throws LocalFault {
-    long forgotten = 0;
-    for (HashRange range : ranges(partitions, pass.ring().partPower())) {
-      Optional<ListingReplica.ReclaimFrom> from =
-          Optional.of(new ListingReplica.ReclaimFrom(range, ""));
-      while (from.isPresent() && pass.isCurrent().getAsBoolean()) {
-        ListingReplica.ReclaimFrom next = from.get();
-        ListingReplica.ReclaimStep step = LocalFault.in(() -> call.run(next, pass.lapsedBefore()));
-        forgotten += step.rows() + step.listings();
-        from = step.next();
-      }
-    }
-    return new Reclaimed(forgotten, 0);
-  }
-
-  /// Partitions as ranges of hashes; neighbours become one range.
-  private static List<HashRange> ranges(Set<PartitionId> partitions, int partPower) {
-    List<HashRange> ranges = new ArrayList<>();
-    int before = -2;
-    for (PartitionId partition : new TreeSet<>(partitions)) {
-      HashRange range = Leaf.of(partition, partPower).range();
-      if (partition.value() == before + 1) {
-        range = new HashRange(ranges.removeLast().first(), range.last());
-      }
-      ranges.add(range);
-      before = partition.value();
-    }
-    return ranges;
   }
 }

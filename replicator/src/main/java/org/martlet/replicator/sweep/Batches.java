@@ -25,7 +25,9 @@ import org.slf4j.LoggerFactory;
 /// - Threads: any that may block.
 final class Batches {
   private static final Logger LOG = LoggerFactory.getLogger(Batches.class);
-  private static final int DEVICES_AT_ONCE = 32;
+
+  /// Those of one server share a request.
+  private static final int DEVICES_AT_ONCE = 512;
 
   /// One request, with a result for each item.
   interface Call<I, R> {

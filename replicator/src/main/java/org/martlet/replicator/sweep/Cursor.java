@@ -12,7 +12,7 @@ final class Cursor {
   /// Empty between two laps.
   private Optional<Duration> pause = Optional.empty();
 
-  private boolean begun;
+  private boolean isInLap;
   private boolean failing;
   private long open;
   private int waitingPages;
@@ -33,7 +33,7 @@ final class Cursor {
       // A new lap would only find the same again.
       return Long.MAX_VALUE;
     }
-    return pause.orElseGet(() -> source.rest(begun && open == 0)).toNanos() - (now - lastRead);
+    return pause.orElseGet(source::rest).toNanos() - (now - lastRead);
   }
 
   /// Garbage goes at full speed, and the search for it slowly.
@@ -41,7 +41,7 @@ final class Cursor {
   /// @param fruitless how many suspects of the page were asked about in vain
   void read(Source.Page page, int fruitless, long now) {
     open = pause.isEmpty() ? 0 : open;
-    begun = true;
+    isInLap = true;
     failing = false;
     lastRead = now;
     pause =
@@ -49,6 +49,14 @@ final class Cursor {
             ? Optional.empty()
             : Optional.of(
                 pace.tick().multipliedBy(source.isUrgent() ? 0 : fruitless).dividedBy(Source.PAGE));
+  }
+
+  /// Tells the source once that its lap has ended.
+  void endLapIfOver() {
+    if (isInLap && pause.isEmpty() && waitingPages == 0) {
+      isInLap = false;
+      source.lapEnded();
+    }
   }
 
   void failed(long now) {
@@ -70,8 +78,11 @@ final class Cursor {
     waitingPages--;
   }
 
-  void leftOpen(int suspects) {
+  void leftOpen(Source.Bookmark page, int suspects) {
     open += suspects;
+    if (suspects > 0) {
+      source.leftOpen(page);
+    }
   }
 
   /// The suspects that the current or last lap could not decide, or not remove.

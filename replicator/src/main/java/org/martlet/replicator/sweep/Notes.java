@@ -67,7 +67,7 @@ final class Notes {
     }
 
     @Override
-    public Duration rest(boolean clean) {
+    public Duration rest() {
       return pace.tick();
     }
 
@@ -107,7 +107,7 @@ final class Notes {
     }
 
     @Override
-    public Duration rest(boolean clean) {
+    public Duration rest() {
       return pace.retry();
     }
 

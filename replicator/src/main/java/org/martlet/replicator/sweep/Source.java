@@ -22,9 +22,13 @@ interface Source {
   Page next() throws ReplicaFault;
 
   /// The pause before a lap.
-  ///
-  /// @param clean whether there was a lap before, and it has left nothing open
-  Duration rest(boolean clean);
+  Duration rest();
+
+  /// Learns that a page has suspects that were not decided, or not removed.
+  default void leftOpen(Bookmark page) {}
+
+  /// Learns that all pages of a lap have had their rounds.
+  default void lapEnded() {}
 
   /// Whether it shows each suspect only once, so that it needs no pause after a fruitless page.
   default boolean isUrgent() {

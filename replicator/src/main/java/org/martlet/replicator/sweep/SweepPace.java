@@ -24,6 +24,12 @@ record SweepPace(ErasureTimes times) {
     return times.grace().multipliedBy(10);
   }
 
+  /// Five times as long as a walk over so many fragments takes, up to the cluster's maximum.
+  Duration restFor(long fragments) {
+    return Comparators.min(
+        times.sweepIntervalMax(), tick().multipliedBy(5 * fragments).dividedBy(Source.PAGE));
+  }
+
   /// Until the first walk, which then finds the remains of a crash old enough; and after a walk
   /// that has left something open.
   Duration earlyWalk() {

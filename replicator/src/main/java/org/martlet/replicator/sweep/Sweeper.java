@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,10 +32,12 @@ import org.martlet.replicator.sweep.Source.Page;
 /// same pages again after `grace`. What gets the same denial is garbage. Nothing of this is stored:
 /// after a restart, both rounds begin again.
 ///
-/// - Bound: [#PAGES_AT_ONCE] pages, and [#MAX_WAITING] fingerprints.
+/// - Bound: [#SUSPECTS_AT_ONCE] suspects and a page, and [#MAX_WAITING] fingerprints.
 /// - Threads: [#step] one at a time, and it blocks; the others any.
 public final class Sweeper {
-  private static final int PAGES_AT_ONCE = 8;
+  /// The pages of many devices share the requests of a round.
+  private static final int SUSPECTS_AT_ONCE = 8 * Source.PAGE;
+
   private static final int MAX_WAITING = 1_000_000;
   private static final int MAX_WAITING_PAGES = 20_000;
 
@@ -97,11 +100,15 @@ public final class Sweeper {
   /// @param policies in which it may have fragments
   /// @return ends that
   public synchronized Runnable add(
-      BodyReferences references, DeviceFragments fragments, List<Integer> policies) {
+      BodyReferences references,
+      DeviceFragments fragments,
+      ScanNotes scans,
+      List<Integer> policies) {
     List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
     for (int policy : policies) {
       rests.computeIfAbsent(policy, any -> new RestCheck(cluster, policy, clock, nanos));
-      sources.add(new Walk(fragments, policy, pace, new ObjectHash(random.nextLong(), 0)));
+      sources.add(
+          new Walk(fragments, scans, policy, pace, clock, new ObjectHash(random.nextLong(), 0)));
     }
     List<Cursor> added =
         sources.stream().map(source -> new Cursor(source, pace, nanos.getAsLong())).toList();
@@ -115,8 +122,10 @@ public final class Sweeper {
   public Duration step() {
     rests.values().forEach(RestCheck::runIfDue);
     secondRound();
+    cursors.forEach(Cursor::endLapIfOver);
     if (hasRoom()) {
       firstRound();
+      cursors.forEach(Cursor::endLapIfOver);
     }
     List<String> holdUps =
         Stream.concat(rests.values().stream().map(RestCheck::holdUp), Stream.of(inquiry.holdUp()))
@@ -157,11 +166,18 @@ public final class Sweeper {
   private void firstRound() {
     long now = nanos.getAsLong();
     Map<Cursor, Page> pages = new LinkedHashMap<>();
-    cursors.stream()
-        .filter(cursor -> cursor.dueIn(now) <= 0)
-        .sorted(Comparator.comparingLong(cursor -> cursor.dueIn(now)))
-        .limit(PAGES_AT_ONCE)
-        .forEach(cursor -> attempt(cursor, () -> pages.put(cursor, cursor.source().next())));
+    List<Cursor> due =
+        cursors.stream()
+            .filter(cursor -> cursor.dueIn(now) <= 0)
+            .sorted(Comparator.comparingLong(cursor -> cursor.dueIn(now)))
+            .toList();
+    int suspects = 0;
+    for (Cursor cursor : due) {
+      if (suspects < SUSPECTS_AT_ONCE
+          && attempt(cursor, () -> pages.put(cursor, cursor.source().next()))) {
+        suspects += Objects.requireNonNull(pages.get(cursor)).suspects().size();
+      }
+    }
     Function<Suspect, Finding> found =
         inquiry.about(pages.values().stream().flatMap(page -> page.suspects().stream()).toList());
     long ended = nanos.getAsLong();
@@ -174,7 +190,7 @@ public final class Sweeper {
         page.suspects().stream().filter(each -> found.apply(each) == Finding.Kept.NAMED).toList();
     int doubts = (int) findings.stream().filter(Finding::isUndecided).count();
     cursor.read(page, named.size() + doubts, now);
-    cursor.leftOpen(doubts);
+    cursor.leftOpen(page.bookmark(), doubts);
     long[] denials =
         findings.stream()
             .filter(Finding.Denied.class::isInstance)
@@ -194,20 +210,20 @@ public final class Sweeper {
 
   private void secondRound() {
     Map<Waiting, List<Suspect>> pages = new LinkedHashMap<>();
-    for (int i = 0; i < PAGES_AT_ONCE && untilSecondRound() <= 0; i++) {
+    for (int read = 0; read < SUSPECTS_AT_ONCE && untilSecondRound() <= 0; ) {
       Waiting due = waiting.removeFirst();
       waitingBodies -= due.denials().length;
       due.cursor().pageEnds();
       if (cursors.contains(due.cursor())) {
-        attempt(due.cursor(), () -> pages.put(due, due.page().read()));
+        attempt(due, () -> pages.put(due, due.page().read()));
       }
+      read += pages.getOrDefault(due, List.of()).size();
     }
     long began = nanos.getAsLong();
     BooleanSupplier isValid = () -> nanos.getAsLong() - began < pace.times().denialLife().toNanos();
     Function<Suspect, Finding> found =
         inquiry.about(pages.values().stream().flatMap(List::stream).toList());
-    pages.forEach(
-        (due, suspects) -> attempt(due.cursor(), () -> remove(due, suspects, found, isValid)));
+    pages.forEach((due, suspects) -> attempt(due, () -> remove(due, suspects, found, isValid)));
   }
 
   private void remove(
@@ -230,15 +246,26 @@ public final class Sweeper {
             .filter(finding -> finding != Finding.Kept.NAMED && finding != Finding.Kept.YOUNG)
             .count();
     due.cursor()
-        .leftOpen(Math.clamp(stillSuspect - gone, 0, Math.max(0, due.denials().length - gone)));
+        .leftOpen(
+            due.page(),
+            Math.clamp(stillSuspect - gone, 0, Math.max(0, due.denials().length - gone)));
   }
 
-  private void attempt(Cursor cursor, LocalWork work) {
+  private void attempt(Waiting due, LocalWork work) {
+    if (!attempt(due.cursor(), work)) {
+      due.cursor().source().leftOpen(due.page());
+    }
+  }
+
+  /// @return whether it has succeeded
+  private boolean attempt(Cursor cursor, LocalWork work) {
     try {
       work.run();
+      return true;
     } catch (ReplicaFault e) {
       cursor.failed(nanos.getAsLong());
       lastError = Optional.ofNullable(e.getMessage());
+      return false;
     }
   }
 }

@@ -43,6 +43,7 @@ import org.martlet.replicator.run.Rounds;
 import org.martlet.replicator.run.Space;
 import org.martlet.replicator.sweep.HandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;
+import org.martlet.replicator.sweep.ScanNotes;
 import org.martlet.replicator.sweep.Sweeper;
 import org.martlet.replicator.sweep.SweptCluster;
 
@@ -149,7 +150,11 @@ final class SimNode {
             SimCluster.RECLAIM_AGE);
     orphans = new OrphanCheck(swept, cluster.clock, Runnable::run);
     Sweeper sweeper = new Sweeper(swept, this::now, cluster.clock, cluster.random, Runnable::run);
-    sweeper.add(toRecords.apply(device), toFragments.apply(device), List.of(SimCluster.POLICY));
+    sweeper.add(
+        toRecords.apply(device),
+        toFragments.apply(device),
+        ScanNotes.NONE,
+        List.of(SimCluster.POLICY));
     loops.put("sweep", new Loop(sweeper::step));
   }
 

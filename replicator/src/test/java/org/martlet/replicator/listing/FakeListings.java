@@ -82,6 +82,9 @@ public final class FakeListings implements ListingReplica {
     }
   }
 
+  /// The limit of each search for deleted rows.
+  final List<Timestamp> reclaims = new ArrayList<>();
+
   private final SortedMap<ObjectHash, Listing> listings = new TreeMap<>();
   private final int page;
   private boolean primary = true;
@@ -389,6 +392,7 @@ public final class FakeListings implements ListingReplica {
 
   @Override
   public ReclaimStep reclaim(ReclaimFrom from, Timestamp before) throws ReplicaFault {
+    reclaims.add(before);
     call();
     long rows = 0;
     long gone = 0;

@@ -226,6 +226,19 @@ class ListingExchangeTest {
   }
 
   @Example
+  void deletedRowsAreReadOnceADayWithTheSameLimitOnAllReplicas() throws Exception {
+    long hour = 3600 * Timestamp.TICKS_PER_SECOND;
+    FakeListings replica = new FakeListings(1);
+    ListingExchange exchange = new ListingExchange(replica, any -> replica, Duration.ofDays(7));
+    for (int hours = 30; hours < 80; hours++) {
+      Set<PartitionId> clean = hours == 48 ? Set.of() : Set.of(new PartitionId(0));
+      exchange.beginReclaim(pass(0, hours * hour)).finish(clean);
+    }
+    assertThat(replica.reclaims.stream().map(limit -> limit.ticks() / hour))
+        .containsExactly(24L, 48L, 72L);
+  }
+
+  @Example
   void onlyRowsThatDifferAreSent() throws Exception {
     List<FakeListings> replicas = replicas(List.of(), 1_000);
     ObjectHash hash = new ObjectHash(1, 1);

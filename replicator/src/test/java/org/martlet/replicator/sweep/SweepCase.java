@@ -52,10 +52,14 @@ abstract class SweepCase {
           device -> devices.get(device.id().value()),
           device -> devices.get(device.id().value()),
           this::report,
-          new ErasureTimes(Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1)),
+          new ErasureTimes(
+              Duration.ofMinutes(5),
+              Duration.ofMinutes(1),
+              Duration.ofHours(1),
+              Duration.ofDays(30)),
           Duration.ofHours(3));
   final Sweeper sweeper = new Sweeper(cluster, wall, nanos, random, Runnable::run);
-  final Runnable close = sweeper.add(local, local, List.of(0));
+  final Runnable close = sweeper.add(local, local, ScanNotes.NONE, List.of(0));
   int reportsAsked;
   private long sequence;
 

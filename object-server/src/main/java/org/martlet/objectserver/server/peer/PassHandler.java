@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.fragment.LastScan;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
@@ -31,6 +32,29 @@ public final class PassHandler {
   /// @param whole the storage policy in which the device has what all others have; empty for none
   CompletableFuture<Response> inTouch(Device device, OptionalInt policy, OptionalInt whole) {
     return device.lane().call(() -> note(device, policy, whole));
+  }
+
+  /// `GET last-scan`: see [LastScan].
+  CompletableFuture<Response> lastScan(Device device, int policy) {
+    return device
+        .lane()
+        .call(
+            () ->
+                Response.json(
+                    new LastScan(
+                        device.store().lastScan(policy).map(Instant::toEpochMilli).orElse(0L),
+                        device.store().statistics(policy).fragments())));
+  }
+
+  /// `POST last-scan`: such a scan has just ended.
+  CompletableFuture<Response> scanned(Device device, int policy) {
+    return device
+        .lane()
+        .call(
+            () -> {
+              device.store().scanned(policy, clock.instant());
+              return Response.empty(204);
+            });
   }
 
   private Response note(Device device, OptionalInt policy, OptionalInt whole) throws StoreFault {

@@ -114,6 +114,8 @@ public final class ReplicationHandler {
       case "POST roots" -> digests.differing(device, policy, query, body);
       case "GET leaves" -> digests.leaves(device, policy, query);
       case "GET records" -> reads.records(device, policy, query);
+      case "GET last-scan" -> passes.lastScan(device, policy);
+      case "POST last-scan" -> passes.scanned(device, policy);
       case "GET mark" -> reads.mark(device);
       case "GET tombstones" -> reads.tombstones(device, policy, query);
       case "POST fetch" -> reads.fetch(device, policy, query, body);
@@ -137,7 +139,8 @@ public final class ReplicationHandler {
   private static Refused notAllowed(String what) {
     @Nullable String methods =
         switch (what) {
-          case "roots", "repairs", "queue", "replaced", "format", "compaction" -> "GET, POST";
+          case "roots", "repairs", "queue", "replaced", "format", "compaction", "last-scan" ->
+              "GET, POST";
           case "leaves", "records", "mark", "tombstones", "expiring" -> "GET";
           case "record" -> "GET, PUT";
           case "fetch", "merge", "forget", "in-touch", "queued", "references" -> "POST";

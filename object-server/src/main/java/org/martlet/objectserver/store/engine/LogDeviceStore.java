@@ -388,6 +388,16 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public Optional<Instant> lastScan(int policy) {
+    return passes.lastScan(policy);
+  }
+
+  @Override
+  public void scanned(int policy, Instant moment) throws StoreFault {
+    passes.scanned(policy, moment);
+  }
+
+  @Override
   public NamedBodies bodies() {
     return new IndexedBodies(parts, reads, format);
   }

@@ -47,6 +47,19 @@ final class PassNotes {
     write(last, moment, lag);
   }
 
+  /// The note of the garbage collector's scans. A damaged one counts as none.
+  Optional<Instant> lastScan(int policy) {
+    try {
+      return read(new LastPass(disk, root, "sweep-" + policy));
+    } catch (StoreFault scanAgain) {
+      return Optional.empty();
+    }
+  }
+
+  void scanned(int policy, Instant moment) throws StoreFault {
+    write(new LastPass(disk, root, "sweep-" + policy), moment, Duration.ZERO);
+  }
+
   /// Reads in which policies the device has had everything.
   void load() throws IOException {
     Pattern note =
