@@ -16,6 +16,7 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.parts.ClusterLedgers;
 import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.common.budget.ServiceClient;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
@@ -73,7 +74,7 @@ public final class Backends {
     MissedCopies ignored = (witness, policy, hash) -> {};
     return new Backends(
         new HttpTransport(wire),
-        view.client(wire.client(), config, limiter, ignored, clock),
+        view.client(new ServiceClient(wire.client()), config, limiter, ignored, clock),
         wire.budget());
   }
 

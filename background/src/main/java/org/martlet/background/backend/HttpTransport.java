@@ -33,6 +33,7 @@ final class HttpTransport implements Transport {
     }
     Headers headers = request.headers().copy();
     headers.set(BackendHeaders.TRANSACTION, ids.next());
+    wire.priority().mark(headers);
     Endpoint endpoint = new Endpoint(device.ip(), device.port());
     wire.signature()
         .sign(endpoint, request.method(), request.target(), request.body().length(), headers);

@@ -11,16 +11,20 @@ import org.martlet.common.runtime.Sleeper;
 /// Limits the background work of one node to a number of bytes and requests per second, and to
 /// nothing while it is paused.
 ///
-/// While clients are busy, only a share of both is available. A caller that takes more than is left
-/// makes a debt, and the next one waits until that is paid; so the average rate is always kept. A
-/// burst is at most what the rate allows in a tenth of a second, plus one item, plus the answers
-/// that arrive meanwhile ([#owe]). Callers are served in the order in which they came.
+/// While clients need the processors, only a share of both is available; without a limit, that
+/// share of what was last taken in an unhindered second.
+///
+/// A caller that takes more than is left makes a debt, and the next one waits until that is paid;
+/// so the average rate is always kept. A burst is at most what the rate allows in a tenth of a
+/// second, plus one item, plus the answers that arrive meanwhile ([#owe]). Callers are served in
+/// the order in which they came.
 ///
 /// - Threads: any; [#take] blocks.
 public final class Budget {
-  /// Bytes per second, unless the operator has set others.
+  /// Bytes per second that even a small machine manages.
   public static final ByteSize USUAL_RATE = ByteSize.ofMiB(32);
 
+  private static final long USUAL_REQUESTS = 500;
   private static final Duration CHECK = Duration.ofMillis(200);
 
   /// The reason why somebody waits.
@@ -51,8 +55,8 @@ public final class Budget {
       DoubleSupplier share,
       InstantSource clock,
       Sleeper sleeper) {
-    this.bytes = new Bucket(bytesPerSecond, clock.instant());
-    this.requests = new Bucket(requestsPerSecond, clock.instant());
+    this.bytes = new Bucket(bytesPerSecond, USUAL_RATE.bytes(), clock.instant());
+    this.requests = new Bucket(requestsPerSecond, USUAL_REQUESTS, clock.instant());
     this.share = share;
     this.clock = clock;
     this.sleeper = sleeper;
@@ -190,11 +194,21 @@ public final class Budget {
     private static final double NANOS = 1e9;
     private static final double BURST_SECONDS = 0.1;
     private final ReentrantLock turn = new ReentrantLock(true);
+    private final double usual;
     private double perSecond;
     private double tokens;
     private Instant filled;
 
-    Bucket(long perSecond, Instant now) {
+    /// Without a limit: the rate that was last reached with the whole share, or the usual one.
+    private double unhindered;
+
+    private double counted;
+    private Instant countedSince;
+
+    Bucket(long perSecond, long usual, Instant now) {
+      this.usual = usual;
+      this.unhindered = usual;
+      this.countedSince = now;
       this.perSecond = checked(perSecond);
       this.tokens = most(this.perSecond);
       this.filled = now;
@@ -223,10 +237,13 @@ public final class Budget {
 
     /// Takes tokens if there is no debt; otherwise returns how long to wait before the next try.
     synchronized Duration take(long amount, double share, Instant now) {
-      if (perSecond == 0) {
+      if (perSecond == 0 && share == 1) {
+        count(amount, now);
         return Duration.ZERO;
       }
-      double rate = perSecond * share;
+      counted = 0;
+      countedSince = now;
+      double rate = (perSecond == 0 ? unhindered : perSecond) * share;
       fill(rate, now);
       if (tokens > 0) {
         tokens -= amount;
@@ -235,8 +252,21 @@ public final class Budget {
       return Duration.ofNanos(1 + (long) ((1 - tokens) / rate * NANOS));
     }
 
+    /// Measures the unhindered rate, and forgives all debts.
+    private void count(long amount, Instant now) {
+      tokens = most(0);
+      counted += amount;
+      double seconds = Duration.between(countedSince, now).toNanos() / NANOS;
+      if (seconds >= 1 || seconds < 0) {
+        unhindered = Math.max(usual, counted / seconds);
+        counted = 0;
+        countedSince = now;
+      }
+    }
+
     synchronized void owe(long amount) {
-      tokens -= perSecond == 0 ? 0 : amount;
+      counted += amount;
+      tokens = Math.max(tokens - amount, perSecond == 0 ? -unhindered : -Double.MAX_VALUE);
     }
 
     /// Adds the tokens of the time that has passed. A clock that goes back adds nothing; one that

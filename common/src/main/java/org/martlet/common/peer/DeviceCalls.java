@@ -3,6 +3,7 @@ package org.martlet.common.peer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
@@ -24,9 +25,13 @@ public final class DeviceCalls {
   /// How much of an error's text to keep.
   private static final int ERROR_BYTES = 4096;
 
+  /// About five minutes. After that, the device counts as unavailable.
+  private static final int DEFERRALS_MAX = 600;
+
   private final CallEnvironment wire;
   private final Endpoint endpoint;
   private final String device;
+  private final PolledQueue.Changes changes;
   private final LastAnswers polled;
   private final BackgroundIds ids = new BackgroundIds("repl", System.nanoTime());
 
@@ -38,6 +43,7 @@ public final class DeviceCalls {
   /// For a device of this process, which tells when its queues change: see [#poll].
   public DeviceCalls(
       CallEnvironment wire, Endpoint endpoint, String device, PolledQueue.Changes changes) {
+    this.changes = changes;
     this.polled = new LastAnswers(changes);
     this.wire = wire;
     this.endpoint = endpoint;
@@ -50,6 +56,11 @@ public final class DeviceCalls {
         new CallEnvironment(wire.client(), wire.signature(), wire.timeouts(), Budget.unlimited()),
         endpoint,
         device);
+  }
+
+  /// The same device, for requests of another priority.
+  public DeviceCalls at(Priority priority) {
+    return new DeviceCalls(wire.with(priority), endpoint, device, changes);
   }
 
   /// A whole answer of status 2xx.
@@ -156,8 +167,28 @@ public final class DeviceCalls {
       throw e;
     }
     request.headers().set(BackendHeaders.TRANSACTION, ids.next());
+    wire.priority().mark(request.headers());
+    if (wire.priority() == Priority.REPAIR) {
+      return sendUntilAdmitted(request);
+    }
     wire.signature().sign(endpoint, request);
-    HttpClient.Call call = wire.client().send(endpoint, request, wire.timeouts());
+    return response(wire.client().send(endpoint, request, wire.timeouts()));
+  }
+
+  /// The server has waited before it defers a request, so the next attempt follows at once.
+  private Response sendUntilAdmitted(Request request) throws ReplicaFault {
+    try (DeferrableRequest deferrable = new DeferrableRequest(request)) {
+      Response response = response(deferrable.send(wire, endpoint));
+      for (int i = 0; i < DEFERRALS_MAX && deferrable.isDeferredBy(response); i++) {
+        response.body().close();
+        wire.budget().takeRequest();
+        response = response(deferrable.send(wire, endpoint));
+      }
+      return response;
+    }
+  }
+
+  private Response response(HttpClient.Call call) throws ReplicaFault {
     try {
       return await(call.response());
     } catch (ReplicaFault e) {

@@ -94,6 +94,12 @@ public final class BackendHeaders {
   /// updated.
   public static final String REPLICATION = "X-Backend-Replication";
 
+  /// `repair` or `service`: the request is background work, and waits for its turns on the disk.
+  public static final String PRIORITY = "X-Backend-Priority";
+
+  /// With 503 to a request of repair: the disk is sound but busy, and nothing was done.
+  public static final String DEFERRED = "X-Backend-Deferred";
+
   /// On a PUT: `trailers` if [#ETAG] and [#CRC32C] follow the body. If they are missing, nothing is
   /// stored.
   public static final String COMMIT = "X-Backend-Commit";

@@ -1,18 +1,12 @@
 package org.martlet.common.runtime;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The threads that may block on one device, with the queue of work for them.
 ///
@@ -23,8 +17,6 @@ import org.slf4j.LoggerFactory;
 /// - Threads: platform threads, which start when work finds none idle. They are never interrupted:
 ///   that would close the files they use.
 public final class DeviceLane implements Executor {
-  private static final Logger LOG = LoggerFactory.getLogger(DeviceLane.class);
-
   /// A call that blocks on the device.
   @FunctionalInterface
   public interface Call<T extends @Nullable Object> {
@@ -45,97 +37,97 @@ public final class DeviceLane implements Executor {
     }
   }
 
-  private record Waiting(long sinceNanos, Runnable work, Runnable refuse) {}
+  /// Decides when work goes to the threads, and learns of its end.
+  @FunctionalInterface
+  public interface Gate {
+    Gate OPEN = work -> work.accept(() -> {});
 
-  private final String name;
-  private final Limits limits;
-  private final LongSupplier nanos;
-  private final Supplier<? extends Exception> busy;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
-  private final ArrayDeque<Runnable> admitted = new ArrayDeque<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private boolean closed;
+    /// Calls the work now or later; neither blocks.
+    ///
+    /// @param work runs its argument when it has ended
+    void pass(Consumer<Runnable> work);
+  }
+
+  private final LaneThreads threads;
+  private final Gate gate;
 
   /// @param name of the threads, before their numbers
   /// @param nanos counts up from an arbitrary number, like [System#nanoTime]
   /// @param busy makes the exception for refused work
   public DeviceLane(
       String name, Limits limits, LongSupplier nanos, Supplier<? extends Exception> busy) {
-    this.name = name;
-    this.limits = limits;
-    this.nanos = nanos;
-    this.busy = busy;
+    this(new LaneThreads(name, limits, nanos, busy), Gate.OPEN);
+  }
+
+  private DeviceLane(LaneThreads threads, Gate gate) {
+    this.threads = threads;
+    this.gate = gate;
+  }
+
+  /// The same threads and queue, behind another gate.
+  public DeviceLane through(Gate other) {
+    return new DeviceLane(threads, other);
   }
 
   /// Runs new work. If there is no room or time for it, the future fails with the exception from
   /// `busy`.
   public <T extends @Nullable Object> CompletableFuture<T> call(Call<T> call) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    enqueue(() -> complete(result, call), result);
-    return result;
+    return gated(result -> threads.enqueue(() -> complete(result, call), result));
   }
 
   /// Runs new work that starts something; completes with the result of that.
   public <T> CompletableFuture<T> callAsync(Call<CompletableFuture<T>> call) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    enqueue(() -> follow(result, call), result);
-    return result;
-  }
-
-  private void enqueue(Runnable work, CompletableFuture<?> result) {
-    Runnable refuse = () -> result.completeExceptionally(busy.get());
-    Waiting waiting = new Waiting(nanos.getAsLong(), work, refuse);
-    lock.lock();
-    try {
-      if (!closed && queue.size() < limits.queue()) {
-        wakeOne();
-        queue.add(waiting);
-        return;
-      }
-    } finally {
-      lock.unlock();
-    }
-    refuse.run();
+    return gated(result -> threads.enqueue(() -> follow(result, call), result));
   }
 
   /// Continues work that was admitted before.
   public <T extends @Nullable Object> CompletableFuture<T> resume(Call<T> call) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    execute(() -> complete(result, call));
-    return result;
+    return gated(result -> threads.execute(() -> complete(result, call)));
   }
 
   /// Continues work that starts something; completes with the result of that.
   public <T> CompletableFuture<T> resumeAsync(Call<CompletableFuture<T>> call) {
+    return gated(result -> threads.execute(() -> follow(result, call)));
+  }
+
+  /// Continues work that was admitted before, past the gate: it is for freeing what a request has
+  /// held. After [#close], runs it on the caller's thread.
+  @Override
+  public void execute(Runnable work) {
+    threads.execute(work);
+  }
+
+  /// The gate learns of the end before the caller does, whose next work may have to pass it.
+  @SuppressWarnings("FutureReturnValueIgnored") // both ends are passed on
+  private <T extends @Nullable Object> CompletableFuture<T> gated(
+      Consumer<CompletableFuture<T>> start) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    execute(() -> follow(result, call));
+    gate.pass(
+        ended -> {
+          CompletableFuture<T> work = new CompletableFuture<>();
+          work.whenComplete(
+              (value, failure) -> {
+                try {
+                  ended.run();
+                } finally {
+                  passOn(result, value, failure);
+                }
+              });
+          try {
+            start.accept(work);
+          } catch (RuntimeException | Error e) {
+            work.completeExceptionally(e);
+          }
+        });
     return result;
   }
 
-  /// Continues work that was admitted before; after [#close], runs it on the caller's thread.
-  @Override
-  public void execute(Runnable work) {
-    lock.lock();
-    try {
-      if (!closed) {
-        wakeOne();
-        admitted.add(work);
-        return;
-      }
-    } finally {
-      lock.unlock();
-    }
-    work.run();
-  }
-
-  /// The caller holds the lock.
-  private void wakeOne() {
-    if (threads.size() == limits.threads() || lock.hasWaiters(changed)) {
-      changed.signal();
+  private static <T extends @Nullable Object> void passOn(
+      CompletableFuture<T> result, T value, @Nullable Throwable failure) {
+    if (failure == null) {
+      result.complete(value);
     } else {
-      threads.add(Thread.ofPlatform().daemon().name(name + "-" + threads.size()).start(this::work));
+      result.completeExceptionally(failure);
     }
   }
 
@@ -151,80 +143,20 @@ public final class DeviceLane implements Executor {
   @SuppressWarnings("FutureReturnValueIgnored") // both ends are passed on
   private static <T> void follow(CompletableFuture<T> result, Call<CompletableFuture<T>> call) {
     try {
-      call.run()
-          .whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  result.complete(value);
-                } else {
-                  result.completeExceptionally(failure);
-                }
-              });
+      call.run().whenComplete((value, failure) -> passOn(result, value, failure));
     } catch (Throwable e) {
       result.completeExceptionally(e);
     }
   }
 
-  private boolean isOverdue(Waiting waiting) {
-    return nanos.getAsLong() - waiting.sinceNanos > limits.waitMax().toNanos();
-  }
-
   /// Refuses work that has waited too long; a timer calls this regularly.
   public void refuseOverdue() {
-    List<Waiting> overdue = new ArrayList<>();
-    lock.lock();
-    try {
-      while (!queue.isEmpty() && isOverdue(queue.getFirst())) {
-        overdue.add(queue.removeFirst());
-      }
-    } finally {
-      lock.unlock();
-    }
-    overdue.forEach(waiting -> waiting.refuse.run());
+    threads.refuseOverdue();
   }
 
   /// How many pieces of work wait for a thread.
   public int depth() {
-    lock.lock();
-    try {
-      return queue.size() + admitted.size();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void work() {
-    for (Runnable next = take(); next != null; next = take()) {
-      try {
-        next.run();
-      } catch (RuntimeException | Error e) {
-        LOG.error("a task on a device's thread failed", e);
-        FatalErrors.passOn(e);
-      }
-    }
-  }
-
-  /// The next piece of work; null when closed and nothing is left.
-  private @Nullable Runnable take() {
-    lock.lock();
-    try {
-      while (true) {
-        Runnable resumed = admitted.poll();
-        if (resumed != null) {
-          return resumed;
-        }
-        Waiting waiting = queue.poll();
-        if (waiting != null) {
-          return isOverdue(waiting) ? waiting.refuse : waiting.work;
-        }
-        if (closed) {
-          return null;
-        }
-        changed.awaitUninterruptibly();
-      }
-    } finally {
-      lock.unlock();
-    }
+    return threads.depth();
   }
 
   /// Accepts no new work, finishes the queue, and waits for the threads to end.
@@ -232,27 +164,6 @@ public final class DeviceLane implements Executor {
   /// @param limit a thread that hangs in the device is left behind after this time
   /// @return whether all threads have ended
   public boolean close(Duration limit) {
-    lock.lock();
-    try {
-      closed = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
-    long until = System.nanoTime() + limit.toNanos();
-    boolean ended = true;
-    for (Thread thread : threads) {
-      ended &= join(thread, Duration.ofNanos(until - System.nanoTime()));
-    }
-    return ended;
-  }
-
-  private static boolean join(Thread thread, Duration limit) {
-    try {
-      return thread.join(limit);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return threads.close(limit);
   }
 }

@@ -1,8 +1,10 @@
 package org.martlet.containerserver.server;
 
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Request;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendPath;
+import org.martlet.common.runtime.DeviceLane;
 import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingFormat;
 
@@ -14,6 +16,11 @@ record Call(Request request, BackendPath target, ListingDevice device) {
 
   ObjectPath path() {
     return target.path();
+  }
+
+  /// The threads for this request.
+  DeviceLane lane() {
+    return device.lane(Priority.of(request));
   }
 
   RequestFields fields() {

@@ -157,16 +157,18 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         new ListingDevice(
             name,
             directory,
-            new DeviceLane(
-                "listing-" + name,
-                config.requests().lane(),
-                machine.ticker()::read,
-                () -> new Refused(503, "The device is busy")),
-            new DeviceLane(
-                "listing-background-" + name,
-                BACKGROUND,
-                machine.ticker()::read,
-                () -> new Refused(503, "The device is busy with other replicas")),
+            new ListingDevice.Lanes(
+                new DeviceLane(
+                    "listing-" + name,
+                    config.requests().lane(),
+                    machine.ticker()::read,
+                    () -> new Refused(503, "The device is busy")),
+                new DeviceLane(
+                    "listing-background-" + name,
+                    BACKGROUND,
+                    machine.ticker()::read,
+                    () -> new Refused(503, "The device is busy with other replicas")),
+                machine.budgets().of(name)),
             machine.disk(),
             new SpaceGauge(
                 machine.disk(), directory, config.requests().space(), machine.ticker()::read),

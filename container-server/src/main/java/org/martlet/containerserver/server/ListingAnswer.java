@@ -53,7 +53,7 @@ final class ListingAnswer {
       if (call.fields().isTrue(BackendHeaders.TELL_SPAN)) {
         reader.proof().write(all);
       }
-      Body body = body(written, pieces, kept, call.device().lane());
+      Body body = body(written, pieces, kept, call.lane());
       return body.length() == 0 ? Response.empty(204, all) : new Response(200, all, body);
     } catch (ListingFault | RuntimeException e) {
       kept.close();

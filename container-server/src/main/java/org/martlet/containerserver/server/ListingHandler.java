@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Refused;
@@ -89,7 +90,10 @@ final class ListingHandler implements HttpHandler {
     signature.check(exchange);
     @Nullable PeerPath target = PeerPath.of(request.rawPath());
     if (target != null) {
-      return replication.handle(request, device(target.device()), target.what());
+      ListingDevice device = device(target.device());
+      return device
+          .budget()
+          .admit(Priority.of(request), () -> replication.handle(request, device, target.what()));
     }
     if (method.equals("UPDATE")) {
       return update(request);
@@ -101,7 +105,7 @@ final class ListingHandler implements HttpHandler {
     BackendPath path = BackendPath.parse(request.rawPath(), reserved);
     ListingDevice device = device(path.device());
     Call call = new Call(request, path, device);
-    return device.lane().callAsync(() -> verbs.answer(call));
+    return call.lane().callAsync(() -> verbs.answer(call));
   }
 
   private CompletableFuture<Response> update(Request request) {

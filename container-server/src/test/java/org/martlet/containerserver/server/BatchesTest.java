@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.PowerSwitch;
@@ -82,7 +83,14 @@ class BatchesTest {
             System::nanoTime,
             () -> new Refused(503, "busy"));
     SpaceGauge space = new SpaceGauge(disk, DEVICE, SpaceMarks.ofPercent(10, 1), clock);
-    device = new ListingDevice("d1", DEVICE, lane, lane, disk, space, 1);
+    device =
+        new ListingDevice(
+            "d1",
+            DEVICE,
+            new ListingDevice.Lanes(lane, lane, DiskBudget.unshared()),
+            disk,
+            space,
+            1);
     device.open(this::store);
     MetadataUpdate none = MetadataUpdate.none(at(1));
     device.online().containers().put(ID, OptionalInt.empty(), 0, none).get(20, TimeUnit.SECONDS);

@@ -43,6 +43,7 @@ import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.clusterclient.fragment.Delays;
 import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.job.ListedJob;
@@ -138,6 +139,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             clients::count,
             new ProcessorLoad(),
             System::nanoTime);
+    runtime.budgets().follow(replication.shareBesideClients(), share);
     Budget budget =
         new Budget(
             replication.bytesPerSecond().bytes(),
@@ -147,7 +149,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             Thread::sleep);
     CallEnvironment wire =
         new CallEnvironment(
-            runtime.client(), cluster.signature(runtime.clock()), replication.timeouts(), budget);
+            runtime.client(),
+            cluster.signature(runtime.clock()),
+            replication.timeouts(),
+            budget,
+            Priority.SERVICE);
     Replicator replicator =
         new Replicator(
             replication,
@@ -209,7 +215,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       cluster.forEachRing((name, ring) -> notePolicies());
       DeviceWork work =
           sweeper.beside(
-              device -> local(server, device),
+              device -> local(server, device).at(Priority.SERVICE),
               device ->
                   begin(
                       server,
@@ -316,7 +322,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                 new EventServices.Environment(
                     backends,
                     devices(objects, HttpEventSource::new),
-                    peer -> new HttpEventSource(peer(peer)),
+                    peer -> new HttpEventSource(peer(peer).at(Priority.SERVICE)),
                     etags,
                     cluster.tls().trust().map(Trust::withPublicAuthorities),
                     runtime.clock(),
@@ -363,20 +369,22 @@ final class BackgroundService implements AutoCloseable, RingMoves {
               server,
               device ->
                   new LocalDevice<S>(
-                      device, server.named(device), source.apply(local(server, device))),
+                      device,
+                      server.named(device),
+                      source.apply(local(server, device).at(Priority.SERVICE))),
               new ConcurrentSkipListMap<>());
       sources.add(made);
       return made.open().values();
     }
 
     private DeviceCalls local(LocalServer server, String device) {
-      return new DeviceCalls(wire, server.endpoint(), device, server.queues().apply(device));
+      return new DeviceCalls(wire, server.endpoint(), device, server.queues().apply(device)).at(Priority.REPAIR);
     }
 
     /// Uses the ring's addresses for replication.
     private DeviceCalls peer(RingDevice peer) {
       Endpoint endpoint = new Endpoint(peer.replicationIp(), peer.replicationPort());
-      return new DeviceCalls(wire, endpoint, peer.device());
+      return new DeviceCalls(wire, endpoint, peer.device()).at(Priority.REPAIR);
     }
   }
 

@@ -184,7 +184,8 @@ final class ContainerService implements AutoCloseable {
             runtime.databases(),
             runtime.clock(),
             Ticker.systemTicker(),
-            runtime.metrics().registry()),
+            runtime.metrics().registry(),
+            runtime.budgets()),
         new RingAccountTargets(
             cluster.containerRing()::current,
             cluster.accountRing()::current,

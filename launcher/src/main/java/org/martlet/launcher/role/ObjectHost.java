@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.martlet.common.budget.DiskBudgets;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.objectserver.outbox.DeviceLogs;
@@ -19,7 +20,8 @@ record ObjectHost(
     DeviceLogs logs,
     ObjectServerConfig config,
     Cluster cluster,
-    StoreEnvironment environment)
+    StoreEnvironment environment,
+    DiskBudgets budgets)
     implements DeviceHost {
   @Override
   public void open(String name, Path directory) throws IOException {
@@ -29,7 +31,7 @@ record ObjectHost(
         config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
     logs.opening(name);
     try {
-      LogDeviceStore opened = LogDeviceStore.open(store, environment, progress);
+      LogDeviceStore opened = LogDeviceStore.open(store, environment, progress, budgets.of(name));
       devices.serve(name, opened);
       logs.opened(name, opened, opened.recovery());
     } catch (IOException | RuntimeException | Error e) {

@@ -100,7 +100,13 @@ final class ObjectService implements AutoCloseable {
             config.devices(),
             runtime.disk(),
             cluster.id(),
-            new ObjectHost(server.devices(), logs, config, cluster, environment(cluster, runtime)),
+            new ObjectHost(
+                server.devices(),
+                logs,
+                config,
+                cluster,
+                environment(cluster, runtime),
+                runtime.budgets()),
             witnesses,
             new FastDrives(
                 Database.INDEX,

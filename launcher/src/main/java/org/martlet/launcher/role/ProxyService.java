@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.ServiceClient;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.HttpHandler;
@@ -131,7 +132,7 @@ public final class ProxyService {
         "a storage node",
         view(cluster, runtime),
         new ServiceEnvironment(
-            runtime.client(),
+            new ServiceClient(runtime.client()),
             runtime.clock(),
             runtime.timestamps(),
             runtime.codecs(),

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditLog;
+import org.martlet.common.budget.DiskBudgets;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.erasure.Codecs;
@@ -68,6 +69,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final TimestampSource timestamps = new TimestampSource(clock);
   private final Metrics metrics = new Metrics().withJvm().withVersion(Version.text());
   private final Disk disk = new RealDisk();
+  private final DiskBudgets budgets = new DiskBudgets();
   private final Codecs codecs = Codecs.fastest();
   private final EventLoops loops;
   private final LocalClient client;
@@ -178,6 +180,10 @@ public final class SharedRuntime implements AutoCloseable {
 
   public Disk disk() {
     return disk;
+  }
+
+  DiskBudgets budgets() {
+    return budgets;
   }
 
   public EventLoops loops() {

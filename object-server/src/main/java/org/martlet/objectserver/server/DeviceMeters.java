@@ -68,6 +68,7 @@ final class DeviceMeters {
   void register(Device device) {
     registerState(device);
     registerQueues(device);
+    registerBudget(device);
     registerFaults(device);
     registerSpace(device);
     registerContent(device, policies.all());
@@ -87,6 +88,24 @@ final class DeviceMeters {
         .description("1 for the state that the device is in, else 0")
         .tags("device", device, "state", state.tag())
         .register(registry);
+  }
+
+  private void registerBudget(Device device) {
+    gauge(
+        "budget.share",
+        "share of the disk's time that clients leave to background work",
+        device,
+        of -> of.lanes().budget().share());
+    gauge(
+        "budget.waiting",
+        "steps of background work that wait for the disk",
+        device,
+        of -> of.lanes().budget().waiting());
+    counter(
+        "budget.deferred",
+        "requests of repair that the disk had no time for, and that are repeated",
+        device,
+        of -> of.lanes().budget().deferred());
   }
 
   private void registerQueues(Device device) {

@@ -179,7 +179,8 @@ public final class DeviceTable {
         Lanes.of(
             name,
             new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
-            surroundings.ticker()::read);
+            surroundings.ticker()::read,
+            store.budget());
     return new Device(
         name,
         store,

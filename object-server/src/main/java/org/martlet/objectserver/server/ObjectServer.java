@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.fragment.FragmentRequests;
 import org.martlet.common.http.Headers;
@@ -247,18 +249,32 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     cluster.signature().check(server);
     @Nullable PeerPath peer = PeerPath.of(path);
     if (peer != null) {
-      return replication.handle(request, device(peer.device()), peer.what(), this::policy);
+      return admit(
+          request,
+          peer.device(),
+          device -> replication.handle(request, device, peer.what(), this::policy));
     }
     int end = path.indexOf('/', 1);
     if (path.startsWith(FragmentRequests.PREFIX, end)) {
       String what = path.substring(end + FragmentRequests.PREFIX.length());
-      return fragments.handle(server, device(path.substring(1, end)), what, this::policy);
+      return admit(
+          request,
+          path.substring(1, end),
+          device -> fragments.handle(server, device, what, this::policy));
     }
     if (isOfDevice(path, InspectionHandler.PATH)) {
       return inspections.get(
           deviceAsked(request, InspectionHandler.PATH), request.rawQuery(), this::policy);
     }
     return standings.answer(call(server, path), this::dispatch);
+  }
+
+  /// Answers a request when the budget of its disk lets it in.
+  private CompletableFuture<Response> admit(
+      Request request, String name, Function<Device, CompletableFuture<Response>> answer) {
+    Priority priority = Priority.of(request);
+    Device device = device(name).at(priority);
+    return device.lanes().budget().admit(priority, () -> answer.apply(device));
   }
 
   /// Whether a path names a device and then this.
@@ -280,7 +296,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     BackendPath target = BackendPath.parseObject(path, allowReserved);
     int policy = policy(headers.getOr(BackendHeaders.POLICY_INDEX, "0"));
     server.concerns(policy);
-    Device device = device(target.device());
+    Device device = device(target.device()).at(Priority.of(server.request()));
     ObjectKey key = ObjectKey.whole(policy, cluster.hasher().hash(target.path()));
     return new ObjectCall(server, device, target.path(), key);
   }

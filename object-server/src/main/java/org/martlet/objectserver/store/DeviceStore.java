@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceUse;
@@ -272,6 +273,9 @@ public interface DeviceStore extends AutoCloseable {
   AuditReport auditReport();
 
   Scrubber scrubber();
+
+  /// Shares the disk between clients and background work.
+  DiskBudget budget();
 
   /// The content of the volumes; never blocks.
   VolumesReport volumes();

@@ -23,12 +23,16 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.budget.BusyDisk;
+import org.martlet.common.budget.DiskBudget;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.erasure.BodyId;
@@ -310,6 +314,29 @@ class FragmentsIT {
     assertThat(dropGarbage(sample)).isEqualTo(DropResult.KEPT);
     node.clock.advance(Duration.ofMillis(1));
     assertThat(dropGarbage(sample)).isEqualTo(DropResult.GONE);
+  }
+
+  @Test
+  void repairThatABusyDiskDefersArrivesWholeAndDelaysNoClient() throws Exception {
+    DiskBudget budget = node.store().budget();
+    var wire =
+        new CallEnvironment(node.client, node.signature, RequestTimeouts.LONG, Budget.unlimited());
+    var repair =
+        new HttpDeviceFragments(new DeviceCalls(wire, node.endpoint(), "sda").at(Priority.REPAIR));
+    Sample sample = sample(LARGE);
+    Body bytes = Body.of(sample.bytes());
+    Body stream = Bodies.pulling(LARGE, bytes::next, bytes::close);
+    var written = new FutureTask<>(() -> repair.write(sample.owner(), sample.body(), HOME, stream));
+
+    try (BusyDisk busy = new BusyDisk(budget)) {
+      Thread.startVirtualThread(written);
+      Waiting.await("a deferral", () -> busy.keep() && budget.deferred() > 0);
+      assertThat(node.send("HEAD", "/a/c/o").status()).isEqualTo(404);
+    }
+
+    assertThat(written.get()).isTrue();
+    Body read = repair.read(CODED, sample.name().fragment(HOME)).orElseThrow();
+    assertThat(Bodies.readAll(read, LARGE).get()).isEqualTo(sample.bytes());
   }
 
   @Test

@@ -3,10 +3,10 @@ package org.martlet.replicator.run;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.ByteSize;
-import org.martlet.common.peer.Budget;
 
 /// The settings for a node's replication.
 ///
@@ -15,8 +15,8 @@ import org.martlet.common.peer.Budget;
 /// @param bytesPerSecond the most bytes that all replication of the node may send, 0 for no limit
 /// @param requestsPerSecond the most requests that all replication of the node may send, 0 for no
 ///     limit
-/// @param shareBesideClients how much of both remains while clients keep the processors busy: over
-///     0, at most 1
+/// @param shareBesideClients how much of both, and of each disk's time, remains while clients keep
+///     the processors or the disk busy: over 0, at most 1
 /// @param concurrency how many steps of each kind (single repairs, devices that are back, handoffs,
 ///     comparisons) run at once on the node, each with about 24 MiB in memory
 /// @param timeouts of one request
@@ -36,9 +36,9 @@ public record ReplicatorConfig(
       new ReplicatorConfig(
           Duration.ofSeconds(30),
           Duration.ofDays(7),
-          Budget.USUAL_RATE,
-          500,
-          0.1,
+          new ByteSize(0),
+          0,
+          DiskBudget.Shares.DEFAULT.least(),
           4,
           new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(10)));
 

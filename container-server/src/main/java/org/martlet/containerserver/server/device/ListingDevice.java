@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.DiskBudget;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.LastPass;
@@ -43,6 +45,7 @@ public final class ListingDevice {
   private final Path directory;
   private final DeviceLane lane;
   private final DeviceLane background;
+  private final DiskBudget budget;
   private final Disk disk;
   private final SpaceGauge space;
   private final Semaphore batches;
@@ -59,21 +62,20 @@ public final class ListingDevice {
     DeviceState.Online open(Path directory) throws IOException;
   }
 
-  /// @param lane the threads for clients' requests
-  /// @param background the threads for requests of replicas and services
+  /// The threads of a device, and the budget of its disk.
+  ///
+  /// @param clients for the requests that proxies send
+  /// @param background for those that only replicas and services send
+  public record Lanes(DeviceLane clients, DeviceLane background, DiskBudget budget) {}
+
   /// @param batchBytes how much memory batches for this device may use
   public ListingDevice(
-      String name,
-      Path directory,
-      DeviceLane lane,
-      DeviceLane background,
-      Disk disk,
-      SpaceGauge space,
-      int batchBytes) {
+      String name, Path directory, Lanes lanes, Disk disk, SpaceGauge space, int batchBytes) {
     this.name = name;
     this.directory = directory;
-    this.lane = lane;
-    this.background = background;
+    this.lane = lanes.clients();
+    this.background = lanes.background();
+    this.budget = lanes.budget();
     this.disk = disk;
     this.space = space;
     this.batches = new Semaphore(batchBytes);
@@ -94,9 +96,23 @@ public final class ListingDevice {
     return lane;
   }
 
-  /// The threads for requests of replicas and services, so that clients do not wait for these.
+  /// The same, through the disk's budget.
+  public DeviceLane lane(Priority priority) {
+    return budget.paced(lane, priority);
+  }
+
+  /// The threads for requests of replicas, so that clients do not wait for these.
   public DeviceLane background() {
-    return background;
+    return budget.paced(background, Priority.REPAIR);
+  }
+
+  /// The same threads for requests of services.
+  public DeviceLane services() {
+    return budget.paced(background, Priority.SERVICE);
+  }
+
+  public DiskBudget budget() {
+    return budget;
   }
 
   /// The memory for this device's batches, in bytes.

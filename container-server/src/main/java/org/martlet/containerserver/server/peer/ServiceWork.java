@@ -47,20 +47,19 @@ final class ServiceWork {
       Request request, ListingDevice device, String what, ReplicationQuery query) {
     boolean containers = kind == ListingKind.CONTAINER;
     return switch (request.method() + " " + what + (containers ? "" : " of accounts")) {
-      case "GET misplaced" -> device.background().call(() -> misplaced(device, query));
-      case "GET misplaced-rows" -> device.background().call(() -> misplacedRows(device, query));
-      case "POST misplaced" -> device.background().callAsync(() -> settle(device, query));
-      case "GET containers" -> device.background().call(() -> containers(device, query));
+      case "GET misplaced" -> device.services().call(() -> misplaced(device, query));
+      case "GET misplaced-rows" -> device.services().call(() -> misplacedRows(device, query));
+      case "POST misplaced" -> device.services().callAsync(() -> settle(device, query));
+      case "GET containers" -> device.services().call(() -> containers(device, query));
       case "GET compaction" ->
           CompletableFuture.completedFuture(device.compaction().report().response());
       case "POST compaction" ->
           CompletableFuture.completedFuture(device.compaction().start(device).response());
-      case "GET aged" -> device.background().call(() -> AgedAnswers.page(work(device), query));
-      case "POST aged" ->
-          device.background().callAsync(() -> AgedAnswers.index(work(device), query));
+      case "GET aged" -> device.services().call(() -> AgedAnswers.page(work(device), query));
+      case "POST aged" -> device.services().callAsync(() -> AgedAnswers.index(work(device), query));
       case "GET deleted of accounts" ->
-          device.background().call(() -> deletedAccounts(device, query));
-      case "GET accounts of accounts" -> device.background().call(() -> accounts(device, query));
+          device.services().call(() -> deletedAccounts(device, query));
+      case "GET accounts of accounts" -> device.services().call(() -> accounts(device, query));
       default -> throw notAllowed(what);
     };
   }

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.disk.SpaceGauge;
@@ -88,7 +89,14 @@ class AccountReporterTest {
             System::nanoTime,
             () -> new Refused(503, "busy"));
     SpaceGauge space = new SpaceGauge(disk, DEVICE, SpaceMarks.DEFAULT, System::nanoTime);
-    device = new ListingDevice("d1", DEVICE, lane, lane, disk, space, 1);
+    device =
+        new ListingDevice(
+            "d1",
+            DEVICE,
+            new ListingDevice.Lanes(lane, lane, DiskBudget.unshared()),
+            disk,
+            space,
+            1);
     device.open(this::store);
     reporter = waiting(Duration.ofSeconds(20));
   }

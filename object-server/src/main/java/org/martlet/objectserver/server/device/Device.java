@@ -2,6 +2,7 @@ package org.martlet.objectserver.server.device;
 
 import com.google.common.base.Ticker;
 import java.util.OptionalLong;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Refused;
 import org.martlet.common.peer.PolledQueue;
@@ -41,6 +42,12 @@ public record Device(
           new BodyPins(ticker, times.pinLife()),
           new FragmentHints());
     }
+  }
+
+  /// The same device for one request, whose work passes the disk's budget.
+  public Device at(Priority priority) {
+    return new Device(
+        name, store, lanes.of(priority), repairs, quarantined, gaps, merged, fragments);
   }
 
   /// The threads for requests.

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceLocked;
@@ -91,6 +92,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final DeviceFormat format;
   private final DeviceTimes times;
   private final CountedDisk disk;
+  private final DiskBudget budget;
   private final DeviceParts parts;
   private final PassNotes passes;
   private final RecoveryReport recovery;
@@ -111,7 +113,8 @@ public final class LogDeviceStore implements DeviceStore {
   private volatile Consumer<ObjectKey> quarantineListener = key -> {};
   private volatile boolean closed;
 
-  private record Named(DeviceFormat format, DeviceTimes times, CountedDisk disk) {}
+  private record Named(
+      DeviceFormat format, DeviceTimes times, CountedDisk disk, DiskBudget budget) {}
 
   private LogDeviceStore(
       DeviceStoreConfig config,
@@ -125,6 +128,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.format = named.format();
     this.times = named.times();
     this.disk = named.disk();
+    this.budget = named.budget();
     this.parts = opened.parts();
     this.passes = new PassNotes(environment.disk(), config.root(), SERVICE, parts.health());
     this.recovery = opened.report();
@@ -183,6 +187,13 @@ public final class LogDeviceStore implements DeviceStore {
   public static LogDeviceStore open(
       DeviceStoreConfig config, StoreEnvironment given, OpeningProgress progress)
       throws IOException {
+    return open(config, given, progress, DiskBudget.unshared());
+  }
+
+  /// The same for a disk that others in this process use, too.
+  public static LogDeviceStore open(
+      DeviceStoreConfig config, StoreEnvironment given, OpeningProgress progress, DiskBudget budget)
+      throws IOException {
     FaultCounts faults = new FaultCounts();
     DeviceTimes times = new DeviceTimes();
     CountedDisk disk = new CountedDisk(given.disk(), faults, times, given.ticker());
@@ -210,7 +221,8 @@ public final class LogDeviceStore implements DeviceStore {
       DeviceOpening.Opened opened =
           new DeviceOpening(config, environment, format, damagedIndex, progress).open(health);
       LogDeviceStore store =
-          new LogDeviceStore(config, environment, lock, new Named(format, times, disk), opened);
+          new LogDeviceStore(
+              config, environment, lock, new Named(format, times, disk, budget), opened);
       if (opened.report().mayHaveLostRecords()) {
         store.passes.forgetCaughtUp();
       }
@@ -643,6 +655,11 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public AuditReport auditReport() {
     return auditor.report();
+  }
+
+  @Override
+  public DiskBudget budget() {
+    return budget;
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -78,7 +79,7 @@ class BlobSinkIT {
         new Device(
             "sda",
             node.store(),
-            new Lanes(lane, lane),
+            new Lanes(lane, lane, lane, DiskBudget.unshared()),
             new RepairQueue(0),
             new QuarantineCounts(),
             new Gaps(),
