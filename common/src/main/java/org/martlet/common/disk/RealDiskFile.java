@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
+import org.martlet.common.runtime.CLibrary;
 import org.martlet.common.runtime.DirectMemory;
 
 /// A [FileChannel]. Positional reads run in parallel; `writing` serialises gathering writes,
@@ -78,6 +79,16 @@ final class RealDiskFile implements DiskFile {
   @Override
   public void beginWriteback(long position, long length) {
     Writeback.begin(path, position, length);
+  }
+
+  @Override
+  public void dropCached(long position, long length) {
+    // The JDK does not tell the descriptor of a channel.
+    int descriptor = CLibrary.openForRead(path);
+    if (descriptor >= 0) {
+      CLibrary.dropCached(descriptor, position, length);
+      CLibrary.close(descriptor);
+    }
   }
 
   @Override

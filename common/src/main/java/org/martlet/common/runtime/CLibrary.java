@@ -29,6 +29,7 @@ public final class CLibrary {
   private static final int F_SETPIPE_SZ = 1031;
   private static final int SPLICE_F_NONBLOCK = 2;
   private static final int SYNC_FILE_RANGE_WRITE = 2;
+  private static final int POSIX_FADV_DONTNEED = 4;
 
   private static final MethodHandle OPEN =
       function("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
@@ -37,6 +38,10 @@ public final class CLibrary {
   private static final MethodHandle SYNC_FILE_RANGE =
       function(
           "sync_file_range",
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+  private static final MethodHandle FADVISE =
+      function(
+          "posix_fadvise",
           FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
   private static final MethodHandle PIPE2 =
       function("pipe2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
@@ -75,6 +80,16 @@ public final class CLibrary {
   public static int beginWriteback(int file, long position, long length) {
     try {
       return (int) SYNC_FILE_RANGE.invokeExact(file, position, length, SYNC_FILE_RANGE_WRITE);
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  /// Drops the clean pages of a part of a file from the page cache. Returns 0, or an error's
+  /// number.
+  public static int dropCached(int file, long position, long length) {
+    try {
+      return (int) FADVISE.invokeExact(file, position, length, POSIX_FADV_DONTNEED);
     } catch (Throwable e) {
       throw unexpected(e);
     }

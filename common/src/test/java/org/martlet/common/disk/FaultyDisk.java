@@ -20,9 +20,14 @@ public final class FaultyDisk implements Disk {
   private final Disk inner;
   private final Map<Path, DiskSpace> spaces = new ConcurrentHashMap<>();
   private final List<DiskInjection> injections = new CopyOnWriteArrayList<>();
+  private final ReadCounts reads = new ReadCounts();
 
   public FaultyDisk(Disk inner) {
     this.inner = inner;
+  }
+
+  public ReadCounts reads() {
+    return reads;
   }
 
   /// A fault in the next call of this operation on a path that matches. A write that fails writes
@@ -168,10 +173,17 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public void dropCached(long position, long length) {
+      reads.dropped(path());
+      file.dropCached(position, length);
+    }
+
+    @Override
     public int read(ByteBuffer into, long position) throws DiskFault {
       boolean wrong = meet(DiskOperation.READ, path());
       int start = into.position();
       int read = file.read(into, position);
+      reads.read(path(), position, read);
       if (wrong && read > 0) {
         int last = start + read - 1;
         into.put(last, (byte) (into.get(last) ^ 1));

@@ -378,7 +378,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     }
 
     private DeviceCalls local(LocalServer server, String device) {
-      return new DeviceCalls(wire, server.endpoint(), device, server.queues().apply(device)).at(Priority.REPAIR);
+      return new DeviceCalls(wire, server.endpoint(), device, server.queues().apply(device))
+          .at(Priority.REPAIR);
     }
 
     /// Uses the ring's addresses for replication.

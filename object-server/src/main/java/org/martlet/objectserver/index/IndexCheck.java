@@ -1,5 +1,6 @@
 package org.martlet.objectserver.index;
 
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class IndexCheck {
   private final List<String> differences = new ArrayList<>();
   private long records;
   private long expiring;
+  private long expirySum;
 
   /// @param pace learns how many bytes of the index were read
   IndexCheck(KeyValueReader snapshot, StateDigest digests, LeafForm form, ObjectIndex.Pace pace) {
@@ -66,7 +68,7 @@ final class IndexCheck {
             fragments.add(key, entry.clocks());
           }
         }
-        checkExpiry(key, entry);
+        addExpiry(key, entry);
         names.add(key, entry);
         tombstones.add(key, entry);
         bytes += objects.bytes();
@@ -87,28 +89,47 @@ final class IndexCheck {
     return new Result(records, List.copyOf(differences));
   }
 
-  private void checkExpiry(ObjectKey key, IndexEntry entry) throws KeyValueFault {
-    if (entry.deleteAt() == 0) {
-      return;
-    }
-    expiring++;
-    if (snapshot.get(Keys.EXPIRIES, Keys.expiry(entry.deleteAt(), key)) == null) {
-      differs("expiry of " + key, "never", entry.deleteAt());
+  private void addExpiry(ObjectKey key, IndexEntry entry) {
+    if (entry.deleteAt() != 0) {
+      expiring++;
+      expirySum += hash(Keys.expiry(entry.deleteAt(), key));
     }
   }
 
-  /// Checks that every entry has its expiry. If the numbers are equal, there are no others.
+  private static long hash(byte[] key) {
+    return Hashing.farmHashFingerprint64().hashBytes(key).asLong();
+  }
+
+  /// Checks that every entry has its expiry, and that there are no others. It compares sums, and
+  /// looks the entries up only if these differ.
   private void compareExpiries() throws IOException {
     long kept = 0;
-    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, TombstoneIndex.OTHERS.readOnce())) {
+    long sum = 0;
+    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, KeyRange.all().readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
+        sum += hash(cursor.key());
         if (++kept % PACE_RECORDS == 0) {
           pace.bytes(PACE_RECORDS * (long) cursor.key().length);
         }
       }
     }
+    if (sum != expirySum) {
+      findLostExpiries();
+    }
     if (kept != expiring) {
       differs("objects that expire", kept, expiring);
+    }
+  }
+
+  private void findLostExpiries() throws IOException {
+    try (EntryCursor objects = new EntryCursor(snapshot, KeyRange.all().readOnce())) {
+      for (boolean on = objects.first(); on; on = objects.next()) {
+        pace.bytes(objects.bytes());
+        long at = objects.entry().deleteAt();
+        if (at != 0 && snapshot.get(Keys.EXPIRIES, Keys.expiry(at, objects.key())) == null) {
+          differs("expiry of " + objects.key(), "never", at);
+        }
+      }
     }
   }
 

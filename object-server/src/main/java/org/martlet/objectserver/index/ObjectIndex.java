@@ -5,6 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -300,6 +301,19 @@ public final class ObjectIndex implements AutoCloseable {
     return value == null ? null : EntryCodec.decode(value);
   }
 
+  /// The same for many keys, which should be sorted. Keys without an entry are left out.
+  public Map<ObjectKey, IndexEntry> getAll(List<ObjectKey> keys) throws KeyValueFault {
+    var values = store.multiGet(Keys.OBJECTS, keys.stream().map(Keys::object).toList());
+    Map<ObjectKey, IndexEntry> found = new HashMap<>();
+    for (int i = 0; i < keys.size(); i++) {
+      byte[] value = values.get(i);
+      if (value != null) {
+        found.put(keys.get(i), EntryCodec.decode(value));
+      }
+    }
+    return found;
+  }
+
   /// The entry of a name without versions, if memory has all that this takes. Never blocks.
   ///
   /// @param own the key of the name's own record
@@ -555,7 +569,7 @@ public final class ObjectIndex implements AutoCloseable {
   /// @param after return only greater ids
   public List<BlobOwner> blobs(long after, int limit) throws KeyValueFault {
     List<BlobOwner> found = new ArrayList<>();
-    KeyRange range = KeyRange.of(Keys.blob(after + 1), null);
+    KeyRange range = KeyRange.of(Keys.blob(after + 1), null).readOnce();
     try (KeyValueCursor cursor = store.cursor(Keys.BLOBS, range)) {
       for (boolean on = cursor.first(); on && found.size() < limit; on = cursor.next()) {
         long id = ByteBuffer.wrap(cursor.key()).getLong();

@@ -99,34 +99,25 @@ public record DeviceStoreConfig(
   ///
   /// @param garbageShare volumes with at least this share of garbage are rewritten; above 0, at
   ///     most 1
-  /// @param bytesPerSecond how fast to read and write volumes for it
+  /// @param bytesPerSecond how fast to read and write volumes for it at most; 0 for no limit
   /// @param interval between two looks at the volumes
   public record Compaction(double garbageShare, ByteSize bytesPerSecond, Duration interval) {
     public static final Compaction DEFAULT =
-        new Compaction(0.5, ByteSize.ofMiB(32), Duration.ofSeconds(30));
+        new Compaction(0.5, new ByteSize(0), Duration.ofSeconds(30));
 
     public Compaction {
       if (!(garbageShare > 0 && garbageShare <= 1)) {
         throw new IllegalArgumentException("garbage share is not in 0..1: " + garbageShare);
-      }
-      if (bytesPerSecond.bytes() < 1) {
-        throw new IllegalArgumentException("compaction needs a rate above 0");
       }
     }
   }
 
   /// How to verify all stored data again and again.
   ///
-  /// @param bytesPerSecond how fast to read it
+  /// @param bytesPerSecond how fast to read it at most; 0 for no limit
   /// @param interval between the end of one pass and the start of the next
   public record Audit(ByteSize bytesPerSecond, Duration interval) {
-    public static final Audit DEFAULT = new Audit(ByteSize.ofMiB(16), Duration.ofDays(7));
-
-    public Audit {
-      if (bytesPerSecond.bytes() < 1) {
-        throw new IllegalArgumentException("the audit needs a rate above 0");
-      }
-    }
+    public static final Audit DEFAULT = new Audit(new ByteSize(0), Duration.ofDays(7));
   }
 
   /// How much damaged data to keep for operators who want to look at it.

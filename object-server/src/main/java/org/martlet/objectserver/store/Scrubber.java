@@ -11,6 +11,7 @@ public interface Scrubber {
 
   boolean isRunning();
 
+  /// @param bytesPerSecond 0 for no limit
   void limit(long bytesPerSecond);
 
   long bytesPerSecond();

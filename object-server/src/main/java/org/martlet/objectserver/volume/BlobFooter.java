@@ -53,6 +53,13 @@ final class BlobFooter {
     return Math.multiplyExact(Integer.BYTES, BlockChecksums.count(size));
   }
 
+  /// The size of the body in a sound file of this length.
+  static long bodyBytes(long fileBytes) {
+    long rest = Math.max(0, fileBytes - TRAILER_BYTES);
+    return Math.max(
+        0, rest - CRC_BYTES * Math.ceilDiv(rest, BlockChecksums.BLOCK_BYTES + CRC_BYTES));
+  }
+
   private static int crc(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);

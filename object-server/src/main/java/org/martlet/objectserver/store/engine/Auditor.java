@@ -1,23 +1,27 @@
 package org.martlet.objectserver.store.engine;
 
-import com.google.common.util.concurrent.RateLimiter;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskOutOfHandles;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.recon.AuditNote;
 import org.martlet.common.recon.AuditReport;
-import org.martlet.common.runtime.DirectMemory;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
@@ -27,18 +31,17 @@ import org.martlet.objectserver.store.Scrubber;
 import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BlockChecksums;
 import org.martlet.objectserver.volume.BodyLocation;
-import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
 import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordLocation;
-import org.martlet.objectserver.volume.VolumeInfo;
-import org.martlet.objectserver.volume.VolumeScanner;
+import org.martlet.objectserver.volume.SelfCheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds damaged data before a client reads it. A pass verifies every byte that the index refers
-/// to: the volumes from front to back, then the blobs in the order in which they were written. At
-/// its end it checks that the index is consistent with itself.
+/// Finds damaged data before a client reads it. A pass verifies the volumes from front to back,
+/// and then the blobs, both by their own checksums: a lookup costs a hard disk more than a mebibyte
+/// does. Only after a mismatch does it ask the index whether the bytes matter. At its end it checks
+/// that the index is consistent with itself, and with the volumes that exist.
 ///
 /// Damaged objects go to quarantine, as when a client reads them. Data that cannot be read (EIO) is
 /// counted and left alone. After a restart, a pass continues behind the last volume or blob that it
@@ -46,7 +49,16 @@ import org.slf4j.LoggerFactory;
 final class Auditor implements Scrubber {
   private static final Logger LOG = LoggerFactory.getLogger(Auditor.class);
   private static final int BUFFER_BYTES = 4 * BlockChecksums.BLOCK_BYTES;
-  private static final int BLOBS_PER_LOOK = 64;
+
+  /// The progress is noted after a page of blobs, which has about this size.
+  private static final long PAGE_BYTES = 4L << 30;
+
+  private static final int PAGE_BLOBS_MIN = 64;
+  private static final int PAGE_BLOBS_MAX = 4096;
+
+  /// One in so many sound blobs is compared with its record, in each pass another one.
+  private static final int COMPARED = 64;
+
   private static final Duration LOOK = Duration.ofMinutes(1);
 
   private final DeviceParts parts;
@@ -55,8 +67,7 @@ final class Auditor implements Scrubber {
   private final Orphans orphans;
   private final InstantSource clock;
   private final Duration interval;
-  private final RateLimiter limiter;
-  private final BufferPool buffers = new BufferPool();
+  private final Pacer pacer;
   private final BackgroundLoop loop;
   private AuditNote note;
   private volatile AuditReport report;
@@ -80,7 +91,8 @@ final class Auditor implements Scrubber {
       ObjectReads.Damage damage,
       Orphans orphans,
       InstantSource clock,
-      DeviceStoreConfig.Audit config)
+      DeviceStoreConfig.Audit config,
+      Pacer.Factory pacers)
       throws KeyValueFault {
     this.parts = parts;
     this.index = parts.index();
@@ -88,7 +100,7 @@ final class Auditor implements Scrubber {
     this.orphans = orphans;
     this.clock = clock;
     this.interval = config.interval();
-    this.limiter = RateLimiter.create((double) config.bytesPerSecond().bytes());
+    this.pacer = pacers.of(config.bytesPerSecond(), () -> false);
     this.note =
         index.position().equals(LogPosition.START)
             ? AuditNote.NONE.notBefore(clock.millis())
@@ -122,10 +134,12 @@ final class Auditor implements Scrubber {
   synchronized void pass() {
     isRunning = true;
     try {
-      auditVolumes();
-      auditBlobs();
+      SelfCheck check = new SelfCheck(this::pace);
+      auditVolumes(check);
+      auditBlobs(check);
       auditFiles();
-      List<String> alarms = index.check(this::paceOfCheck);
+      List<String> alarms = index.check(this::pace);
+      auditReferences();
       alarms.forEach(alarm -> LOG.error("the index contradicts itself: {}", alarm));
       LOG.info(
           "audit finished: {} bytes verified, {} damaged", note.verifiedBytes(), note.damaged());
@@ -143,24 +157,26 @@ final class Auditor implements Scrubber {
     } catch (IOException e) {
       LOG.error("the audit stopped and will be tried again later", e);
     } finally {
+      pacer.rest();
       isRunning = false;
     }
   }
 
-  private void auditVolumes() throws IOException {
+  private void auditVolumes(SelfCheck check) throws IOException {
     SortedMap<Integer, Long> ends = new TreeMap<>(parts.volumes().sealed());
     LogPosition newest = index.position();
     ends.put(newest.volume(), newest.offset());
     for (Map.Entry<Integer, Long> end : ends.tailMap(note.volume() + 1).entrySet()) {
       int volume = end.getKey();
+      VolumeFindings findings = new VolumeFindings(volume);
       try {
-        new VolumeScanner(parts.volumes())
-            .scan(volume, VolumeInfo.FIRST_RECORD, end.getValue(), new RecordCheck());
+        check.volume(parts.volumes(), volume, end.getValue(), findings);
       } catch (NoSuchFileException e) {
         LOG.debug("volume {} was removed meanwhile", volume);
       } catch (DiskFault e) {
         unreadable("volume " + volume, e);
       }
+      findings.finish();
       progress(note.afterVolume(volume));
     }
   }
@@ -183,19 +199,17 @@ final class Auditor implements Scrubber {
     }
   }
 
-  private void pace(long bytes) {
-    if (bytes > 0) {
-      limiter.acquire(Math.toIntExact(bytes));
-    }
+  private void pace(long bytes) throws Stopped {
+    checkStopped();
+    pacer.pace(bytes, this::isStopped);
   }
 
-  private void paceOfCheck(long bytes) throws Stopped {
-    checkStopped();
-    pace(bytes);
+  private boolean isStopped() {
+    return isPaused || loop.isStopped() || parts.health().isOver();
   }
 
   private void checkStopped() throws Stopped {
-    if (isPaused || loop.isStopped() || parts.health().isOver()) {
+    if (isStopped()) {
       throw new Stopped();
     }
   }
@@ -213,86 +227,145 @@ final class Auditor implements Scrubber {
     report = report.at(next);
   }
 
-  /// Verifies the records of a volume that are in use.
-  private final class RecordCheck implements VolumeScanner.Visitor {
+  /// Finds the objects that the damage of a volume concerns.
+  private final class VolumeFindings implements SelfCheck.Findings {
+    private final int volume;
+    private final RangeSet<Long> headless = TreeRangeSet.create();
+
+    VolumeFindings(int volume) {
+      this.volume = volume;
+    }
+
     @Override
-    public void record(RecordHeader header, @Nullable Envelope envelope, RecordLocation at)
+    public void sound(RecordLocation at) {
+      note = note.verified(at.length());
+    }
+
+    @Override
+    public void damaged(RecordHeader header, RecordLocation at, MalformedRecord reason)
         throws IOException {
-      checkStopped();
-      pace(at.length());
-      ObjectKey key = header.key();
-      IndexEntry entry = index.get(key);
-      // A gone record has only a header, which the walk has verified.
-      if (entry == null
-          || !entry.isPresent()
-          || !(entry.record().equals(at) || entry.body().equals(new BodyLocation.InRecord(at)))) {
-        return;
-      }
-      ByteBuffer buffer = buffers.take(at.length());
-      try {
-        parts.records().readWhole(key, at, buffer);
-        note = note.verified(at.length());
-      } catch (MalformedRecord e) {
-        found(key, entry, e);
-      } catch (DiskFault e) {
-        unreadable("a record of volume " + at.volume(), e);
-      } finally {
-        buffers.give(buffer);
+      pace(0);
+      IndexEntry entry = index.get(header.key());
+      if (entry != null && refersTo(entry, at::equals)) {
+        found(header.key(), entry, reason);
       }
     }
 
     @Override
-    public void damaged(int volume, long from, long to) throws IOException {
+    public void unreadable(RecordLocation at, DiskFault fault) throws DiskOutOfHandles {
+      Auditor.this.unreadable("a record of volume " + volume, fault);
+    }
+
+    @Override
+    public void headless(long from, long to) {
       LOG.error("volume {} is damaged from {} to {}", volume, from, to);
-      index.forEach(
-          (key, entry) -> {
-            checkStopped();
-            if (lies(entry.record(), volume, from, to)
-                || (entry.body() instanceof BodyLocation.InRecord body
-                    && lies(body.at(), volume, from, to))) {
-              found(key, entry, new IOException("volume " + volume + " is damaged there"));
-            }
-          });
+      headless.add(Range.closedOpen(from, to));
     }
 
-    private static boolean lies(RecordLocation at, int volume, long from, long to) {
-      return at.volume() == volume && at.offset() < to && at.end() > from;
-    }
-  }
-
-  private void auditBlobs() throws IOException {
-    List<ObjectIndex.BlobOwner> blobs = index.blobs(note.blob(), BLOBS_PER_LOOK);
-    ByteBuffer buffer = DirectMemory.orHeap(blobs.isEmpty() ? 0 : BUFFER_BYTES);
-    while (!blobs.isEmpty()) {
-      for (ObjectIndex.BlobOwner blob : blobs) {
-        checkStopped();
-        auditBlob(blob, buffer);
+    /// Without a header, only the index knows whose bytes they were.
+    void finish() throws IOException {
+      if (!headless.isEmpty() && index.refersTo(volume)) {
+        findAll(
+            at ->
+                at.volume() == volume
+                    && headless.intersects(Range.closedOpen(at.offset(), at.end())),
+            "volume " + volume + " is damaged there");
       }
-      progress(note.afterBlob(blobs.getLast().id()));
-      blobs = index.blobs(note.blob(), BLOBS_PER_LOOK);
     }
   }
 
-  /// Finds files that no object refers to. They are left when the file of a failed upload could not
-  /// be removed.
-  private void auditFiles() throws IOException {
-    for (String directory : parts.blobs().directories()) {
-      checkStopped();
-      List<Long> suspects = new ArrayList<>();
-      for (long id : parts.blobs().list(directory)) {
-        if (!parts.blobs().isUnsettled(id) && !index.isReferenced(id)) {
-          suspects.add(id);
+  private static boolean refersTo(IndexEntry entry, Predicate<RecordLocation> place) {
+    return place.test(entry.record())
+        || (entry.body() instanceof BodyLocation.InRecord body && place.test(body.at()));
+  }
+
+  /// Reads the whole index for the objects that have lost a record.
+  private void findAll(Predicate<RecordLocation> isLost, String why) throws IOException {
+    index.forEach(
+        (key, entry) -> {
+          pace(0);
+          if (refersTo(entry, isLost)) {
+            found(key, entry, new IOException(why));
+          }
+        });
+  }
+
+  /// Finds the objects in volumes that the device does not have.
+  private void auditReferences() throws IOException {
+    Set<Integer> missing = new HashSet<>();
+    for (int volume : index.volumesInUse()) {
+      pace(0);
+      try {
+        parts.volumes().pin(volume).close();
+      } catch (NoSuchFileException e) {
+        // Compaction removes a volume only when nothing refers to it any more.
+        if (index.refersTo(volume)) {
+          missing.add(volume);
         }
+      } catch (DiskFault e) {
+        unreadable("volume " + volume, e);
       }
-      int removed = suspects.isEmpty() ? 0 : orphans.remove(suspects);
-      if (removed > 0) {
-        LOG.warn("removed {} blobs that no object refers to", removed);
-        report = report.withOrphans(removed);
-      }
+    }
+    if (!missing.isEmpty()) {
+      findAll(at -> missing.contains(at.volume()), "its volume is missing");
     }
   }
 
-  private void auditBlob(ObjectIndex.BlobOwner blob, ByteBuffer buffer) throws IOException {
+  private void auditBlobs(SelfCheck check) throws IOException {
+    long damagedBefore = report.damagedSinceOpen();
+    long turn = note.passes();
+    int limit = PAGE_BLOBS_MIN;
+    List<ObjectIndex.BlobOwner> page = index.blobs(note.blob(), limit);
+    while (!page.isEmpty()) {
+      long before = note.verifiedBytes();
+      for (ObjectIndex.BlobOwner blob : byDirectory(page)) {
+        // A sound file of another body comes from an accident that has hardly met only one.
+        auditBlob(check, blob, turn++ % COMPARED == 0 || report.damagedSinceOpen() > damagedBefore);
+      }
+      long bytes = Math.max(1, note.verifiedBytes() - before);
+      limit = Math.clamp(PAGE_BYTES * page.size() / bytes, PAGE_BLOBS_MIN, PAGE_BLOBS_MAX);
+      progress(note.afterBlob(page.getLast().id()));
+      page = index.blobs(note.blob(), limit);
+    }
+  }
+
+  /// File systems keep the files of a directory together.
+  private List<ObjectIndex.BlobOwner> byDirectory(List<ObjectIndex.BlobOwner> page) {
+    return page.stream().sorted(Comparator.comparing(of -> parts.blobs().path(of.id()))).toList();
+  }
+
+  private void auditBlob(SelfCheck check, ObjectIndex.BlobOwner blob, boolean isCompared)
+      throws IOException {
+    pace(0);
+    if (isCompared) {
+      // Before the pages of the file are dropped.
+      compare(blob, false);
+    }
+    try {
+      OptionalLong size = check.blob(parts.blobs(), blob.id());
+      if (size.isPresent()) {
+        note = note.verified(size.getAsLong());
+      } else {
+        compare(blob, true);
+      }
+    } catch (DiskFault e) {
+      unreadable("a blob", e);
+    }
+  }
+
+  /// Removes files that no object refers to. A crash leaves them, and a failed upload whose file
+  /// could not be removed.
+  private void auditFiles() throws IOException {
+    int removed = new OrphanSearch(parts.blobs(), index, this::pace, orphans).run();
+    if (removed > 0) {
+      LOG.warn("removed {} blobs that no object refers to", removed);
+      report = report.withOrphans(removed);
+    }
+  }
+
+  /// Compares the footer of a blob with its record, and on request every block with the footer.
+  private void compare(ObjectIndex.BlobOwner blob, boolean withBlocks) throws IOException {
+    pace(0);
     IndexEntry entry = index.get(blob.key());
     if (entry == null
         || entry.clocks() == null
@@ -303,7 +376,9 @@ final class Auditor implements Scrubber {
       int crc32c = parts.records().readEnvelope(blob.key(), entry.record()).bodyCrc();
       long size = entry.clocks().size();
       try (BlobReader reader = BlobReader.open(parts.blobs(), blob.id(), size, crc32c)) {
-        verify(reader, size, buffer);
+        if (withBlocks) {
+          verify(reader, size);
+        }
       }
     } catch (MalformedRecord | NoSuchFileException e) {
       found(blob.key(), entry, e);
@@ -312,13 +387,12 @@ final class Auditor implements Scrubber {
     }
   }
 
-  private void verify(BlobReader reader, long size, ByteBuffer buffer) throws IOException {
+  private void verify(BlobReader reader, long size) throws IOException {
+    ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     for (long offset = 0; offset < size; offset += BUFFER_BYTES) {
-      checkStopped();
       int length = (int) Math.min(BUFFER_BYTES, size - offset);
       pace(length);
       reader.readBlocks((int) (offset / BlockChecksums.BLOCK_BYTES), buffer.clear());
-      note = note.verified(length);
     }
   }
 
@@ -340,12 +414,12 @@ final class Auditor implements Scrubber {
 
   @Override
   public void limit(long bytesPerSecond) {
-    limiter.setRate((double) bytesPerSecond);
+    pacer.limit(bytesPerSecond);
   }
 
   @Override
   public long bytesPerSecond() {
-    return Math.round(limiter.getRate());
+    return pacer.bytesPerSecond();
   }
 
   AuditReport report() {

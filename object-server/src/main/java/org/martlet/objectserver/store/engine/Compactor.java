@@ -1,6 +1,5 @@
 package org.martlet.objectserver.store.engine;
 
-import com.google.common.util.concurrent.RateLimiter;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,6 +36,7 @@ final class Compactor {
   private final CompactionPolicy policy;
   private final VolumeRewrite.Tools tools;
   private final BackgroundLoop loop;
+  private final Pacer pacer;
   private final long volumeLimit;
   private final Set<Integer> failed = new HashSet<>();
   private volatile CompactionReport report = CompactionReport.NOTHING;
@@ -49,7 +49,8 @@ final class Compactor {
       CommitQueue queue,
       IndexFlusher flusher,
       ObjectReads.Damage damage,
-      DeviceStoreConfig device) {
+      DeviceStoreConfig device,
+      Pacer.Factory pacers) {
     DeviceStoreConfig.Compaction config = device.background().compaction();
     this.volumeLimit = device.volumeLimit().bytes();
     this.parts = parts;
@@ -57,10 +58,9 @@ final class Compactor {
     this.flusher = flusher;
     this.policy = new CompactionPolicy(config.garbageShare());
     this.loop = new BackgroundLoop(name, config.interval(), this::pass);
-    RateLimiter limiter = RateLimiter.create((double) config.bytesPerSecond().bytes());
+    this.pacer = pacers.of(config.bytesPerSecond(), this::isSpaceShort);
     this.tools =
-        new VolumeRewrite.Tools(
-            parts, queue, damage, new BufferPool(), n -> acquire(limiter, n), this::goesOn);
+        new VolumeRewrite.Tools(parts, queue, damage, new BufferPool(), this::pace, this::goesOn);
   }
 
   /// A rewrite calls this with its progress.
@@ -69,10 +69,13 @@ final class Compactor {
     return !loop.isStopped();
   }
 
-  private static void acquire(RateLimiter limiter, long bytes) {
-    if (bytes > 0) {
-      limiter.acquire(Math.toIntExact(bytes));
-    }
+  private void pace(long bytes) {
+    pacer.pace(bytes, loop::isStopped);
+  }
+
+  /// Then clients need compaction more than they need the disk's time.
+  private boolean isSpaceShort() {
+    return parts.health().isSpaceShort(2 * volumeLimit);
   }
 
   /// Rewrites all volumes that have enough garbage. Volumes that the pass itself writes wait for
@@ -139,8 +142,7 @@ final class Compactor {
     return policy.choose(
         parts.volumes().sealed(),
         this::neededBytes,
-        new CompactionPolicy.Space(
-            parts.health().isSpaceShort(2 * volumeLimit), parts.health().roomAtAll()),
+        new CompactionPolicy.Space(isSpaceShort(), parts.health().roomAtAll()),
         volume -> volume > last || excluded.contains(volume));
   }
 
@@ -172,6 +174,8 @@ final class Compactor {
       LOG.error("cannot rewrite volume {}, which stays as it is", volume, e);
       failed.add(volume);
       report = report.failed(failed.size());
+    } finally {
+      pacer.rest();
     }
   }
 

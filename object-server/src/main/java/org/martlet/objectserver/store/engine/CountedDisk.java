@@ -259,6 +259,11 @@ final class CountedDisk implements Disk {
     }
 
     @Override
+    public void dropCached(long position, long length) {
+      file.dropCached(position, length);
+    }
+
+    @Override
     public void force(boolean metadata) throws DiskFault {
       long began = ticker.read();
       try {

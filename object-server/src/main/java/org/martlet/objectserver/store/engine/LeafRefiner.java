@@ -1,6 +1,5 @@
 package org.martlet.objectserver.store.engine;
 
-import com.google.common.util.concurrent.RateLimiter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +34,7 @@ final class LeafRefiner {
   private final ObjectIndex index;
   private final CommitQueue queue;
   private final IndexFlusher flusher;
-  private final RateLimiter limiter;
+  private final Pacer pacer;
   private final AtomicInteger wanted;
   private final BackgroundLoop loop;
 
@@ -45,14 +44,14 @@ final class LeafRefiner {
       DeviceParts parts,
       CommitQueue queue,
       IndexFlusher flusher,
-      DeviceStoreConfig config) {
+      DeviceStoreConfig config,
+      Pacer.Factory pacers) {
     this.device = config.root().toString();
     this.parts = parts;
     this.index = parts.index();
     this.queue = queue;
     this.flusher = flusher;
-    this.limiter =
-        RateLimiter.create((double) config.background().compaction().bytesPerSecond().bytes());
+    this.pacer = pacers.of(config.background().compaction().bytesPerSecond(), () -> false);
     this.wanted = new AtomicInteger(config.leafBits());
     this.loop = new BackgroundLoop(name, LOOK, this::refineIfNeeded);
   }
@@ -102,6 +101,8 @@ final class LeafRefiner {
       } else {
         ask(answer -> queue.add(new Request.EndRefinement(refinement, answer)) == null);
       }
+    } finally {
+      pacer.rest();
     }
   }
 
@@ -126,7 +127,7 @@ final class LeafRefiner {
       if (!commit(refinement, piece)) {
         return false;
       }
-      limiter.acquire(Math.max(1, Math.toIntExact(piece.bytes())));
+      pacer.pace(piece.bytes(), loop::isStopped);
       piece = refinement.next();
     }
     return true;

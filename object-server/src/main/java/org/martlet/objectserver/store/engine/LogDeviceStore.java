@@ -139,8 +139,9 @@ public final class LogDeviceStore implements DeviceStore {
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
     this.submissions = new Submissions(parts, format, reads, queue, repairInlineLimit());
+    Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker());
     this.compactor =
-        new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config);
+        new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config, pacers);
     this.auditor =
         new Auditor(
             "audit-" + name,
@@ -148,8 +149,9 @@ public final class LogDeviceStore implements DeviceStore {
             this::quarantine,
             this::removeOrphans,
             environment.clock(),
-            background.audit());
-    this.refiner = new LeafRefiner("digests-" + name, parts, queue, flusher, config);
+            background.audit(),
+            pacers);
+    this.refiner = new LeafRefiner("digests-" + name, parts, queue, flusher, config, pacers);
     this.tombstones =
         new IndexedTombstones(parts, format, queue, flusher, environment.ticker().read());
     this.quarantine =
@@ -180,17 +182,10 @@ public final class LogDeviceStore implements DeviceStore {
   /// @throws IOException if the disk or the index fails
   public static LogDeviceStore open(DeviceStoreConfig config, StoreEnvironment given)
       throws IOException {
-    return open(config, given, new OpeningProgress());
+    return open(config, given, new OpeningProgress(), DiskBudget.unshared());
   }
 
-  /// The same, and tells how far it is.
-  public static LogDeviceStore open(
-      DeviceStoreConfig config, StoreEnvironment given, OpeningProgress progress)
-      throws IOException {
-    return open(config, given, progress, DiskBudget.unshared());
-  }
-
-  /// The same for a disk that others in this process use, too.
+  /// The same for a disk that others in this process use, too; it tells how far it is.
   public static LogDeviceStore open(
       DeviceStoreConfig config, StoreEnvironment given, OpeningProgress progress, DiskBudget budget)
       throws IOException {

@@ -1,9 +1,12 @@
 package org.martlet.objectserver.store.engine;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,10 @@ import org.slf4j.LoggerFactory;
 /// Moves the live data out of one volume. It walks the records of the volume, and lets the
 /// committer write each record again to which the index still points.
 ///
+/// It walks a stretch of the volume, looks its keys up in the order of the index, and then copies
+/// in the order of the log. So the head does not jump between log and index for each record, and
+/// the committer finds the entries in the cache.
+///
 /// Every byte is verified before it is written again: damaged data is quarantined, never copied. At
 /// most [#BATCH_BYTES] of bodies, and one body more, are in memory at a time.
 ///
@@ -35,6 +42,11 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRewrite.class);
   private static final long BATCH_BYTES = 1 << 20;
   private static final int BATCH_RECORDS = 128;
+  private static final long STRETCH_BYTES = 256 << 20;
+  private static final int STRETCH_RECORDS = 4096;
+
+  /// Each may be a seek, and all are one step.
+  private static final int KEYS_AT_ONCE = 8;
 
   private final DeviceParts parts;
   private final CommitQueue queue;
@@ -45,10 +57,17 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   private final int volume;
   private final List<Request.Relocate> batch = new ArrayList<>();
   private final List<ByteBuffer> taken = new ArrayList<>();
+  private final List<Walked> stretch = new ArrayList<>();
+
+  /// Keys whose entries had changed when the committer came to them.
+  private final List<ObjectKey> changed = new ArrayList<>();
+
   private long batchBytes;
   private long movedBytes;
   private long walkedBytes;
   private boolean foundDamage;
+
+  private record Walked(ObjectKey key, RecordKind kind, RecordLocation at) {}
 
   /// Slows down reads and writes; called before each step.
   interface Pace {
@@ -89,7 +108,10 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   /// @return the bytes of bodies that were moved
   long run(long size) throws IOException {
     return moving(
-        () -> new VolumeScanner(parts.volumes()).scan(volume, VolumeInfo.FIRST_RECORD, size, this));
+        () -> {
+          new VolumeScanner(parts.volumes()).scan(volume, VolumeInfo.FIRST_RECORD, size, this);
+          moveStretch();
+        });
   }
 
   /// Finds the remaining live records through the index: if headers are damaged, the walk does not
@@ -121,12 +143,15 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
 
   private void moveIfHere(ObjectKey key, IndexEntry entry) throws IOException {
     checkStopped(walkedBytes);
-    boolean here =
-        entry.record().volume() == volume
-            || (entry.body() instanceof BodyLocation.InRecord body && body.at().volume() == volume);
-    if (here) {
+    pace.bytes(0);
+    if (isHere(entry)) {
       move(key, entry, RecordKind.QUARANTINE);
     }
+  }
+
+  private boolean isHere(IndexEntry entry) {
+    return entry.record().volume() == volume
+        || (entry.body() instanceof BodyLocation.InRecord body && body.at().volume() == volume);
   }
 
   @Override
@@ -134,11 +159,45 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
       throws IOException {
     checkStopped(at.offset());
     pace.bytes(at.length());
-    ObjectKey key = header.key();
-    IndexEntry entry = parts.index().get(key);
-    if (entry != null && (entry.record().equals(at) || entry.body().equals(inRecord(at)))) {
-      move(key, entry, header.kind());
+    stretch.add(new Walked(header.key(), header.kind(), at));
+    if (stretch.size() == STRETCH_RECORDS
+        || at.end() - stretch.getFirst().at().offset() >= STRETCH_BYTES) {
+      moveStretch();
     }
+  }
+
+  private void moveStretch() throws IOException {
+    Map<ObjectKey, IndexEntry> entries = new HashMap<>();
+    List<ObjectKey> keys = stretch.stream().map(Walked::key).distinct().sorted().toList();
+    for (List<ObjectKey> some : Lists.partition(keys, KEYS_AT_ONCE)) {
+      checkStopped(walkedBytes);
+      pace.bytes(0);
+      entries.putAll(parts.index().getAll(some));
+    }
+    for (Walked walked : stretch) {
+      checkStopped(walkedBytes);
+      IndexEntry entry = entries.get(walked.key());
+      RecordLocation at = walked.at();
+      if (entry != null && (entry.record().equals(at) || entry.body().equals(inRecord(at)))) {
+        entries.remove(walked.key());
+        move(walked.key(), entry, walked.kind());
+      }
+    }
+    stretch.clear();
+    submitBatch();
+    moveChanged();
+  }
+
+  /// New metadata since the lookup leaves the body where it is, so these get a second try.
+  private void moveChanged() throws IOException {
+    for (ObjectKey key : List.copyOf(changed)) {
+      IndexEntry entry = parts.index().get(key);
+      if (entry != null && entry.isPresent() && isHere(entry)) {
+        move(key, entry, RecordKind.RELOCATE);
+      }
+    }
+    submitBatch();
+    changed.clear();
   }
 
   private static BodyLocation inRecord(RecordLocation at) {
@@ -152,6 +211,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   }
 
   private void move(ObjectKey key, IndexEntry entry, RecordKind kind) throws IOException {
+    pace.bytes(0);
     Request.Copy copy;
     try {
       copy = entry.isPresent() ? whole(key, entry) : new Request.Copy.Gone(kind);
@@ -192,6 +252,9 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   }
 
   private void submitBatch() throws IOException {
+    if (batch.isEmpty()) {
+      return;
+    }
     pace.bytes(batchBytes);
     if (parts.health().refusal(SpaceUse.DELETION, 0) != null) {
       throw new Stopped(volume);
@@ -200,6 +263,8 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
     for (Request.Relocate request : batch) {
       if (request.answer().join()) {
         movedBytes += request.bytes();
+      } else {
+        changed.add(request.key());
       }
     }
     batch.clear();

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.kv.KeyRange;
@@ -28,6 +31,8 @@ import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.volume.BlobFiles;
+import org.martlet.objectserver.volume.SelfCheck;
 
 /// Rot is found where nobody reads, and an index that contradicts itself is reported.
 class AuditTest {
@@ -140,6 +145,61 @@ class AuditTest {
       store.audit();
       assertThat(store.auditReport().unreadable()).isLessThanOrEqualTo(1);
       assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void theObjectsOfAVolumeThatHasVanishedAreFound() throws IOException {
+    filled().close();
+    try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
+      machine.disk.delete(first(VOLUME));
+
+      store.audit();
+
+      assertThat(store.auditReport().damagedSinceOpen()).isPositive();
+      assertThat(store.lookup(Samples.key(0))).isEmpty();
+      assertThat(store.lookup(Samples.key(8))).isPresent();
+    }
+  }
+
+  @Test
+  void aSoundBlobOfAnotherBodyIsFoundAndMakesThePassCompareAllOthers() throws IOException {
+    Machine other = Machine.fresh();
+    try (LogDeviceStore store = machine.open(Machine.smallConfig());
+        LogDeviceStore foreign = other.open(Machine.smallConfig())) {
+      for (int n = 0; n < 5; n++) {
+        Samples.putBlob(store, n, 10, Samples.body(1, 4000));
+        Samples.putBlob(foreign, n, 10, Samples.body(2, 4000));
+      }
+      for (Path blob : blobs()) {
+        try (DiskFile file = machine.disk.openForWrite(blob)) {
+          file.write(ByteBuffer.wrap(other.disk.contents().get(blob)), 0);
+        }
+      }
+
+      store.audit();
+
+      assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(5);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {65_535, 65_536, 65_537, (1 << 20) - 70, 1 << 20, (2 << 20) + 1})
+  void aBlobOfAnySizeIsSoundByItselfUntilItIsCutShort(int size) throws IOException {
+    try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
+      Samples.putBlob(store, 1, 10, Samples.body(1, size));
+      Path blob = first(BLOB);
+      BlobFiles files = new BlobFiles(machine.disk, blob.getParent().getParent(), Machine.ROOT);
+      long id = Long.parseLong(blob.getFileName().toString(), 16);
+      SelfCheck check = new SelfCheck(bytes -> {});
+      assertThat(check.blob(files, id)).hasValue(size);
+
+      for (int left : new int[] {size + 40, size, 41, 39, 0}) {
+        try (DiskFile file = machine.disk.openForWrite(blob)) {
+          file.truncate(left);
+        }
+        assertThat(check.blob(files, id)).isEmpty();
+      }
     }
   }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskInjection;
@@ -254,7 +255,9 @@ class StartCostTest {
         bare.faults.inject(DiskOperation.OPEN, path -> path.endsWith("00000003.sum"), Fault.HANG);
     FutureTask<LogDeviceStore> opening =
         new FutureTask<>(
-            () -> LogDeviceStore.open(CONFIG, bare.environment(Machine.CLUSTER), progress));
+            () ->
+                LogDeviceStore.open(
+                    CONFIG, bare.environment(Machine.CLUSTER), progress, DiskBudget.unshared()));
     Thread.ofPlatform().daemon().start(opening);
 
     assertThat(hang.awaitHang()).isTrue();
