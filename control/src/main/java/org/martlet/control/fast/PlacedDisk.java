@@ -198,8 +198,10 @@ final class PlacedDisk implements Continuity {
       if (drives.choose(name, present, 1).equals(present)) {
         return Optional.empty();
       }
+      long bytes = new DatabaseMove(disk, database, directory).bytes();
       boolean isDue =
-          present.isPresent() || new DatabaseMove(disk, database, directory).bytes() <= BRIEF_BYTES;
+          (present.isPresent() || bytes <= BRIEF_BYTES)
+              && !drives.choose(name, present, bytes).equals(present);
       return isDue && drives.takeTurn(name)
           ? Optional.of("its listings move to another drive")
           : Optional.empty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.CrashDisk;
+import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
@@ -162,6 +164,22 @@ class FastDrivesTest {
     assertThat(serve()).isOne();
     assertThat(places()).isEqualTo("a d1 d2");
     assertThat(serve()).isZero();
+  }
+
+  @Test
+  void listingsThatDoNotFitAreNotClosedAgainAndAgain() throws IOException {
+    prepare();
+    Path listings = database.directory(disk, device(0));
+    disk.createDirectory(listings);
+    try (DiskFile table = disk.create(listings.resolve("1.sst"))) {
+      table.write(ByteBuffer.allocate(50_000), 0);
+    }
+    disk.capacity(100_000);
+    ring = new RingHolder(ring(SPREAD));
+    start(A);
+
+    assertThat(serve()).isZero();
+    assertThat(places()).isEqualTo("d0 a a");
   }
 
   @Test
