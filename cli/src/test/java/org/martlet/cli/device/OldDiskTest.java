@@ -210,6 +210,9 @@ class OldDiskTest implements HttpClient {
       servers.add(this);
     }
 
+    @Override
+    public void expect(String name, Path directory) {}
+
     private Response answer() {
       Headers headers = new Headers();
       standing.write(headers);

@@ -7,6 +7,10 @@ import java.util.Optional;
 /// A storage service whose devices are opened and closed while it runs. Calls for one name never
 /// overlap; all but [#failure] and [#changes] may block.
 public interface DeviceHost {
+  /// Counts a device as being opened, until [#open] or [#refuse]. That takes long if its database
+  /// moves to another drive.
+  void expect(String name, Path directory);
+
   /// Serves a device, or begins to open it.
   void open(String name, Path directory) throws IOException;
 

@@ -150,8 +150,12 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
                 new ListingAnswer(memory)));
   }
 
-  /// Puts a new device in the place of an earlier one of its name.
+  /// Puts a new device in the place of an earlier one of its name, unless that is only expected.
   private ListingDevice add(String name, Path directory) {
+    ListingDevice expected = devices.get(name);
+    if (expected != null && expected.state() instanceof DeviceState.Opening) {
+      return expected;
+    }
     forget(name);
     ListingDevice device =
         new ListingDevice(
@@ -212,6 +216,11 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     Duration commit = config.store().busyAfter();
     long tick = Math.max(1, (wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4);
     timer.scheduleWithFixedDelay(this::refuseOverdue, tick, tick, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void expect(String name, Path directory) {
+    add(name, directory);
   }
 
   /// Returns at once: the device opens on its own threads.

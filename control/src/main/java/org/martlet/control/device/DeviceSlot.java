@@ -190,6 +190,7 @@ final class DeviceSlot {
 
   private void tryToOpen(Path found) {
     try {
+      host.expect(name, found);
       continuity.admit(found);
       host.open(name, found);
       open = true;

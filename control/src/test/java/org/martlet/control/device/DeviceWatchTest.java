@@ -34,6 +34,8 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   private boolean workHangs;
   private boolean stale;
   private boolean locked;
+  private boolean isExpected;
+  private boolean wasExpectedWhenAdmitted;
   private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this, this);
   private Optional<String> outdated = Optional.empty();
 
@@ -42,6 +44,7 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
 
   @Override
   public void admit(Path directory) {
+    wasExpectedWhenAdmitted = isExpected;
     outdated = Optional.empty();
   }
 
@@ -66,6 +69,11 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   @Override
   public boolean isFree(Path lock) {
     return !locked;
+  }
+
+  @Override
+  public void expect(String name, Path directory) {
+    isExpected = true;
   }
 
   @Override
@@ -127,6 +135,12 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
     assertThat(seeing(OLD)).isEmpty();
     assertThat(seeing(new Sight.Nothing())).containsExactly("stop", "release", "forget");
     assertThat(slot.isTaken()).isFalse();
+  }
+
+  @Test
+  void aDeviceCountsAsBeingOpenedWhileItsDatabaseMoves() {
+    seeing(OLD);
+    assertThat(wasExpectedWhenAdmitted).isTrue();
   }
 
   @Test

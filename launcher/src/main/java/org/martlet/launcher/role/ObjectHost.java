@@ -24,12 +24,17 @@ record ObjectHost(
     DiskBudgets budgets)
     implements DeviceHost {
   @Override
+  public void expect(String name, Path directory) {
+    devices.beginOpening(name);
+    logs.opening(name);
+  }
+
+  @Override
   public void open(String name, Path directory) throws IOException {
     OpeningProgress progress = devices.beginOpening(name);
     LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
     DeviceStoreConfig store =
         config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
-    logs.opening(name);
     try {
       LogDeviceStore opened = LogDeviceStore.open(store, environment, progress, budgets.of(name));
       devices.serve(name, opened);
@@ -42,6 +47,7 @@ record ObjectHost(
 
   @Override
   public void refuse(String name, Path directory, String reason) {
+    logs.closed(name);
     devices.refuse(name, reason);
   }
 
