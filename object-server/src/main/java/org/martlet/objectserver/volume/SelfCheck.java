@@ -95,6 +95,7 @@ public final class SelfCheck {
     if (!RecordReader.envelopeMatches(header, envelope)) {
       throw new MalformedRecord("envelope is damaged: " + at, null);
     }
+    Envelope.decode(header.key(), envelope);
     RecordReader.verifyBody(header, entry, seal, at.offset());
   }
 
