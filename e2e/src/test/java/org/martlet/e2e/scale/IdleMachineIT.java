@@ -29,7 +29,7 @@ class IdleMachineIT {
   private static final String ADDRESS = "127.0.1.49";
   private static final String SECRET = "a secret of the app";
   private static final Pattern REQUEST =
-      Pattern.compile("martlet\\.(?:object|container|account)\\.access [^\"]*\"(\\w+ [^ ?]*)");
+      Pattern.compile("martlet\\.(?:object|container|account)\\.access [^\"]*\"(\\w+ [^ ?\"]*)");
 
   /// The index is flushed once after a change, within a minute.
   private static final Duration AFTER_WRITES = Duration.ofSeconds(75);
@@ -75,13 +75,14 @@ class IdleMachineIT {
       }
       Waiting.pause(AFTER_WRITES);
 
-      int logged = server.output().length();
       Map<Path, FileTime> before = files();
+      int logged = server.output().length();
       Waiting.pause(Duration.ofMinutes(1));
+      String minute = server.output().substring(logged);
       Map<Path, FileTime> after = files();
       Multiset<String> requests =
           REQUEST
-              .matcher(server.output().substring(logged))
+              .matcher(minute)
               .results()
               .map(found -> found.group(1).replaceFirst("/d\\d+(/\\d+)?/", "/DISK/"))
               .collect(Collectors.toCollection(TreeMultiset::create));

@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,6 +31,7 @@ final class HoldingWorker {
   /// How often per reclaim age to look for tombstones past their time.
   private static final int RECLAIMS_PER_AGE = 100;
 
+  private static final int RECLAIM_PLACES = 59;
   private static final Duration RECLAIM_INTERVAL_MAX = Duration.ofHours(1);
 
   /// How often to look for a new ring, or for a requested pass.
@@ -199,7 +201,7 @@ final class HoldingWorker {
     if (reclaim && holding.exchange().hasMoreToReclaim()) {
       wanted = true;
     } else if (reclaim) {
-      lastReclaim = lastPass;
+      lastReclaim = lastReclaim == null ? lastPass.minus(headStart()) : lastPass;
     }
   }
 
@@ -217,10 +219,18 @@ final class HoldingWorker {
     if (last == null) {
       return true;
     }
-    Duration share = config.reclaimAge().dividedBy(RECLAIMS_PER_AGE);
-    Duration pause = share.compareTo(RECLAIM_INTERVAL_MAX) < 0 ? share : RECLAIM_INTERVAL_MAX;
     Duration passed = Duration.between(last, now);
-    return passed.isNegative() || passed.compareTo(pause) >= 0;
+    return passed.isNegative() || passed.compareTo(reclaimPause()) >= 0;
+  }
+
+  private Duration reclaimPause() {
+    return Comparators.min(config.reclaimAge().dividedBy(RECLAIMS_PER_AGE), RECLAIM_INTERVAL_MAX);
+  }
+
+  /// Up to half of the pause, so that the workers of a node do not all reclaim in the same round.
+  private Duration headStart() {
+    int place = Math.floorMod((holding.device() + holding.space()).hashCode(), RECLAIM_PLACES);
+    return reclaimPause().multipliedBy(place).dividedBy(2L * RECLAIM_PLACES);
   }
 
   /// A pass that may run beside the regular one, with the present ring. Only one of the two

@@ -70,6 +70,20 @@ class RestingClusterSimTest {
     assertThat(cluster.requests.count("in-touch")).isEqualTo(holdings);
   }
 
+  @Test
+  void devicesLookForOldTombstonesWithinAnHourButNotAllAtOnce() {
+    RestingCluster cluster = small();
+    int holdings = 4 * 3 * 4;
+    for (int minute = 0; minute < 60; minute++) {
+      int before = cluster.requests.count("roots");
+      cluster.clock.advance(Duration.ofSeconds(59));
+      cluster.run(Duration.ofSeconds(1));
+      assertThat(cluster.requests.count("roots") - before).isLessThan(holdings / 4);
+    }
+    assertThat(cluster.requests.count("roots")).isBetween(holdings, holdings + holdings / 4);
+    assertThat(cluster.requests.count("differing")).isZero();
+  }
+
   @ParameterizedTest(name = "among earlier releases: {0}")
   @ValueSource(booleans = {false, true})
   void aDifferenceThatNoHintNamesIsFoundWithinTheInterval(boolean mixed) {
