@@ -41,7 +41,6 @@ class IdleMachineIT {
     variables.putAll(MartletProcess.UNHURRIED);
     variables.put("MARTLET_ACCESS_KEY", "app");
     variables.put("MARTLET_SECRET_KEY", SECRET);
-    variables.put("MARTLET_BUCKETS", "photos");
     variables.put(
         "MARTLET_CLUSTER__LOG__LEVELS",
         Stream.of("object", "container", "account")
@@ -70,6 +69,7 @@ class IdleMachineIT {
               List.of(martlet, "ring", "wait", "--home", home, "--timeout", "110"), null);
       assertThat(votes.exitCode()).as(votes.output()).isZero();
       SwiftClient client = SwiftClient.login("http://" + ADDRESS + ":18149", "main:admin", SECRET);
+      client.createContainer("photos");
       for (int i = 0; i < 20; i++) {
         assertThat(client.put("/photos/" + i, new byte[i << 17]).statusCode()).isEqualTo(201);
       }

@@ -651,7 +651,7 @@ class ReplicatorTest {
     ModelState tombstone = lapsedTombstone();
     world.before(
         first,
-        "tombstones",
+        "mark",
         () -> {
           first.device.write(HASH, tombstone);
           first.device.clearDue();

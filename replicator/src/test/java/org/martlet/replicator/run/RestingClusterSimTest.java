@@ -103,7 +103,7 @@ class RestingClusterSimTest {
           .extracting(cluster.changes::get)
           .containsOnly(3L);
     }
-    assertThat(cluster.requests.count("fragment list")).isPositive();
+    assertThat(cluster.requests.count("fragment listAll")).isPositive();
   }
 
   @Test
