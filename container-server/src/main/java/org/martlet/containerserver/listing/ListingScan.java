@@ -33,6 +33,7 @@ final class ListingScan<R> implements RowScan<R> {
   /// The position of a scan.
   static final class Position {
     static final Position START = new Position(null, 0, false);
+    static final Position END = new Position(null, 0, true);
 
     private final byte @Nullable [] next;
     private final int found;

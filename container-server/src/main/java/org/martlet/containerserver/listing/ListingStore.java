@@ -349,7 +349,7 @@ public final class ListingStore implements AutoCloseable {
 
   /// Opens a listing to read its present state. A deleted listing is shown with its remaining rows.
   <R> ListingReader<R> open(ListingId id, RowType<R> type, ListingQuery query) throws ListingFault {
-    return open(id, (info, totals) -> scan(id, type, query, info));
+    return open(id, (info, totals) -> scan(id, type, query, info, totals));
   }
 
   /// All versions of a container's objects.
@@ -379,9 +379,15 @@ public final class ListingStore implements AutoCloseable {
   }
 
   private static <R> ListingScan<R> scan(
-      ListingId id, RowType<R> type, ListingQuery query, ListingInfo info) {
-    return new ListingScan<>(
-        id, type, type.listsOwnPolicyOnly() ? query.orPolicy(info.policy()) : query);
+      ListingId id, RowType<R> type, ListingQuery query, ListingInfo info, Totals totals) {
+    if (!type.listsOwnPolicyOnly()) {
+      return new ListingScan<>(id, type, query);
+    }
+    ListingScan<R> scan = new ListingScan<>(id, type, query.orPolicy(info.policy()));
+    if (totals.of(query.policy().orElse(info.policy())).rows() == 0) {
+      scan.goTo(ListingScan.Position.END);
+    }
+    return scan;
   }
 
   /// The digest of the rows on which another replica's page depends; empty if they are too many.

@@ -172,6 +172,11 @@ class VersionRowsTest {
       assertThat(versions(listings, query(100, "", "").orPolicy(1), Optional.empty())).isEmpty();
       assertThat(listings.takeLooks()).isLessThan(10);
       assertThat(versions(listings, query(100, "", "").orPolicy(0), Optional.empty())).hasSize(100);
+      listings.takeLooks();
+      ListingQuery other = query(100, "", "").orPolicy(1);
+      assertThat(Listings.entries(listings.containers().list(CONTAINER, other))).isEmpty();
+      assertThat(listings.takeLooks()).as("for current objects").isLessThan(10);
+      assertThat(listed(listings)).hasSize(499);
     }
   }
 
