@@ -74,7 +74,8 @@ public final class BatchingClient implements HttpClient {
 
   /// For calls through this client, which need not pay themselves.
   public CallEnvironment environment() {
-    return new CallEnvironment(this, wire.signature(), wire.timeouts(), Budget.unlimited());
+    return new CallEnvironment(
+        this, wire.signature(), wire.timeouts(), Budget.unlimited(), wire.priority());
   }
 
   /// How many callers should work at once: few while a server takes no batches, because their

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -53,7 +54,8 @@ class BatchingClientTest {
 
   private final BatchingClient client =
       new BatchingClient(
-          new CallEnvironment(new Direct(), signature, TIMEOUTS, Budget.unlimited()),
+          new CallEnvironment(
+              new Direct(), signature, TIMEOUTS, Budget.unlimited(), Priority.SERVICE),
           nanos::get,
           pause -> allWait.await());
 
@@ -128,6 +130,11 @@ class BatchingClientTest {
         .forEach(i -> assertThat(text(responses.get(i))).isEqualTo("/d0/" + i));
     assertThat(sent).hasSize(24).containsOnly(BatchHandler.PATH);
     assertThat(client.callers(500)).isEqualTo(500);
+  }
+
+  @Test
+  void callersKeepTheirPriorityOnTheDisks() {
+    assertThat(client.environment().priority()).isEqualTo(Priority.SERVICE);
   }
 
   @Test
