@@ -2,6 +2,7 @@ package org.martlet.launcher;
 
 import java.util.List;
 import org.martlet.launcher.serve.Admission;
+import org.martlet.launcher.serve.DeadDiskWatch;
 import org.martlet.launcher.serve.MachineServer;
 import org.martlet.launcher.serve.MemberHealth;
 import org.martlet.launcher.serve.ProxyEntry;
@@ -11,6 +12,7 @@ final class MachineServices {
   private MachineServices() {}
 
   static MachineServer server() {
-    return new MachineServer(List.of(new Admission(), new ProxyEntry(), new MemberHealth()));
+    return new MachineServer(
+        List.of(new Admission(), new ProxyEntry(), new MemberHealth(), new DeadDiskWatch()));
   }
 }

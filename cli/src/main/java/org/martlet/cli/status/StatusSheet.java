@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.job.JobStatus;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus;
@@ -68,7 +69,9 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
 
   private void jobs(Sheet sheet) {
     List<JobSurvey.Line> jobs =
-        status.jobs().stream().filter(one -> one.servers().isEmpty()).toList();
+        status.jobs().stream()
+            .filter(one -> one.servers().isEmpty() || one.job().state() != JobStatus.State.PAUSED)
+            .toList();
     if (!jobs.isEmpty()) {
       JobSheet.addTo(sheet.section("Jobs"), jobs.stream().limit(JOBS).toList());
     }

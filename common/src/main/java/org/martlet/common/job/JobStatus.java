@@ -18,6 +18,9 @@ public record JobStatus(
   /// The name of the service that every release can pause.
   public static final String REPLICATION = "replication";
 
+  /// The name of the service whose note is part of the cluster's status.
+  public static final String DEAD_DISKS = "dead-disks";
+
   /// In the order of the attention that they need.
   public enum State {
     PAUSED,

@@ -33,7 +33,7 @@ import org.martlet.common.model.PartitionId;
 /// - Threads: any. A caller that needs several facts about one ring must call [#current] only once.
 public final class RingHolder {
   /// How many previous rings are kept; beyond that, the oldest is dropped.
-  static final int MAX_PREVIOUS = 3;
+  public static final int MAX_PREVIOUS = 3;
 
   private final LongSupplier nanos;
   private volatile State state;

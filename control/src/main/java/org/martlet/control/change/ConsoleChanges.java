@@ -120,20 +120,9 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
           // The consoles now show this report, which would stand still behind an earlier rollout.
           latest.ifPresent(Rollout::supersede);
           latest = Optional.of(rollout);
-          mover.execute(() -> carryOut(rollout, from, proposal.plan(), report));
+          mover.execute(() -> rollout.runAndLog(from, proposal.plan(), report));
           return from;
         });
-  }
-
-  private static void carryOut(Rollout rollout, Layout from, Plan plan, MoveReport report) {
-    try {
-      boolean done = rollout.run(from, plan, report);
-      LOG.info("the change {} {}", plan.changes(), done ? "is done" : "needs a new plan");
-    } catch (UserMistake e) {
-      LOG.warn("the change {} has stopped: {}", plan.changes(), e.getMessage());
-    } catch (RuntimeException e) {
-      LOG.error("the change {} has failed", plan.changes(), e);
-    }
   }
 
   private Proposal propose(Layout layout, Optional<Wish> wish) {

@@ -26,6 +26,8 @@ import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.ring.RingLook;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Carries out the cluster's record: waits until all data is where its rings place it, stores the
 /// next step, gives it to all servers, and repeats that until nothing is pending.
@@ -33,6 +35,8 @@ import org.martlet.control.ring.RingLook;
 /// A step is stored only in place of the record whose data was seen in place. So rivals take turns,
 /// and none takes a step too early.
 public final class Rollout {
+  private static final Logger LOG = LoggerFactory.getLogger(Rollout.class);
+
   /// Each look asks all machines, so the longest pause grows with them.
   private static final long MILLIS_FOR_EACH_MACHINE = 50;
 
@@ -162,6 +166,18 @@ public final class Rollout {
         Thread.currentThread().interrupt();
       }
       throw e;
+    }
+  }
+
+  /// The same in a server, where nobody waits for the result.
+  void runAndLog(Layout from, Plan plan, MoveReport report) {
+    try {
+      boolean done = run(from, plan, report);
+      LOG.info("the change {} {}", plan.changes(), done ? "is done" : "needs a new plan");
+    } catch (UserMistake e) {
+      LOG.warn("the change {} has stopped: {}", plan.changes(), e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("the change {} has failed", plan.changes(), e);
     }
   }
 

@@ -31,6 +31,7 @@ import org.martlet.control.log.LogConfig;
 /// @param log the log settings of each process
 /// @param audit the audit log of each process
 /// @param health when servers and devices count as well
+/// @param deadDisks when their data is copied without an operator
 /// @param reclaimAge how long all servers remember deletions; empty if their own files set it
 /// @param eventReceivers the web services that can receive the events of containers
 public record ClusterConfig(
@@ -41,12 +42,13 @@ public record ClusterConfig(
     LogConfig log,
     AuditConfig audit,
     HealthConfig health,
+    DeadDiskConfig deadDisks,
     Optional<Duration> reclaimAge,
     List<EventReceiver> eventReceivers) {
 
   ClusterConfig with(Common other) {
     return new ClusterConfig(
-        other, tls, policies, erasure, log, audit, health, reclaimAge, eventReceivers);
+        other, tls, policies, erasure, log, audit, health, deadDisks, reclaimAge, eventReceivers);
   }
 
   /// Reads the root of the file.
@@ -64,6 +66,7 @@ public record ClusterConfig(
         root.table("log", LogConfig::read),
         root.table("audit", AuditConfig::read),
         root.table("health", HealthConfig::read),
+        root.table("dead_disks", DeadDiskConfig::read),
         root.table("deletions", table -> table.optionalDuration("reclaim_age")),
         EventReceiver.readAll(root));
   }

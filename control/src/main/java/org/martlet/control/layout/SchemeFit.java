@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.PartitionId;
@@ -127,11 +128,16 @@ public final class SchemeFit {
 
   /// The most replicas of one partition that a machine has.
   static int mostOnMachine(LayoutRing ring) {
+    return mostIn(ring, RingDevice::ip);
+  }
+
+  /// @param domain equal for devices that fail together
+  static int mostIn(LayoutRing ring, Function<RingDevice, Object> domain) {
     int most = 0;
     for (int part = 0; part < ring.ring().partitionCount(); part++) {
-      Map<String, Integer> held = new HashMap<>();
+      Map<Object, Integer> held = new HashMap<>();
       for (RingDevice device : ring.ring().primaries(new PartitionId(part))) {
-        most = Math.max(most, held.merge(device.ip(), 1, Integer::sum));
+        most = Math.max(most, held.merge(domain.apply(device), 1, Integer::sum));
       }
     }
     return most;

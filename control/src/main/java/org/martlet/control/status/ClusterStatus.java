@@ -21,7 +21,7 @@ import org.martlet.control.recon.ClientFigures;
 /// @param devices of the object and fragment rings
 /// @param listingDevices of the container and account rings
 /// @param replication one for each device and ring
-/// @param jobs those that are not complete, and paused services
+/// @param jobs those that are not complete, paused services, and what happens to dead disks
 public record ClusterStatus(
     int format,
     String time,

@@ -107,8 +107,12 @@ public final class JobSurvey {
                 line ->
                     line.servers().isEmpty()
                         ? line.job().state() != State.DONE
-                        : line.job().state() == State.PAUSED)
+                        : line.job().state() == State.PAUSED || tellsOfDeadDisks(line.job()))
             .toList();
+  }
+
+  private static boolean tellsOfDeadDisks(JobStatus service) {
+    return service.name().equals(JobStatus.DEAD_DISKS) && !service.note().isEmpty();
   }
 
   private static boolean isUnknownRequest(StorageNodes.Reply<?> reply) {

@@ -77,7 +77,7 @@ public final class SurveyPage {
     };
   }
 
-  static Optional<Part> part(Request request) {
+  private static Optional<Part> part(Request request) {
     return request.target().startsWith(PATH)
             && request.method().equals("GET")
             && request.headers().contains(BackendHeaders.SIGNATURE)
@@ -87,7 +87,7 @@ public final class SurveyPage {
         : Optional.empty();
   }
 
-  Response answer(Part part) {
+  private Response answer(Part part) {
     Surveys own = surveys;
     if (own == null) {
       return Response.text(404, "this process has no console");

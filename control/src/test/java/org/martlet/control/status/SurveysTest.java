@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -19,9 +21,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.change.SimulatedMachines;
@@ -53,16 +61,30 @@ class SurveysTest {
       pages.get(host).servedBy(consoles.get(host));
     }
     // An older proxy takes the path for a bucket and an object, which a tenant may have made.
+    HttpHandler objects = any -> completedFuture(Response.text(200, "{}"));
     machines.otherPages =
         (server, request) ->
-            completedFuture(
-                SurveyPage.part(request)
-                    .map(
-                        part ->
-                            pages.containsKey(server.host())
-                                ? pages.get(server.host()).answer(part)
-                                : Response.text(200, "{}"))
-                    .orElseGet(() -> Response.empty(404)));
+            server.port() != 8080
+                ? completedFuture(Response.empty(404))
+                : Optional.ofNullable(pages.get(server.host()))
+                    .map(page -> page.beforeProxy(objects))
+                    .orElse(objects)
+                    .handle(new Received(request));
+  }
+
+  private record Received(Request request) implements ServerRequest {
+    @Override
+    public InetSocketAddress remoteAddress() {
+      return new InetSocketAddress(0);
+    }
+
+    @Override
+    public boolean expectsContinue() {
+      return false;
+    }
+
+    @Override
+    public void sendContinue(Headers headers) {}
   }
 
   private static Surveys console(
@@ -120,6 +142,16 @@ class SurveysTest {
     assertThat(machines.talk().requests()).isEqualTo(count);
     assertThat(copiesOnline("m" + count)).isEqualTo(3);
     assertThat(Json.MAPPER.readTree(consoles.get("m2").lately()).path("times")).hasSize(2);
+  }
+
+  @Test
+  void aSurveyIsGivenOnlyForASignature() throws Exception {
+    start(6);
+    Headers wrong = Headers.of(BackendHeaders.SIGNATURE, "wrong");
+    Request request = Request.withoutBody("GET", SurveyPage.Part.STATUS.path(), wrong);
+
+    assertThat(machines.otherPages.apply(new Endpoint("m1", 8080), request).join().status())
+        .isEqualTo(401);
   }
 
   @Test

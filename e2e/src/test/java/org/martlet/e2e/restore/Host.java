@@ -24,6 +24,10 @@ final class Host implements AutoCloseable {
 
   private final Path root;
   String address;
+
+  /// Further variables of its server.
+  final Map<String, String> settings = new HashMap<>();
+
   private @Nullable MartletProcess process;
 
   Host(Path root, String address) throws IOException {
@@ -68,6 +72,7 @@ final class Host implements AutoCloseable {
     variables.put("MARTLET_REPLICATOR__REPLICATION__INTERVAL", "10 s");
     variables.put("MARTLET_REPLICATOR__REPLICATION__REQUESTS_PER_SECOND", "0");
     variables.put("MARTLET_REPLICATOR__REPLICATION__PERCENT_BESIDE_CLIENTS", "100");
+    variables.putAll(settings);
     process = MartletProcess.start(variables, command.split(" "));
     return this;
   }

@@ -282,7 +282,7 @@ public final class SharedRuntime implements AutoCloseable {
   }
 
   /// The process's part of the list of jobs and services.
-  JobsPage jobs() {
+  public JobsPage jobs() {
     return jobs;
   }
 
