@@ -105,7 +105,7 @@ final class IndexCheck {
   private void compareExpiries() throws IOException {
     long kept = 0;
     long sum = 0;
-    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, KeyRange.all().readOnce())) {
+    try (KeyValueCursor cursor = snapshot.cursor(Keys.EXPIRIES, TombstoneIndex.OTHERS.readOnce())) {
       for (boolean on = cursor.first(); on; on = cursor.next()) {
         sum += hash(cursor.key());
         if (++kept % PACE_RECORDS == 0) {
