@@ -50,7 +50,8 @@ final class StaleDevice {
   int trust(Instant now) throws IOException {
     return whileClosed(
         () -> {
-          List<String> services = services();
+          List<String> services =
+              services().stream().filter(name -> !name.startsWith(LastPass.SCAN_PREFIX)).toList();
           for (String service : services) {
             new LastPass(disk, root, service).write(now);
           }

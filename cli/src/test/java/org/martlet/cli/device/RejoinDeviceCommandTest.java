@@ -90,6 +90,13 @@ class RejoinDeviceCommandTest {
   }
 
   @Test
+  void trustClaimsNoScanForGarbage() throws IOException {
+    lastPass("sweep-1").write(LONG_AGO);
+    assertThat(rejoin("--trust", d1.toString())).isZero();
+    assertThat(lastPass("sweep-1").read()).contains(LONG_AGO);
+  }
+
+  @Test
   void oneOfTheTwoHasToBeChosen() throws IOException {
     assertThat(rejoin(d1.toString())).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(rejoin("--trust", "--discard-stale", d1.toString()))

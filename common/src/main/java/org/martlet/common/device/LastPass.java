@@ -24,6 +24,9 @@ public final class LastPass {
   /// The end of these files' names.
   public static final String SUFFIX = ".last-pass";
 
+  /// Before a policy's index, the service of the files that note scans for garbage instead.
+  public static final String SCAN_PREFIX = "sweep-";
+
   private static final int MAX_BYTES = 100;
 
   private final Disk disk;

@@ -50,14 +50,14 @@ final class PassNotes {
   /// The note of the garbage collector's scans. A damaged one counts as none.
   Optional<Instant> lastScan(int policy) {
     try {
-      return read(new LastPass(disk, root, "sweep-" + policy));
+      return read(new LastPass(disk, root, LastPass.SCAN_PREFIX + policy));
     } catch (StoreFault scanAgain) {
       return Optional.empty();
     }
   }
 
   void scanned(int policy, Instant moment) throws StoreFault {
-    write(new LastPass(disk, root, "sweep-" + policy), moment, Duration.ZERO);
+    write(new LastPass(disk, root, LastPass.SCAN_PREFIX + policy), moment, Duration.ZERO);
   }
 
   /// Reads in which policies the device has had everything.
