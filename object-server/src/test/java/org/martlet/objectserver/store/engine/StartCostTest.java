@@ -215,6 +215,19 @@ class StartCostTest {
   }
 
   @Test
+  void aFullCompactionFindsAFileThatNoNoteNames() throws IOException {
+    GoldenDevice.install(filled(machine, 4), "blobs/ff/00000000000000ff", BODY);
+
+    try (LogDeviceStore store = machine.open(CONFIG)) {
+      assertThat(store.recovery().sweptBlobs()).isZero();
+      store.compactFully();
+      Waiting.await("the compaction", () -> !store.fullCompaction().isRunning());
+      CrashInvariants.noOrphanBlobSurvives(machine);
+      assertThat(store.quarantine().files()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void aNoteWithAWrongByteIsReplacedByALookAtAllBlobs() throws IOException {
     try (LogDeviceStore store = machine.open(CONFIG)) {
       store.newBlob().write(ByteBuffer.wrap(BODY));
