@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.ObjectHistory.Change;
 import org.martlet.e2e.ObjectHistory.State;
@@ -83,6 +85,10 @@ final class PowerCutDevice implements AutoCloseable {
     ObjectServerProcess server =
         ObjectServerProcess.configure(
             work, image.mountPoint().getParent(), List.of("d1"), true, STORE);
+    Files.writeString(
+        work.resolve("cluster.toml"),
+        "format = " + DeviceIdentity.FORMAT_VERSION + "\n",
+        StandardOpenOption.APPEND);
     server.initDevices(image.mountPoint());
     PowerCutDevice device = new PowerCutDevice(image, server, random);
     server.start();
