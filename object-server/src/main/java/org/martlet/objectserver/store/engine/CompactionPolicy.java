@@ -11,6 +11,10 @@ import java.util.function.IntToLongFunction;
 /// If the share `g` of a volume is garbage, rewriting it costs `(1 - g) / g` written bytes for each
 /// byte that becomes free. At one half, this is one byte. So even a device on which half of the
 /// data is overwritten again and again writes everything only twice.
+///
+/// Volumes wait with `g / 2` of garbage on average. So a fuller device takes a smaller `g`, with
+/// which that garbage is no more than the free space. Else it would fill any device whose live data
+/// takes two thirds.
 final class CompactionPolicy {
   /// If there is little space, up to nine written bytes for each free one are still worth it.
   private static final double SHARE_WHEN_SHORT = 0.1;
@@ -32,7 +36,8 @@ final class CompactionPolicy {
   ///
   /// @param isShort whether bodies are refused, or will be soon
   /// @param room bytes that may still be written
-  record Space(boolean isShort, long room) {}
+  /// @param free the share of the device that is free
+  record Space(boolean isShort, long room, double free) {}
 
   /// The volume with the most garbage, if it has enough; of several, the oldest.
   ///
@@ -48,7 +53,8 @@ final class CompactionPolicy {
       IntToLongFunction neededBytes,
       Space space,
       IntPredicate excluded) {
-    double least = space.isShort() ? Math.min(share, SHARE_WHEN_SHORT) : share;
+    double affordable = space.isShort() ? 0 : 2 * space.free();
+    double least = Math.min(share, Math.max(affordable, SHARE_WHEN_SHORT));
     return sealed.entrySet().stream()
         .filter(volume -> !excluded.test(volume.getKey()))
         .map(v -> candidate(v.getKey(), v.getValue(), neededBytes.applyAsLong(v.getKey())))

@@ -111,7 +111,7 @@ final class Compactor {
         || parts.health().refusal(SpaceUse.DELETION, 0) != null) {
       return;
     }
-    CompactionPolicy.Space space = new CompactionPolicy.Space(true, parts.health().roomAtAll());
+    CompactionPolicy.Space space = new CompactionPolicy.Space(true, parts.health().roomAtAll(), 0);
     CompletableFuture<OptionalInt> begun = new CompletableFuture<>();
     if (policy
             .choose(Map.of(end.volume(), end.offset()), this::neededBytes, space, volume -> false)
@@ -142,7 +142,7 @@ final class Compactor {
     return policy.choose(
         parts.volumes().sealed(),
         this::neededBytes,
-        new CompactionPolicy.Space(isSpaceShort(), parts.health().roomAtAll()),
+        new CompactionPolicy.Space(isSpaceShort(), parts.health().roomAtAll(), parts.health().freeShare()),
         volume -> volume > last || excluded.contains(volume));
   }
 

@@ -271,6 +271,11 @@ final class DeviceHealth {
     return space.roomAtAll();
   }
 
+  /// From 0 to 1, as of the last measure; 1 before the first one.
+  double freeShare() {
+    return lastSpace().map(now -> (double) now.usable() / Math.max(1, now.total())).orElse(1.0);
+  }
+
   /// Notes that a volume was removed.
   void foundMoreSpace() {
     space.foundMore();

@@ -3,6 +3,14 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
+import java.util.function.IntConsumer;
+import java.util.Random;
+import java.util.List;
+import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -14,13 +22,52 @@ class CompactionPolicyTest {
   private final CompactionPolicy policy = new CompactionPolicy(0.5);
 
   private OptionalInt choose(Map<Integer, Long> live, boolean low, Integer... excluded) {
-    return choose(live, new CompactionPolicy.Space(low, Long.MAX_VALUE), excluded);
+    return choose(live, new CompactionPolicy.Space(low, Long.MAX_VALUE, 1), excluded);
   }
 
   private OptionalInt choose(
       Map<Integer, Long> needed, CompactionPolicy.Space space, Integer... excluded) {
     return policy.choose(
         SEALED, volume -> needed.getOrDefault(volume, 0L), space, Set.of(excluded)::contains);
+  }
+
+  /// A device for 200 volumes of 100 objects, whose objects are overwritten at random.
+  @ParameterizedTest
+  @CsvSource({"0.5, 0.77, 2.0", "0.7, 0.87, 3.3", "0.8, 0.91, 5.0", "0.9, 0.97, 10.0"})
+  void garbageLeavesRoomOnADeviceThatIsOverwrittenForEver(double live, double fullest, double writes) {
+    int capacity = 20_000;
+    Map<Integer, Set<Integer>> volumes = new HashMap<>();
+    Map<Integer, Long> sealed = new HashMap<>();
+    int[] place = new int[(int) (live * capacity)];
+    int[] written = {0};
+    IntConsumer append =
+        object -> {
+          volumes.getOrDefault(place[object], new HashSet<>()).remove(object);
+          place[object] = written[0] / 100;
+          volumes.computeIfAbsent(place[object], any -> new HashSet<>()).add(object);
+          if (++written[0] % 100 == 0) {
+            sealed.put(place[object], 100L);
+          }
+        };
+    IntStream.range(0, place.length).forEach(append);
+    Random random = new Random(1);
+    int most = 0;
+    for (int step = 0; step < 3 * capacity / 100; step++) {
+      random.ints(100, 0, place.length).forEach(append);
+      most = Math.max(most, 100 * sealed.size());
+      for (int turn = 0; turn < 20; turn++) {
+        double free = 1 - 100.0 * sealed.size() / capacity;
+        policy
+            .choose(sealed, volume -> volumes.get(volume).size(), new CompactionPolicy.Space(free < 0.02, capacity, free), volume -> false)
+            .ifPresent(
+                volume -> {
+                  List.copyOf(volumes.get(volume)).forEach(append::accept);
+                  sealed.remove(volume);
+                });
+      }
+    }
+    assertThat((double) most / capacity).isLessThan(fullest);
+    assertThat((written[0] - place.length) / (3.0 * capacity)).isLessThan(writes);
   }
 
   @Test
@@ -52,13 +99,13 @@ class CompactionPolicyTest {
   @Test
   void beginsNoVolumeThatHasNoRoomToBeFinished() {
     Map<Integer, Long> needed = Map.of(1, 400L, 2, 300L, 3, 350L);
-    assertThat(choose(needed, new CompactionPolicy.Space(true, 299))).isEmpty();
-    assertThat(choose(needed, new CompactionPolicy.Space(true, 300))).hasValue(2);
+    assertThat(choose(needed, new CompactionPolicy.Space(true, 299, 1))).isEmpty();
+    assertThat(choose(needed, new CompactionPolicy.Space(true, 300, 1))).hasValue(2);
   }
 
   @Test
   void aVolumeOfNoUseNeedsNoRoomToBeRemoved() {
-    assertThat(choose(Map.of(1, 400L, 3, 350L), new CompactionPolicy.Space(true, Long.MIN_VALUE)))
+    assertThat(choose(Map.of(1, 400L, 3, 350L), new CompactionPolicy.Space(true, Long.MIN_VALUE, 1)))
         .hasValue(2);
   }
 
