@@ -3,18 +3,18 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import java.util.function.IntConsumer;
-import java.util.Random;
-import java.util.List;
-import java.util.HashSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompactionPolicyTest {
   private static final Map<Integer, Long> SEALED = Map.of(1, 1000L, 2, 1000L, 3, 1000L);
@@ -34,7 +34,8 @@ class CompactionPolicyTest {
   /// A device for 200 volumes of 100 objects, whose objects are overwritten at random.
   @ParameterizedTest
   @CsvSource({"0.5, 0.77, 2.0", "0.7, 0.87, 3.3", "0.8, 0.91, 5.0", "0.9, 0.97, 10.0"})
-  void garbageLeavesRoomOnADeviceThatIsOverwrittenForEver(double live, double fullest, double writes) {
+  void garbageLeavesRoomOnADeviceThatIsOverwrittenForEver(
+      double live, double fullest, double writes) {
     int capacity = 20_000;
     Map<Integer, Set<Integer>> volumes = new HashMap<>();
     Map<Integer, Long> sealed = new HashMap<>();
@@ -58,7 +59,11 @@ class CompactionPolicyTest {
       for (int turn = 0; turn < 20; turn++) {
         double free = 1 - 100.0 * sealed.size() / capacity;
         policy
-            .choose(sealed, volume -> volumes.get(volume).size(), new CompactionPolicy.Space(free < 0.02, capacity, free), volume -> false)
+            .choose(
+                sealed,
+                volume -> volumes.get(volume).size(),
+                new CompactionPolicy.Space(free < 0.02, capacity, free),
+                volume -> false)
             .ifPresent(
                 volume -> {
                   List.copyOf(volumes.get(volume)).forEach(append::accept);
@@ -105,7 +110,8 @@ class CompactionPolicyTest {
 
   @Test
   void aVolumeOfNoUseNeedsNoRoomToBeRemoved() {
-    assertThat(choose(Map.of(1, 400L, 3, 350L), new CompactionPolicy.Space(true, Long.MIN_VALUE, 1)))
+    assertThat(
+            choose(Map.of(1, 400L, 3, 350L), new CompactionPolicy.Space(true, Long.MIN_VALUE, 1)))
         .hasValue(2);
   }
 
