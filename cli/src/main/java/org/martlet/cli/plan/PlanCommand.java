@@ -151,6 +151,11 @@ public final class PlanCommand implements Runnable {
       description = "What a seek takes; about 0.1 for SSDs" + DEFAULT)
   private double seekMillis = 8;
 
+  @Option(
+      names = "--fast",
+      description = "Also size an SSD for indexes and listings, and say what its loss costs.")
+  private boolean fast;
+
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
@@ -181,7 +186,8 @@ public final class PlanCommand implements Runnable {
         new PlanReport(
             hardware,
             assumed,
-            layouts().map(scheme -> estimate(hardware, assumed, scheme)).toList());
+            layouts().map(scheme -> estimate(hardware, assumed, scheme)).toList(),
+            fast);
     spec.commandLine().getOut().append(json ? report.json() : report.text()).flush();
   }
 

@@ -1,16 +1,21 @@
 package org.martlet.cli.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 
 /// Estimates side by side, for people or as JSON.
-record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimates) {
+///
+/// @param hasFastDrive whether each machine has an SSD for indexes and listings
+record PlanReport(
+    Hardware hardware, Assumptions assumed, List<Estimate> estimates, boolean hasFastDrive) {
   private static final long SLOW_SECONDS = 7 * 86_400;
 
   String text() {
@@ -23,7 +28,7 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
                         some(hardware.disks(), "disk"),
                         Words.size(hardware.diskSize()),
                         hardware.partPower()));
-    sheet.table(
+    List<List<String>> rows =
         List.of(
             row("", Estimate::name),
             row("usable space", one -> Words.size(Math.round(one.usable()))),
@@ -39,12 +44,37 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
                 one -> one.replicas() == 1 ? "-" : Words.duration(Math.round(one.repairSeconds()))),
             row("yearly chance of loss", one -> chance(one.yearlyLoss())),
             row("  of a body", one -> chance(one.yearlyLossOfBodies())),
-            row("  of a record", one -> chance(one.yearlyLossOfRecords()))));
+            row("  of a record", one -> chance(one.yearlyLossOfRecords())));
+    sheet.table(Stream.concat(rows.stream(), fastRows().stream()).toList());
     if (!notes().isEmpty()) {
       notes().forEach(sheet.section("Notes")::line);
     }
-    assumed.inWords().forEach(sheet.section("Assumptions")::line);
+    assumptions().forEach(sheet.section("Assumptions")::line);
     return sheet.toString();
+  }
+
+  private List<List<String>> fastRows() {
+    return !hasFastDrive
+        ? List.of()
+        : List.of(
+            row("SSD of each machine", one -> Words.size(FastDrive.of(one).bytes())),
+            row(
+                "  disks with their listings on it",
+                one -> Integer.toString(FastDrive.of(one).listingDisks())),
+            row(
+                "  if lost: machine offline for",
+                one -> Words.duration(FastDrive.of(one).offlineSeconds())),
+            row(
+                "  if lost: listings filled in",
+                one -> Words.duration(FastDrive.of(one).refillSeconds())));
+  }
+
+  private List<String> assumptions() {
+    List<String> all = new ArrayList<>(assumed.inWords());
+    if (hasFastDrive) {
+      all.add(FastDrive.assumption());
+    }
+    return all;
   }
 
   private List<String> notes() {
@@ -118,8 +148,9 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
       Estimate.Tolerance serves,
       boolean servesWithoutDiskAndMachine,
       long repairSeconds,
-      Loss yearlyLoss) {
-    static Layout of(Estimate one) {
+      Loss yearlyLoss,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FastDrive fast) {
+    static Layout of(Estimate one, boolean hasFastDrive) {
       return new Layout(
           one.name(),
           one.replicas(),
@@ -129,7 +160,8 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
           one.serves(),
           one.servesWithoutDiskAndMachine(),
           Math.round(one.repairSeconds()),
-          new Loss(one.yearlyLoss(), one.yearlyLossOfBodies(), one.yearlyLossOfRecords()));
+          new Loss(one.yearlyLoss(), one.yearlyLossOfBodies(), one.yearlyLossOfRecords()),
+          hasFastDrive ? FastDrive.of(one) : null);
     }
   }
 
@@ -152,7 +184,7 @@ record PlanReport(Hardware hardware, Assumptions assumed, List<Estimate> estimat
             assumed.rates().disk(),
             assumed.rates().network(),
             assumed.rates().seekMillis());
-    List<Layout> layouts = estimates.stream().map(Layout::of).toList();
-    return Json.indented(new Shown(input, layouts, notes(), assumed.inWords())) + "\n";
+    List<Layout> layouts = estimates.stream().map(one -> Layout.of(one, hasFastDrive)).toList();
+    return Json.indented(new Shown(input, layouts, notes(), assumptions())) + "\n";
   }
 }

@@ -142,7 +142,8 @@ final class Compactor {
     return policy.choose(
         parts.volumes().sealed(),
         this::neededBytes,
-        new CompactionPolicy.Space(isSpaceShort(), parts.health().roomAtAll(), parts.health().freeShare()),
+        new CompactionPolicy.Space(
+            isSpaceShort(), parts.health().roomAtAll(), parts.health().freeShare()),
         volume -> volume > last || excluded.contains(volume));
   }
 

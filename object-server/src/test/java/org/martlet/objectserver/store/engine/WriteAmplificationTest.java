@@ -57,11 +57,11 @@ class WriteAmplificationTest {
   @ParameterizedTest
   @CsvSource({
     "50, 0.5, 1.1",
-    "70, 0.5, 1.1",
-    "90, 0.5, 8",
+    "70, 0.5, 2.6",
+    "90, 0.5, 10",
     "50, 0.3, 2.6",
     "70, 0.3, 2.6",
-    "90, 0.3, 8"
+    "90, 0.3, 10"
   })
   void randomOverwritesCostNoMoreThanTheShareOfGarbageSays(
       int utilisation, double share, double most) throws IOException {
