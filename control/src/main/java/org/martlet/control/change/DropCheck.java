@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.control.cluster.Cluster;
@@ -42,6 +43,9 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
     refuseIf(DiskDrop.hasOtherChanges(layout), "other changes are pending: martlet cluster apply");
     refuseIf(!Files.isWritable(cluster.ringDirectory()), "this machine cannot write its rings");
     refuseIf(
+        layout.rings().stream().anyMatch(this::isNewerThanHere),
+        "this machine lacks the newest rings");
+    refuseIf(
         !layout.rings().stream().allMatch(this::bearsAnotherMove),
         "data still moves from earlier changes");
     Map<Endpoint, Optional<NodeReport>> nodes =
@@ -53,6 +57,12 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
     nodes.forEach((server, report) -> refuseIf(report.isEmpty(), server + " does not answer"));
     Releases.before(DeviceIdentity.SCALE_FORMAT, nodes)
         .forEach(server -> refuse(server + " runs an older release"));
+    Reports.of(client, nodes.keySet(), ReplicationReport.ONLY_RINGS, ReplicationReport.class)
+        .forEach(
+            (server, report) ->
+                refuseIf(
+                    report.filter(ReplicationReport::paused).isPresent(),
+                    "replication is paused on " + server));
     DiskSurvey disks = DiskSurvey.of(cluster, client, layout);
     refuseIf(disks.offline().size() > MOST_DEAD, disks.offline().size() + " disks are not online");
     Member machine = layout.named(drop.machine().toString());
@@ -79,6 +89,12 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
             .isPresent(),
         "it is back");
     return plan;
+  }
+
+  /// Votes and moves are judged by the rings of this machine.
+  private boolean isNewerThanHere(LayoutRing ring) {
+    RingWatcher watcher = cluster.inbox().rings().get(ring.name());
+    return watcher != null && watcher.holder().current().version() < ring.ring().version();
   }
 
   /// Servers keep only a few previous rings, and each may stand for a fragment not yet rebuilt.

@@ -139,6 +139,17 @@ class DeadDisksTest {
   }
 
   @Test
+  void aMachineStaysAMemberWhenItsOnlyDiskLeaves() throws Exception {
+    start(SimulatedMachines.replicated(4, 1), "m1/d1");
+
+    pass(HOUR);
+    rollouts.forEach(Runnable::run);
+
+    assertThat(machines.stored().named("m1").disks()).isEmpty();
+    assertThat(Pending.of(machines.stored()).lines()).isEmpty();
+  }
+
+  @Test
   void aPauseHoldsItBack() throws Exception {
     start(FOUR, "m1/d1");
     service.pause();
@@ -175,6 +186,21 @@ class DeadDisksTest {
     start(FOUR, "m1/d1");
     machines.older.add("m3");
     assertLeftToAnOperator("m3:6200 runs an older release");
+  }
+
+  @Test
+  void notWhileAnOperatorHasPausedReplication() throws Exception {
+    start(FOUR, "m1/d1");
+    machines.paused.add("m3");
+    assertLeftToAnOperator("replication is paused on m3:6200");
+  }
+
+  @Test
+  void notByRingsThatAnotherMachineHasJustReplaced() throws Exception {
+    start(FOUR, "m1/d1");
+    Layout marked = new DiskDrop(new Endpoint("m2", 6200), "d1").marked(FOUR);
+    machines.changeElsewhere(Steps.next(marked, SimulatedMachines.NOW).orElseThrow());
+    assertLeftToAnOperator("lacks the newest rings");
   }
 
   @Test

@@ -72,6 +72,7 @@ public final class SimulatedMachines {
   final Set<String> offline = ConcurrentHashMap.newKeySet();
   final Set<String> opening = ConcurrentHashMap.newKeySet();
   final Set<String> voteless = ConcurrentHashMap.newKeySet();
+  final Set<String> paused = ConcurrentHashMap.newKeySet();
   volatile double fill = 0.5;
   volatile boolean hasMajority = true;
   volatile boolean settles = true;
@@ -345,7 +346,9 @@ public final class SimulatedMachines {
               disk -> holdings.add(Map.of("space", ring.name(), "device", disk, "pass", pass)));
     }
     ReplicationReport whole =
-        filled(Map.of("rings", rings(host), "holdings", holdings), ReplicationReport.class);
+        filled(
+            Map.of("paused", paused.contains(host), "rings", rings(host), "holdings", holdings),
+            ReplicationReport.class);
     return ReplicationReport.ONLY_NOTABLE.endsWith("?" + query) ? whole.notable() : whole;
   }
 }
