@@ -207,7 +207,8 @@ class OutboxIT {
             (server, name, row) -> CompletableFuture.completedFuture(Optional.of(unsynced)))) {
       ObjectRecord record = node.store().read(mark.key()).orElseThrow().record();
       outbox.send(device, record, mark.sequence(), new DueTargets(1L << mark.target()), "").join();
-      outbox.attach(device);
+      // The backlog has other threads than a request.
+      outbox.attach(new OutboxDevice("c0", node.store(), work -> work.run()));
       eventually("a pass", () -> outbox.leftOver().getFirst().lastPass().isPresent());
 
       assertThat(outbox.leftOver().getFirst().due()).isZero();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -31,6 +32,8 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.objectserver.server.ObjectNode.Answer;
+import org.martlet.objectserver.server.device.BodyMemory;
+import org.martlet.objectserver.server.device.Device;
 
 class ObjectServerIT {
   @TempDir private Path root;
@@ -123,6 +126,22 @@ class ObjectServerIT {
       assertThat(answer.headers().get("X-Backend-Crc32c")).isEqualTo(crc(body));
       assertThat(answer.headers().get("X-Backend-Data-Timestamp")).isEqualTo(timestamp(1));
     }
+  }
+
+  @Test
+  void allRequestsToADeviceHaveOneShareOfTheMemory() {
+    Device device = node.server.devices().get("sda");
+    BodyMemory first = new BodyMemory(node.budget, device.at(Priority.CLIENT), -1, bytes -> null);
+    BodyMemory second = new BodyMemory(node.budget, device.at(Priority.CLIENT), -1, bytes -> null);
+    first.reserve(5 << 20).join();
+
+    CompletableFuture<?> reserved = second.reserve(2 << 20);
+    boolean hasWaited = !reserved.isDone();
+    first.free();
+    reserved.join();
+    second.free();
+
+    assertThat(hasWaited).as("a device that hangs leaves memory to the others").isTrue();
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ public final class BodyBudget {
   private static final int SHARE_OF_FREE = 2;
 
   private record Waiter(
-      Object device, long bytes, long turn, CompletableFuture<@Nullable Void> granted) {}
+      String device, long bytes, long turn, CompletableFuture<@Nullable Void> granted) {}
 
   /// The bytes that one device uses, and the callers that wait for it. Exists only while there is
   /// either.
@@ -41,7 +41,7 @@ public final class BodyBudget {
   private final long capacity;
   private final int maxWaiters;
   private final Duration maxWait;
-  private final Map<Object, Line> lines = new HashMap<>();
+  private final Map<String, Line> lines = new HashMap<>();
   private final Semaphore spare = new Semaphore(SPARE);
   private long left;
   private long turns;
@@ -58,8 +58,8 @@ public final class BodyBudget {
   /// Reserves this many bytes, which the caller must return with [#release]. The future fails with
   /// [Refused] (503) if they are not available in time.
   ///
-  /// @param device the device for which they are
-  public CompletableFuture<@Nullable Void> take(Object device, long bytes) {
+  /// @param device the name of the device for which they are
+  public CompletableFuture<@Nullable Void> take(String device, long bytes) {
     if (bytes > capacity) {
       return CompletableFuture.failedFuture(exhausted());
     }
@@ -84,7 +84,7 @@ public final class BodyBudget {
   /// [#release]. Such bodies leave half of the budget to the others, and never wait.
   ///
   /// @return whether they are reserved
-  boolean takeForSlow(Object device, long bytes) {
+  boolean takeForSlow(String device, long bytes) {
     synchronized (lines) {
       Line line = lines.computeIfAbsent(device, first -> new Line());
       boolean isRoom = left - bytes >= capacity / 2 && isWithinShare(line, bytes);
@@ -122,12 +122,12 @@ public final class BodyBudget {
     }
   }
 
-  private void forgetIfIdle(Object device) {
+  private void forgetIfIdle(String device) {
     lines.computeIfPresent(
         device, (key, line) -> line.held == 0 && line.waiters.isEmpty() ? null : line);
   }
 
-  public void release(Object device, long bytes) {
+  public void release(String device, long bytes) {
     if (bytes == 0) {
       return;
     }

@@ -25,7 +25,7 @@ public final class BodyMemory {
   /// Reserves this many bytes from the budget, once.
   public CompletableFuture<@Nullable Void> reserve(long bytes) {
     return budget
-        .take(device, bytes)
+        .take(device.name(), bytes)
         .thenApply(
             taken -> {
               reserved = bytes;
@@ -35,7 +35,7 @@ public final class BodyMemory {
 
   /// The same for a body that arrives at its client's pace, if there is plenty of room.
   public boolean reserveForSlow(long bytes) {
-    boolean isRoom = budget.takeForSlow(device, bytes);
+    boolean isRoom = budget.takeForSlow(device.name(), bytes);
     reserved = isRoom ? bytes : 0;
     return isRoom;
   }
@@ -61,7 +61,7 @@ public final class BodyMemory {
     try {
       gathered.release();
     } finally {
-      budget.release(device, bytes);
+      budget.release(device.name(), bytes);
     }
   }
 

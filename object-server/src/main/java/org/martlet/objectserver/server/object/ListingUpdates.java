@@ -10,7 +10,6 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.replication.Repairs;
-import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
@@ -103,9 +102,7 @@ public final class ListingUpdates {
     if (due.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    // The rows of clients may travel with this one.
-    DeviceLane lane = device.lane().through(DeviceLane.Gate.OPEN);
-    OutboxDevice from = new OutboxDevice(device.name(), device.store(), lane);
+    OutboxDevice from = new OutboxDevice(device.name(), device.store(), device.lane());
     return outbox.send(from, stored.now(), stored.sequence(), due, origin);
   }
 }

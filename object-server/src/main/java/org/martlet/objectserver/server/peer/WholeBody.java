@@ -35,7 +35,7 @@ public final class WholeBody {
     }
     long bytes = body.length() < 0 ? limit : body.length();
     return budget
-        .take(device, bytes)
+        .take(device.name(), bytes)
         .whenComplete(
             (taken, failure) -> {
               if (failure != null) {
@@ -46,7 +46,7 @@ public final class WholeBody {
             taken ->
                 Bodies.readAll(body, limit)
                     .thenCompose(whole -> understood(whole, then))
-                    .whenComplete((done, failure) -> budget.release(device, bytes)));
+                    .whenComplete((done, failure) -> budget.release(device.name(), bytes)));
   }
 
   /// The same for a long body, which stays in pieces outside the heap.
@@ -65,7 +65,7 @@ public final class WholeBody {
     long bytes = body.length() < 0 ? limit : body.length();
     GatheredBody gathered = new GatheredBody(body.length(), buffers);
     return budget
-        .take(device, bytes)
+        .take(device.name(), bytes)
         .thenCompose(
             taken ->
                 BodyPump.run(body, chunk -> add(gathered, bytes, chunk))
@@ -73,7 +73,7 @@ public final class WholeBody {
                     .whenComplete(
                         (done, failure) -> {
                           gathered.release();
-                          budget.release(device, bytes);
+                          budget.release(device.name(), bytes);
                         }))
         .whenComplete(
             (done, failure) -> {
