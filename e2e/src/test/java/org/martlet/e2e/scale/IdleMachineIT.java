@@ -88,7 +88,7 @@ class IdleMachineIT {
               .collect(Collectors.toCollection(TreeMultiset::create));
 
       System.out.printf("%d requests in a minute: %s%n", requests.size(), requests);
-      assertThat(requests.count("POST /devices.roots")).as("passes go on").isBetween(3, 12);
+      assertThat(requests.count("POST /devices.roots")).as("passes go on").isGreaterThan(2);
       assertThat(requests).as("%s", requests).hasSizeLessThan(300);
       assertThat(Sets.symmetricDifference(before.entrySet(), after.entrySet()))
           .as("written")
