@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
@@ -212,9 +213,9 @@ final class ClusterFiles {
           hash_suffix = "%s"
           secret = "%s"
           ring_directory = "rings"
-          format = 3
+          format = %d
           """
-                  .formatted(HASH_SUFFIX, SECRET)
+                  .formatted(HASH_SUFFIX, SECRET, DeviceIdentity.FORMAT_VERSION)
               + policyTables());
     }
     KeyFile.create(root.resolve("master-keys"));
