@@ -2,6 +2,7 @@ package org.martlet.background.backend;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,8 @@ public final class Backends {
   /// The same for a service that works on many objects at once: their requests to one server
   /// travel, and are paid for, as one.
   public static Backends batching(ClusterView view, CallEnvironment wire, InstantSource clock) {
-    BatchingClient client = new BatchingClient(wire, System::nanoTime, Thread::sleep);
+    BatchingClient client =
+        new BatchingClient(wire, Duration.ofHours(1), System::nanoTime, Thread::sleep);
     Backends through = over(view, client.environment(), clock);
     return new Backends(through.transport, through.cluster, through.budget, client::callers);
   }

@@ -60,13 +60,17 @@ public final class BatchingClient implements HttpClient {
   private static final Duration KNOWN = Duration.ofMinutes(10);
 
   private final CallEnvironment wire;
+  private final Duration longestWait;
   private final LongSupplier nanos;
   private final Sleeper sleeper;
   private final Map<Endpoint, Server> servers = new ConcurrentHashMap<>();
   private final BackgroundIds ids = new BackgroundIds("batch", System.nanoTime());
 
+  /// @param longestWait after which a request fails instead of being sent
   /// @param nanos counts up from an arbitrary number
-  public BatchingClient(CallEnvironment wire, LongSupplier nanos, Sleeper sleeper) {
+  public BatchingClient(
+      CallEnvironment wire, Duration longestWait, LongSupplier nanos, Sleeper sleeper) {
+    this.longestWait = longestWait;
     this.wire = wire;
     this.nanos = nanos;
     this.sleeper = sleeper;
@@ -88,7 +92,7 @@ public final class BatchingClient implements HttpClient {
 
   @Override
   public Call send(Endpoint to, Request request, Timeouts timeouts) {
-    Waiting call = new Waiting(request, timeouts, new CompletableFuture<>());
+    Waiting call = new Waiting(request, timeouts, nanos.getAsLong(), new CompletableFuture<>());
     servers.computeIfAbsent(to, Server::new).add(call);
     return call;
   }
@@ -112,7 +116,8 @@ public final class BatchingClient implements HttpClient {
   @Override
   public void close() {}
 
-  private record Waiting(Request request, Timeouts timeouts, CompletableFuture<Response> response)
+  private record Waiting(
+      Request request, Timeouts timeouts, long since, CompletableFuture<Response> response)
       implements Call {
     @Override
     public void abort() {
@@ -217,6 +222,16 @@ public final class BatchingClient implements HttpClient {
       }
     }
 
+    /// Fails a request whose reasons may be too old by now.
+    private boolean isWanted(Waiting call) {
+      if (nanos.getAsLong() - call.since() > longestWait.toNanos()) {
+        call.response()
+            .completeExceptionally(
+                new HttpFault(HttpFault.Kind.TIMEOUT, "the request has waited too long for " + to));
+      }
+      return !call.response().isDone();
+    }
+
     private synchronized void putBack(List<Waiting> calls) {
       calls.reversed().forEach(waiting::addFirst);
     }
@@ -242,7 +257,7 @@ public final class BatchingClient implements HttpClient {
     /// @return those that have their response, or wait for the next batch
     private List<Waiting> exchange(List<Waiting> given) throws HttpFault, ReplicaFault {
       wire.budget().takeRequest();
-      List<Waiting> calls = given.stream().filter(call -> !call.response().isDone()).toList();
+      List<Waiting> calls = given.stream().filter(this::isWanted).toList();
       List<Frame> asks = new ArrayList<>();
       for (Waiting call : calls) {
         Request one = call.request();
@@ -315,6 +330,11 @@ public final class BatchingClient implements HttpClient {
       wire.budget().takeRequest();
       wire.budget().takeBytes(call.request().body().length());
       singles.acquire();
+      if (!isWanted(call)) {
+        singles.release();
+        call.request().body().close();
+        return;
+      }
       wire.signature().sign(to, call.request());
       wire.client()
           .send(to, call.request(), call.timeouts())

@@ -40,6 +40,7 @@ import org.martlet.common.protocol.BackendSignature;
 /// A [BatchingClient] and the [BatchHandler]s of some servers, without sockets.
 class BatchingClientTest {
   private static final Duration LONG = Duration.ofMinutes(5);
+  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
   private static final Timeouts TIMEOUTS = new Timeouts(LONG, LONG, LONG);
 
   private final BackendSignature signature =
@@ -56,6 +57,7 @@ class BatchingClientTest {
       new BatchingClient(
           new CallEnvironment(
               new Direct(), signature, TIMEOUTS, Budget.unlimited(), Priority.SERVICE),
+          LONGEST_WAIT,
           nanos::get,
           pause -> allWait.await());
 
@@ -130,6 +132,24 @@ class BatchingClientTest {
         .forEach(i -> assertThat(text(responses.get(i))).isEqualTo("/d0/" + i));
     assertThat(sent).hasSize(24).containsOnly(BatchHandler.PATH);
     assertThat(client.callers(500)).isEqualTo(500);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void aRequestThatHasWaitedTooLongIsNotSent(int count) {
+    List<CompletableFuture<Response>> old =
+        IntStream.range(0, count).mapToObj(i -> send(0, "DELETE", "/d0/old" + i)).toList();
+    nanos.addAndGet(LONGEST_WAIT.toNanos() + 1);
+    allWait.countDown();
+
+    old.forEach(
+        one ->
+            assertThat(one)
+                .failsWithin(LONG)
+                .withThrowableThat()
+                .withMessageContaining("waited too long"));
+    assertThat(send(0, "DELETE", "/d0/new").join().status()).isEqualTo(200);
+    assertThat(served).containsExactly("DELETE /d0/new");
   }
 
   @Test

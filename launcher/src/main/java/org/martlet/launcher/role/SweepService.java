@@ -82,8 +82,10 @@ final class SweepService implements Service {
     return check;
   }
 
+  /// An order to drop fragments must arrive while a pin would still stop it.
   private static CallEnvironment batching(CallEnvironment wire) {
-    return new BatchingClient(wire, System::nanoTime, Thread::sleep).environment();
+    return new BatchingClient(wire, Duration.ofSeconds(30), System::nanoTime, Thread::sleep)
+        .environment();
   }
 
   private static Function<RingDevice, DeviceCalls> peers(CallEnvironment wire) {
