@@ -15,7 +15,8 @@ import org.martlet.e2e.MartletProcess;
 /// What a server and its disks have, at one moment.
 ///
 /// @param fill of the fullest disk, from 0 to 1
-/// @param databases the bytes of indexes and listings
+/// @param databases the bytes in the tables of indexes and listings. RocksDB's logs grow beside
+///     them, up to fixed sizes that are larger than these tables
 /// @param heap live bytes
 /// @param resident bytes of the process
 /// @param written bytes that the process has written to disks since its start
@@ -82,7 +83,7 @@ record Wear(
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
       files++;
-      if (file.getParent().endsWith("index") || file.getParent().endsWith("listings")) {
+      if (file.toString().endsWith(".sst")) {
         databases += attributes.size();
       }
       return FileVisitResult.CONTINUE;
