@@ -19,7 +19,7 @@ public record DeadDiskConfig(boolean spread, Duration after) {
     }
   }
 
-  static DeadDiskConfig read(ConfigTable table) {
+  public static DeadDiskConfig read(ConfigTable table) {
     return new DeadDiskConfig(
         table.bool("spread", DEFAULT.spread), table.duration("after", DEFAULT.after));
   }

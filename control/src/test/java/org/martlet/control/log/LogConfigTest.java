@@ -13,6 +13,7 @@ import org.martlet.common.config.ConfigReader;
 import org.martlet.common.config.ConfigSample;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.control.audit.AuditConfig;
+import org.martlet.control.cluster.DeadDiskConfig;
 import org.martlet.control.cluster.HealthConfig;
 
 class LogConfigTest {
@@ -21,6 +22,7 @@ class LogConfigTest {
   private static LogConfig read(ConfigTable root) {
     root.table("audit", AuditConfig::read);
     root.table("health", HealthConfig::read);
+    root.table("dead_disks", DeadDiskConfig::read);
     return root.table("log", LogConfig::read);
   }
 

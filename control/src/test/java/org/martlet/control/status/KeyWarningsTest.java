@@ -11,8 +11,13 @@ import org.martlet.storageservice.keystore.KeyWatch;
 class KeyWarningsTest {
   private static final KeyWatch.Report WELL = new KeyWatch.Report("same", "file:v1:a", List.of());
 
+  private static final ClusterStatus NO_NODES =
+      new ClusterStatus(
+          1, "", true, List.of(), List.of(), null, null, null, null, null, null, null, null, null,
+          null, null, null, null, null);
+
   private static List<String> problems(KeyWatch.Report first, KeyWatch.Report second) {
-    Findings found = new Findings(null);
+    Findings found = new Findings(NO_NODES);
     new KeyWarnings(new TreeMap<>(Map.of("p1", first, "p2", second)), found).find();
     return found.warnings().stream().map(ClusterStatus.Warning::problem).toList();
   }
