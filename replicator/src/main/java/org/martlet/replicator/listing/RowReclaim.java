@@ -17,7 +17,6 @@ import org.martlet.replicator.listing.ListingReplica.ReclaimFrom;
 import org.martlet.replicator.listing.ListingReplica.ReclaimStep;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.run.Pass;
-import org.martlet.replicator.run.SpaceExchange;
 import org.martlet.replicator.run.SpaceExchange.Reclaimed;
 
 /// Forgets the old deleted rows and listings of one device.
