@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
@@ -161,6 +162,7 @@ final class DeviceOpening {
   private Opened recover(ObjectIndex index, Log log, DeviceHealth health) throws IOException {
     boolean rebuilds = !log.isIndexUsable();
     if (rebuilds) {
+      giveUpVote();
       index.clear();
     }
     UploadNote uploads = new UploadNote(disk, config.root());
@@ -200,6 +202,12 @@ final class DeviceOpening {
             rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept));
   }
 
+  /// Records may be lost, so the device must catch up before it votes. Call this before the step
+  /// that hides the loss from the next start.
+  private void giveUpVote() throws IOException {
+    LastPass.forgetWhole(disk, config.root(), LogDeviceStore.SERVICE);
+  }
+
   private long sweepAll(BlobSweep sweep, boolean logIsWhole) throws IOException {
     List<String> directories = sweep.blobs().directories();
     long swept = 0;
@@ -233,6 +241,7 @@ final class DeviceOpening {
     }
     for (Path lost : survey.unreadable()) {
       LOG.error("{} has no valid header: moved to {}", lost, quarantine);
+      giveUpVote();
       disk.rename(lost, quarantine.resolve(lost.getFileName()));
       disk.syncDirectory(quarantine);
     }
@@ -269,7 +278,11 @@ final class DeviceOpening {
   private IndexReplay replay(ObjectIndex index, Log log, boolean keepsReleased) throws IOException {
     IndexReplay replay =
         new IndexReplay(
-            index, new VolumeScanner(log.volumes()), directory.summaries(), keepsReleased);
+            index,
+            new VolumeScanner(log.volumes()),
+            directory.summaries(),
+            keepsReleased,
+            this::giveUpVote);
     LogPosition from = index.position();
     LogPosition end = from;
     List<VolumeInfo> left =

@@ -34,6 +34,8 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final ObjectIndex index;
   private final VolumeScanner scanner;
   private final Summaries summaries;
+  private final DamageListener listener;
+  private boolean hasTold;
   private @Nullable List<Long> released;
   private IndexChange change;
   private LogPosition position;
@@ -43,9 +45,19 @@ final class IndexReplay implements VolumeScanner.Visitor {
   /// How far the current volume is done.
   private long reached;
 
+  /// Hears of damage once, before the index passes it.
+  interface DamageListener {
+    void found() throws IOException;
+  }
+
   /// @param keepsReleased whether the caller wants [#releasedBlobs]
   IndexReplay(
-      ObjectIndex index, VolumeScanner scanner, Summaries summaries, boolean keepsReleased) {
+      ObjectIndex index,
+      VolumeScanner scanner,
+      Summaries summaries,
+      boolean keepsReleased,
+      DamageListener listener) {
+    this.listener = listener;
     this.index = index;
     this.scanner = scanner;
     this.summaries = summaries;
@@ -121,6 +133,10 @@ final class IndexReplay implements VolumeScanner.Visitor {
   }
 
   private void commit() throws IOException {
+    if (damagedBytes > 0 && !hasTold) {
+      listener.found();
+      hasTold = true;
+    }
     change.commit(position);
     if (released != null) {
       released.addAll(change.releasedBlobs());

@@ -84,7 +84,7 @@ import org.slf4j.LoggerFactory;
 public final class LogDeviceStore implements DeviceStore {
   private static final Logger LOG = LoggerFactory.getLogger(LogDeviceStore.class);
   static final String LOCK = "object.lock";
-  private static final String SERVICE = "object";
+  static final String SERVICE = "object";
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
   private final DeviceStoreConfig config;
@@ -218,9 +218,6 @@ public final class LogDeviceStore implements DeviceStore {
       LogDeviceStore store =
           new LogDeviceStore(
               config, environment, lock, new Named(format, times, disk, budget), opened);
-      if (opened.report().mayHaveLostRecords()) {
-        store.passes.forgetCaughtUp();
-      }
       store.passes.load();
       store.start(environment.threads());
       return store;

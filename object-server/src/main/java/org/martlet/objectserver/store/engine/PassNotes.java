@@ -90,12 +90,6 @@ final class PassNotes {
     }
   }
 
-  /// Data was lost: the device must find out again whether it has everything. Call this before
-  /// [#load].
-  void forgetCaughtUp() throws IOException {
-    LastPass.forgetWhole(disk, root, service);
-  }
-
   private LastPass whole(int policy) {
     return new LastPass(disk, root, service + "-" + policy + ".whole");
   }

@@ -7,9 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.PartitionId;
 import org.martlet.objectserver.store.DeviceStore;
@@ -215,5 +220,55 @@ class DamageTest {
 
   private boolean exists(Path path) {
     return machine.disk.directories().contains(path);
+  }
+
+  enum Loss {
+    AN_INDEXED_VOLUME,
+    A_VOLUME_AFTER_THE_INDEX,
+    A_RECORD_AFTER_THE_INDEX
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLossCostsTheVoteWhereverTheStartThatFindsItIsCutOff(Loss loss) throws IOException {
+    Machine damaged = after(loss);
+    List<Machine> cutOff = new ArrayList<>();
+    Thread starter = Thread.currentThread();
+    damaged.power.beforeEachCall(
+        () -> {
+          if (Thread.currentThread() == starter) {
+            cutOff.add(damaged.asAfter(CrashChoice.keepNothing()));
+            cutOff.add(damaged.asAfter(CrashChoice.keepEverything()));
+          }
+        });
+    damaged.open(Machine.smallConfig()).close();
+
+    assertThat(cutOff).hasSizeGreaterThan(10);
+    for (Machine next : cutOff) {
+      try (LogDeviceStore store = next.open(Machine.smallConfig())) {
+        assertThat(Everything.of(store)).hasSizeLessThan(20);
+        assertThat(store.knowsAll(0)).as("crash %d", cutOff.indexOf(next)).isFalse();
+      }
+    }
+  }
+
+  private Machine after(Loss loss) throws IOException {
+    Machine crashed;
+    try (DeviceStore store = machine.open(Machine.smallConfig())) {
+      for (int n = 0; n < 20; n++) {
+        put(store, n);
+      }
+      store.caughtUp(0, Instant.EPOCH);
+      crashed = machine.asAfter(CrashChoice.keepNothing());
+    }
+    Machine damaged = loss == Loss.AN_INDEXED_VOLUME ? machine : crashed;
+    Path second = damaged.volumes().get(1);
+    if (loss == Loss.A_RECORD_AFTER_THE_INDEX) {
+      damaged.flip(second, VOLUME_HEADER + 10);
+    } else {
+      damaged.flip(second, 10);
+      damaged.flip(second, 600);
+    }
+    return damaged;
   }
 }
