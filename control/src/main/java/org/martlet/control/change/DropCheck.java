@@ -66,7 +66,7 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
     DiskSurvey disks = DiskSurvey.of(cluster, client, layout);
     refuseIf(disks.offline().size() > MOST_DEAD, disks.offline().size() + " disks are not online");
     Member machine = layout.named(drop.machine().toString());
-    Votes.ask(cluster, client)
+    Votes.askWithFragments(cluster, client)
         .lostWithout(
             device ->
                 device.device().equals(drop.disk())

@@ -12,6 +12,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
@@ -98,6 +100,15 @@ public record Report(Map<Page, Said> pages) {
       }
     }
     return reports;
+  }
+
+  /// Those of the devices that serve, as `address/device`.
+  static Set<String> serving(Stream<RingDevice> devices, Map<Endpoint, Report> reports) {
+    Report unasked = new Report(Map.of());
+    return devices
+        .filter(device -> reports.getOrDefault(Quorum.server(device), unasked).serves(device))
+        .map(device -> device.address() + "/" + device.device())
+        .collect(Collectors.toSet());
   }
 
   private Said said(Page page) {

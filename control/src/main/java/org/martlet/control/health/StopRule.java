@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
@@ -87,11 +86,7 @@ final class StopRule {
   }
 
   private Shortfall shortfall(Quorum quorum, Ring ring) {
-    Set<String> online =
-        ring.devices().stream()
-            .filter(device -> report(Quorum.server(device)).serves(device))
-            .map(StopRule::label)
-            .collect(Collectors.toSet());
+    Set<String> online = Report.serving(ring.devices().stream(), reports);
     return Shortfall.of(
         quorum,
         ring,
@@ -164,9 +159,5 @@ final class StopRule {
 
   private Report report(Endpoint server) {
     return Objects.requireNonNull(reports.get(server), "a server that was asked");
-  }
-
-  private static String label(RingDevice device) {
-    return device.address() + "/" + device.device();
   }
 }

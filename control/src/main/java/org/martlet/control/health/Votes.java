@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,21 +20,33 @@ import org.martlet.control.cluster.NodeClient;
 public final class Votes {
   private final List<Quorum> quorums;
   private final Map<Endpoint, Report> reports;
+  private final boolean needsFragments;
+  private final Set<String> online;
 
-  private Votes(List<Quorum> quorums, NodeClient client, Collection<Endpoint> servers) {
+  private Votes(
+      List<Quorum> quorums, NodeClient client, Collection<Endpoint> servers, Report.Page... pages) {
     this.quorums = quorums;
-    this.reports = Report.ask(client, servers, Report.Page.DEVICES);
+    this.reports = Report.ask(client, servers, pages);
+    this.needsFragments = List.of(pages).contains(Report.Page.REPLICATION);
+    this.online = Report.serving(quorums.stream().flatMap(Quorum::devices), reports);
   }
 
   /// Asks all servers of the rings, and blocks.
   public static Votes ask(Cluster cluster, NodeClient client) {
     List<Quorum> quorums = Quorum.of(cluster);
-    return new Votes(quorums, client, Quorum.servers(quorums));
+    return new Votes(quorums, client, Quorum.servers(quorums), Report.Page.DEVICES);
+  }
+
+  /// The same, but in a ring of fragments a device counts only once repair has filled it.
+  public static Votes askWithFragments(Cluster cluster, NodeClient client) {
+    List<Quorum> quorums = Quorum.of(cluster);
+    return new Votes(
+        quorums, client, Quorum.servers(quorums), Report.Page.DEVICES, Report.Page.REPLICATION);
   }
 
   /// Asks these servers, and blocks. The devices of others have no vote.
   public static Votes ask(Cluster cluster, NodeClient client, Collection<Endpoint> servers) {
-    return new Votes(Quorum.of(cluster), client, servers);
+    return new Votes(Quorum.of(cluster), client, servers, Report.Page.DEVICES);
   }
 
   boolean haveAllTold() {
@@ -88,6 +101,9 @@ public final class Votes {
 
   private boolean votes(RingDevice device, Quorum quorum) {
     Report report = reports.get(Quorum.server(device));
-    return report != null && report.whyNoVote(device, quorum).isEmpty();
+    boolean mustBeFilled = needsFragments && quorum.of() instanceof Quorum.Of.Fragments;
+    return report != null
+        && report.whyNoVote(device, quorum).isEmpty()
+        && (!mustBeFilled || report.hasFragments(device, quorum, online::contains));
   }
 }

@@ -223,6 +223,17 @@ class DeadDisksTest {
   }
 
   @Test
+  void notWhileBodiesMayNeedItBecauseAnotherDiskLacksItsFragments() throws Exception {
+    start(ErasureWish.founding(FOUR, new Scheme(2, 1), SimulatedMachines.NOW), "m1/d1");
+    machines.lackingFragments.add("m2/d1");
+    assertLeftToAnOperator("only replica of some writes");
+
+    machines.lackingFragments.clear();
+    IntStream.range(0, 10).forEach(look -> service.look());
+    assertThat(inRings("m1")).as(service.status().note()).doesNotContain("d1");
+  }
+
+  @Test
   void notWithoutRoom() throws Exception {
     start(FOUR, "m1/d1");
     machines.fill = 0.86;

@@ -72,6 +72,7 @@ public final class SimulatedMachines {
   final Set<String> offline = ConcurrentHashMap.newKeySet();
   final Set<String> opening = ConcurrentHashMap.newKeySet();
   final Set<String> voteless = ConcurrentHashMap.newKeySet();
+  final Set<String> lackingFragments = ConcurrentHashMap.newKeySet();
   final Set<String> paused = ConcurrentHashMap.newKeySet();
   volatile double fill = 0.5;
   volatile boolean hasMajority = true;
@@ -340,14 +341,27 @@ public final class SimulatedMachines {
     Map<String, Object> pass =
         Map.of("number", 7, "phase", "idle", "last_complete", Instant.now().toString());
     List<Map<String, Object>> holdings = new ArrayList<>();
+    List<Map<String, Object>> fragments = new ArrayList<>();
     for (LayoutRing ring : stored.rings()) {
-      disks(host)
-          .forEach(
-              disk -> holdings.add(Map.of("space", ring.name(), "device", disk, "pass", pass)));
+      for (String disk : disks(host)) {
+        holdings.add(Map.of("space", ring.name(), "device", disk, "pass", pass));
+        if (ring.scheme().isPresent()) {
+          boolean isFilled = !lackingFragments.contains(host + "/" + disk);
+          fragments.add(Map.of("space", ring.name(), "device", disk, "filled", isFilled));
+        }
+      }
     }
     ReplicationReport whole =
         filled(
-            Map.of("paused", paused.contains(host), "rings", rings(host), "holdings", holdings),
+            Map.of(
+                "paused",
+                paused.contains(host),
+                "rings",
+                rings(host),
+                "holdings",
+                holdings,
+                "fragments",
+                fragments),
             ReplicationReport.class);
     return ReplicationReport.ONLY_NOTABLE.endsWith("?" + query) ? whole.notable() : whole;
   }
