@@ -18,12 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Moves the database of the disk under one name to where [FastDrives] wants it, before the disk is
-/// opened. A move that fails leaves it where it is, and is not tried again in this process.
+/// opened. A move that fails leaves it where it is, until a restart. Listings that must leave their
+/// drive try again every hour.
 final class PlacedDisk implements Continuity {
   private static final Logger LOG = LoggerFactory.getLogger(PlacedDisk.class);
 
   /// Seconds between two looks at the rings.
   static final int LOOKS = 5;
+
+  private static final int RETRY_SECONDS = 3600;
 
   /// An open device is closed for speed alone only if the move is over in a moment.
   private static final long BRIEF_BYTES = ByteSize.ofMiB(64).bytes();
@@ -42,6 +45,10 @@ final class PlacedDisk implements Continuity {
 
   private boolean mayMove;
   private boolean hasFailed;
+
+  /// Whether the last move was one of listings from a fast drive, which may have another replica.
+  private boolean mustLeave;
+
   private int looks;
 
   PlacedDisk(String name, String cluster, FastDrives drives, Disk disk, Continuity stamps) {
@@ -142,6 +149,7 @@ final class PlacedDisk implements Continuity {
     DatabaseMove move = new DatabaseMove(disk, database, directory);
     try {
       Optional<Path> present = present(directory);
+      mustLeave = database == Database.LISTINGS && present.isPresent();
       long bytes = move.bytes();
       Optional<Path> wanted = drives.reserve(name, present, bytes);
       if (wanted.equals(present)) {
@@ -162,9 +170,10 @@ final class PlacedDisk implements Continuity {
     } catch (IOException e) {
       hasFailed = true;
       LOG.error(
-          "device {}: the move of {} has failed, and is tried again after a restart: {}",
+          "device {}: the move of {} has failed, and is tried again {}: {}",
           name,
           database.directoryName(),
+          mustLeave ? "in an hour" : "after a restart",
           Failures.inWords(e));
     }
   }
@@ -180,6 +189,9 @@ final class PlacedDisk implements Continuity {
     Optional<String> why = Optional.empty();
     if (directory != null && mayMove && ++looks % LOOKS == 0) {
       drives.endTurn(name);
+      if (mustLeave && looks >= RETRY_SECONDS) {
+        hasFailed = false;
+      }
       why = whyReopened(directory);
     }
     return why.or(() -> stamps.keep(changes));

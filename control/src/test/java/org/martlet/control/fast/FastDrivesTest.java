@@ -105,8 +105,12 @@ class FastDrivesTest {
   ///
   /// @return the most devices that were closed together
   private int serve() throws IOException {
+    return serve(4 * PlacedDisk.LOOKS);
+  }
+
+  private int serve(int seconds) throws IOException {
     int most = 0;
-    for (int second = 0; second < 4 * PlacedDisk.LOOKS; second++) {
+    for (int second = 0; second < seconds; second++) {
       List<Integer> closed =
           IntStream.range(0, 3).filter(n -> open.get(n).keep(0).isPresent()).boxed().toList();
       for (int number : closed) {
@@ -180,6 +184,26 @@ class FastDrivesTest {
 
     assertThat(serve()).isZero();
     assertThat(places()).isEqualTo("d0 a a");
+  }
+
+  @Test
+  void aSecondReplicaThatCouldNotLeaveADriveTriesAgainEveryHour() throws IOException {
+    ring = new RingHolder(ring(SPREAD));
+    start(A);
+    Path listings = database.directory(disk, device(1));
+    disk.createDirectory(listings);
+    try (DiskFile table = disk.create(listings.resolve("1.sst"))) {
+      table.write(ByteBuffer.allocate(500_000), 0);
+    }
+    disk.capacity(900_000);
+    ring.replace(ring(ALONE));
+    serve();
+    assertThat(places()).isEqualTo("a a d2");
+    assertThat(serve(3_000)).isZero();
+
+    disk.capacity(2_000_000);
+    serve(700);
+    assertThat(places()).isEqualTo("a d1 d2");
   }
 
   @Test
