@@ -3,8 +3,12 @@ package org.martlet.cli.status;
 import static org.martlet.control.status.StorageNodes.Reader.lenient;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.recon.DeviceFormat;
@@ -14,13 +18,12 @@ import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `martlet finalize`: raises the disk format of all object devices, when all servers know the new
-/// one.
+/// `martlet finalize`: raises the disk format of all devices, when all servers know the new one.
 @Command(
     name = "finalize",
     mixinStandardHelpOptions = true,
     description = {
-      "Raise the disk format of all object devices to the newest.",
+      "Raise the disk format of all devices to the newest.",
       "Until you run this you can go back to the previous release; afterwards that release refuses"
           + " the devices. Nothing changes unless every device of the object rings and every"
           + " container server answers, and knows the format."
@@ -62,7 +65,16 @@ public final class FinalizeCommand extends ClusterCommand {
       err.println("martlet: nothing was changed");
       return UNWELL;
     }
-    return checkOnly ? WELL : raise(nodes, out, err);
+    if (checkOnly) {
+      return send(nodes, "GET", listingsAlone(nodes), out, err) ? WELL : UNWELL;
+    }
+    // An object server keeps the format in memory, so it must raise a device that the two share.
+    if (send(nodes, "POST", devices(nodes), out, err)
+        && send(nodes, "POST", listingsBehind(nodes), out, err)) {
+      return WELL;
+    }
+    err.println("martlet: run this again when these devices answer");
+    return UNWELL;
   }
 
   /// Older ones would not tell proxies which listings have sealed hashes.
@@ -89,10 +101,18 @@ public final class FinalizeCommand extends ClusterCommand {
     return unfit;
   }
 
-  private static int raise(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+  /// Prints the formats that the devices answer.
+  ///
+  /// @return whether all have answered
+  private static boolean send(
+      StorageNodes nodes,
+      String method,
+      List<StorageNodes.Question> devices,
+      PrintWriter out,
+      PrintWriter err) {
     int failed = 0;
     for (Map.Entry<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answer :
-        nodes.ask("POST", devices(nodes).stream(), lenient(DeviceFormat.class)).entrySet()) {
+        nodes.ask(method, devices.stream(), lenient(DeviceFormat.class)).entrySet()) {
       DeviceFormat told = answer.getValue().message();
       if (told == null) {
         err.println("martlet: " + name(answer.getKey()) + ": " + answer.getValue().fault());
@@ -101,10 +121,39 @@ public final class FinalizeCommand extends ClusterCommand {
         out.println(name(answer.getKey()) + ": format " + told.format());
       }
     }
-    if (failed > 0) {
-      err.println("martlet: run this again when these devices answer");
-    }
-    return failed == 0 ? WELL : UNWELL;
+    return failed == 0;
+  }
+
+  /// The devices of listings that do not say that they have the newest format.
+  private static List<StorageNodes.Question> listingsBehind(StorageNodes nodes) {
+    List<StorageNodes.Question> behind = new ArrayList<>();
+    nodes
+        .ask("GET", listings(nodes), lenient(DeviceFormat.class))
+        .forEach(
+            (device, reply) -> {
+              DeviceFormat told = reply.message();
+              if (told == null || told.format() < DeviceIdentity.FORMAT_VERSION) {
+                behind.add(device);
+              }
+            });
+    return behind;
+  }
+
+  /// The devices of listings whose host and name no object device has.
+  private static List<StorageNodes.Question> listingsAlone(StorageNodes nodes) {
+    Set<String> ofObjects =
+        devices(nodes).stream().map(FinalizeCommand::disk).collect(Collectors.toSet());
+    return listings(nodes).filter(device -> !ofObjects.contains(disk(device))).toList();
+  }
+
+  private static String disk(StorageNodes.Question device) {
+    return device.server().host() + device.target();
+  }
+
+  private static Stream<StorageNodes.Question> listings(StorageNodes nodes) {
+    return Stream.of(nodes.cluster().containerRing(), nodes.cluster().accountRing())
+        .flatMap(ring -> ring.current().devices().stream())
+        .map(FinalizeCommand::question);
   }
 
   private static List<StorageNodes.Question> devices(StorageNodes nodes) {

@@ -185,7 +185,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private ReplicationHandler replication(
       ListingKind kind, ListingRings rings, BodyCollector bodies, ListingMemory memory) {
     return new ReplicationHandler(
-        kind, rings, bodies, memory, config.devices().rejoin(), machine.clock());
+        kind, rings, bodies, memory, config.devices().rejoin(), machine.clock(), cluster.id());
   }
 
   private HttpHandler handler(
@@ -350,7 +350,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     }
   }
 
-  /// The object server raises a device's format, so its identity is read until it has.
+  /// The object server may raise a device's format, so its identity is read until it has.
   private void keepBlocks(ListingDevice device) {
     if (device.state() instanceof DeviceState.Online online) {
       BlockUpkeep blocks = new BlockUpkeep(online.store());

@@ -18,6 +18,7 @@ import org.martlet.containerserver.server.report.AccountReporterConfig;
 class StoredBlocksIT {
   private static final String ACCOUNT = "/d1/7/AUTH_test";
   private static final String CONTAINER = "/d1/9/AUTH_test/c";
+  private static final String FORMAT = "/d1/replication/format";
 
   @TempDir private Path directory;
 
@@ -64,7 +65,8 @@ class StoredBlocksIT {
       awaitPass(cluster, 2);
       assertThat(store.read(BlockLap::read)).isEmpty();
 
-      identity.upgrade(disk, device, DeviceIdentity.SCALE_FORMAT);
+      assertThat(cluster.account("GET", FORMAT).body()).isEqualTo("{\"format\":4,\"known\":5}");
+      assertThat(cluster.container("POST", FORMAT).body()).isEqualTo("{\"format\":5,\"known\":5}");
       Waiting.await(
           "the first lap",
           () ->

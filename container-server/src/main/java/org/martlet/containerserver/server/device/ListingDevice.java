@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.budget.Priority;
 import org.martlet.common.device.Database;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
@@ -49,6 +50,7 @@ public final class ListingDevice {
   private final Disk disk;
   private final SpaceGauge space;
   private final Semaphore batches;
+  private final Object identityFile = new Object();
   private final ListingCompaction compaction = new ListingCompaction();
   private final Map<ListingKind, LastPass> passes = new EnumMap<>(ListingKind.class);
   private volatile DeviceState state = new DeviceState.Opening();
@@ -135,6 +137,19 @@ public final class ListingDevice {
 
   public DeviceState state() {
     return state;
+  }
+
+  /// Raises the disk format, durably, if it is lower; blocks.
+  ///
+  /// @param cluster its id
+  /// @return the format that the device has now
+  /// @throws Refused unless the device is online
+  public int raiseFormat(String cluster, int to) throws IOException {
+    online();
+    synchronized (identityFile) {
+      DeviceIdentity now = DeviceIdentity.read(disk, directory, cluster);
+      return (now.formatVersion() < to ? now.upgrade(disk, directory, to) : now).formatVersion();
+    }
   }
 
   /// How many corrupt databases were moved aside when the device was opened. This happens only

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.DiskFull;
@@ -23,6 +24,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.recon.DeviceFormat;
 import org.martlet.common.replication.DigestTable;
 import org.martlet.common.replication.DropAnswer;
 import org.martlet.common.replication.HashRange;
@@ -66,14 +68,18 @@ public final class ReplicationHandler {
   private final RejoinRule rejoin;
   private final InstantSource clock;
   private final ServiceWork work;
+  private final String cluster;
 
+  /// @param cluster its id
   public ReplicationHandler(
       ListingKind kind,
       ListingRings rings,
       BodyCollector bodies,
       ListingMemory memory,
       RejoinRule rejoin,
-      InstantSource clock) {
+      InstantSource clock,
+      String cluster) {
+    this.cluster = cluster;
     this.kind = kind;
     this.rings = rings;
     this.bodies = bodies;
@@ -101,8 +107,19 @@ public final class ReplicationHandler {
       case "POST reclaim-alone" ->
           device.background().callAsync(() -> reclaim(device, query, true));
       case "POST in-touch" -> device.background().callAsync(() -> inTouch(device, query));
+      case "GET format" -> device.lane().call(() -> format(device, DeviceIdentity.FIRST_FORMAT));
+      case "POST format" -> device.lane().call(() -> format(device, DeviceIdentity.FORMAT_VERSION));
       default -> work.handle(request, device, what, query);
     };
+  }
+
+  private Response format(ListingDevice device, int atLeast) {
+    try {
+      return Response.json(
+          new DeviceFormat(device.raiseFormat(cluster, atLeast), DeviceIdentity.FORMAT_VERSION));
+    } catch (IOException e) {
+      throw device.unavailable(String.valueOf(e.getMessage()));
+    }
   }
 
   private interface BodyUse {
