@@ -55,6 +55,11 @@ public abstract class ForwardingStore implements KeyValueStore {
   }
 
   @Override
+  public long missesOfThread() {
+    return delegate().missesOfThread();
+  }
+
+  @Override
   public long figure(KeyValueFigure figure) throws KeyValueFault {
     return delegate().figure(figure);
   }

@@ -30,6 +30,10 @@ public interface KeyValueStore extends KeyValueReader, AutoCloseable {
   /// About how many bytes a range uses on disk and in memory.
   long approximateBytes(KeyValueFamily family, KeyRange range) throws KeyValueFault;
 
+  /// Grows whenever the calling thread reads a block that the cache lacks, of any database. Never
+  /// blocks.
+  long missesOfThread();
+
   /// A figure for metrics; an estimate for the whole database.
   long figure(KeyValueFigure figure) throws KeyValueFault;
 

@@ -12,6 +12,8 @@ import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -174,6 +176,17 @@ final class RocksStore implements KeyValueStore {
 
   private static byte[] orElse(byte @Nullable [] bytes, byte[] other) {
     return bytes == null ? other : bytes;
+  }
+
+  @Override
+  public long missesOfThread() {
+    gate.enter();
+    try (PerfContext counts = db.getPerfContext()) {
+      db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      return counts.getBlockReadCount();
+    } finally {
+      gate.exit();
+    }
   }
 
   @Override

@@ -250,4 +250,9 @@ final class InMemoryStore implements KeyValueStore {
   synchronized boolean isClosed() {
     return closed;
   }
+
+  @Override
+  public long missesOfThread() {
+    return 0;
+  }
 }

@@ -263,4 +263,18 @@ class RocksKeyValueIT extends KeyValueContract {
       return true;
     }
   }
+
+  @Test
+  void countsTheBlocksThatAThreadDoesNotFindInTheCache() throws Exception {
+    writeTables();
+    try (KeyValueStore store = open()) {
+      long before = store.missesOfThread();
+      store.multiGet(ROWS, List.of(bytes("k250"), bytes("k251")));
+      long cold = store.missesOfThread();
+      store.get(ROWS, bytes("k250"));
+
+      assertThat(cold).isGreaterThan(before);
+      assertThat(store.missesOfThread()).isEqualTo(cold);
+    }
+  }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.kv.CachedStore;
@@ -82,6 +83,7 @@ public final class ListingStore implements AutoCloseable {
   private final CorruptionMark corruption;
   private final CommitQueue queue;
   private final RowsAhead ahead;
+  private final Rehearsals rehearsals;
   private final Lookups lookups;
   private final StateHasher hasher;
   private final RowTrees trees = new RowTrees();
@@ -117,7 +119,7 @@ public final class ListingStore implements AutoCloseable {
     this.environment = environment;
     this.queue = new CommitQueue(config.queueRows());
     this.ahead = new RowsAhead(this.store);
-    Rehearsals rehearsals = new Rehearsals(this.store, ahead, environment);
+    this.rehearsals = new Rehearsals(this.store, ahead, environment);
     this.lookups = new Lookups(device, queue, rehearsals, config, environment.ticker());
     this.hasher = environment.stateHasher();
     this.committer =
@@ -552,6 +554,7 @@ public final class ListingStore implements AutoCloseable {
 
   /// Writes a group; a change that cannot be applied fails alone.
   private List<PendingChange<?>> write(List<PendingChange<?>> group) throws KeyValueFault {
+    BooleanSupplier hasWaited = rehearsals.watch();
     List<PendingChange<?>> left = new ArrayList<>(group);
     ListingTransaction transaction = apply(left);
     while (transaction == null) {
@@ -559,6 +562,9 @@ public final class ListingStore implements AutoCloseable {
     }
     KeyValueBatch batch = store.newBatch();
     transaction.writeTo(batch);
+    if (hasWaited.getAsBoolean()) {
+      rehearsals.waitedFor(left);
+    }
     ListingTransaction done = transaction;
     unsynced.write(
         left,

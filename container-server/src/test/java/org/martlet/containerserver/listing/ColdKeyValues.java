@@ -1,5 +1,6 @@
 package org.martlet.containerserver.listing;
 
+import com.google.common.util.concurrent.AtomicLongMap;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,6 +32,10 @@ final class ColdKeyValues implements KeyValueOpener {
   /// How many threads have read a key of a slow listing, and wait for [#answer].
   final AtomicInteger held = new AtomicInteger();
 
+  volatile boolean hasAllCached;
+  volatile Runnable onRead = () -> {};
+
+  private final AtomicLongMap<Thread> misses = AtomicLongMap.create();
   private final KeyValueOpener inner;
   private final Set<ByteBuffer> cached = ConcurrentHashMap.newKeySet();
   private final Set<ListingId> slow = ConcurrentHashMap.newKeySet();
@@ -63,7 +68,9 @@ final class ColdKeyValues implements KeyValueOpener {
     if (!family.equals(ListingKeys.ROWS)) {
       return;
     }
-    boolean isSeek = cached.add(ByteBuffer.wrap(key));
+    boolean isSeek = cached.add(ByteBuffer.wrap(key)) && !hasAllCached;
+    onRead.run();
+    misses.addAndGet(Thread.currentThread(), isSeek ? 1 : 0);
     if (Thread.currentThread().getName().startsWith("listing-committer")) {
       committerSeeks.addAndGet(isSeek ? 1 : 0);
       committerGets.addAndGet(isGet ? 1 : 0);
@@ -87,6 +94,11 @@ final class ColdKeyValues implements KeyValueOpener {
       @Override
       protected KeyValueStore delegate() {
         return store;
+      }
+
+      @Override
+      public long missesOfThread() {
+        return misses.get(Thread.currentThread());
       }
 
       @Override

@@ -149,6 +149,33 @@ class LookupsTest {
   }
 
   @Test
+  void shortChangesOfALargeListingGoStraightToTheCommitterUntilItWaitsForTheDisk()
+      throws Exception {
+    await(merge(HUGE, rows(10_000)));
+    restart();
+    assertThat(isRehearsed("first", 1)).isTrue();
+    assertThat(isRehearsed("warming", Rehearsals.WARM_ROWS)).isTrue();
+    assertThat(isRehearsed("warm", 10)).isFalse();
+    assertThat(isRehearsed("long", 100)).isTrue();
+
+    databases.hasAllCached = true;
+    databases.onRead = () -> nanos.addAndGet(Duration.ofMillis(8).toNanos());
+    assertThat(isRehearsed("beside busy processors", 1)).isFalse();
+
+    databases.hasAllCached = false;
+    assertThat(isRehearsed("missing", 1)).isFalse();
+    for (int n = 0; n < 2 * Rehearsals.WARM_ROWS; n++) {
+      assertThat(isRehearsed("cold" + n, 1)).isTrue();
+    }
+  }
+
+  private boolean isRehearsed(String prefix, int count) {
+    databases.committerGets.set(0);
+    await(merge(HUGE, rows(count, n -> Listings.row(prefix + "/" + n, 1, 1))));
+    return databases.committerGets.get() == 0;
+  }
+
+  @Test
   void anotherListingIsChangedWhileTheLookupsOfOneWaitForTheDisk() {
     databases.hold(HUGE);
     CompletableFuture<?> slow = merge(HUGE, rows(1_000));
