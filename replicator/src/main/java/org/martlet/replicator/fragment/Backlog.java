@@ -29,9 +29,6 @@ final class Backlog {
 
   private static final int PARTITIONS = 32;
 
-  /// So many bodies nearly always fit into one page of each device's list.
-  private static final int LISTED = FragmentLists.MAX_ITEMS * 9 / 10;
-
   /// Does the work.
   interface Taker {
     boolean goesOn();
@@ -47,7 +44,7 @@ final class Backlog {
   /// @param isEmptyHere whether all of them are
   private record Spot(Survey.Gap gap, Leaf leaf, long count, boolean isEmptyHere) {
     boolean isListed() {
-      return count <= (isEmptyHere ? LISTED : Descent.FEW)
+      return count <= (isEmptyHere ? Descent.LISTED : Descent.FEW)
           || leaf.bits() >= DeviceFragments.MAX_PART_POWER;
     }
   }
@@ -133,7 +130,7 @@ final class Backlog {
       spot = spots.pollFirst();
     }
     if (spot != null) {
-      if (unlistedBodies + spot.count() > LISTED) {
+      if (unlistedBodies + spot.count() > Descent.LISTED) {
         list();
       }
       unlisted.add(spot);

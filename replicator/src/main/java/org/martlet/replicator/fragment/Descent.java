@@ -37,12 +37,18 @@ record Descent(Site site, Peers peers) {
   /// A leaf of so many bodies is listed, and a larger one is split.
   static final int FEW = 256;
 
+  /// So many bodies nearly always fit into one page of each device's list.
+  static final int LISTED = FragmentLists.MAX_ITEMS * 9 / 10;
+
   private static final int MAX_SPLIT_BITS = 8;
 
   /// Receives what a descent finds, in the order of hashes.
-  interface Visitor extends Reader {
+  interface Visitor {
     /// @return whether to look into the leaf
     boolean enter(Digests leaf);
+
+    /// Takes an entered leaf that is small enough to be listed.
+    void reached(Digests leaf) throws LocalFault;
   }
 
   /// Receives the bodies of lists, in the order of hashes.
@@ -111,7 +117,7 @@ record Descent(Site site, Peers peers) {
     }
     Leaf leaf = from.leaf();
     if (from.count() <= FEW || leaf.bits() >= DeviceFragments.MAX_PART_POWER) {
-      list(Map.of(leaf, devices), visitor);
+      visitor.reached(from);
       return;
     }
     for (Digests part : parts(leaf, from.count(), devices)) {

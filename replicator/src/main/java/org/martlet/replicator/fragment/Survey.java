@@ -3,20 +3,26 @@ package org.martlet.replicator.fragment;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.run.KnownRoots;
 import org.martlet.replicator.run.ReplicationStatus.Phase;
 import org.slf4j.Logger;
@@ -59,6 +65,12 @@ final class Survey {
   private final Descent descent;
   private final List<Gap> gaps = new ArrayList<>();
   private final SortedMap<Integer, Long> bodies = new TreeMap<>();
+
+  /// Small leaves share the requests that list them.
+  private final Map<Leaf, List<RingDevice>> unlisted = new LinkedHashMap<>();
+
+  private final Map<PartitionId, Partition> ofUnlisted = new HashMap<>();
+  private long unlistedBodies;
   private long lacking;
   private int proofs;
   private long unreadable;
@@ -102,6 +114,7 @@ final class Survey {
         hasStrays |= !peers.near(partition.id).containsAll(partition.devices);
         descent.descend(digests, partition.devices, partition);
       }
+      list();
       site.progress().partitionsDone(some.size());
     }
     // Downwards, because devices that hand over go upwards: both rarely move the same fragment.
@@ -126,6 +139,60 @@ final class Survey {
       }
     }
     return open;
+  }
+
+  private void list() throws LocalFault {
+    if (!unlisted.isEmpty()) {
+      descent.list(unlisted, this::count);
+    }
+    unlisted.clear();
+    ofUnlisted.clear();
+    unlistedBodies = 0;
+  }
+
+  private Partition partitionOf(BodyName body) {
+    return Objects.requireNonNull(ofUnlisted.get(peers.ring().partition(body.hash())));
+  }
+
+  private void count(List<ListedBody> listed) throws LocalFault {
+    for (List<ListedBody> some : Lists.partition(listed, PROOFS)) {
+      Stream<ListedBody> suspects =
+          some.stream().filter(body -> partitionOf(body.name()).needsProof(body));
+      Map<BodyName, Liveness> proved =
+          new Records(site).liveness(suspects.map(ListedBody::fragment).toList());
+      List<BodyName> live = new ArrayList<>();
+      for (ListedBody body : some) {
+        Liveness liveness = proved.get(body.name());
+        if (liveness == null) {
+          partitionOf(body.name()).add(body.spread(), 1);
+        } else if (liveness == Liveness.NAMED
+            || (liveness.deservesRepair() && body.spread().isReadable())) {
+          live.add(body.name());
+        }
+      }
+      if (!live.isEmpty()) {
+        lookAgain(live);
+      }
+    }
+  }
+
+  /// By the indexes alone: to read the fragments would cost seeks on the sources of a rebuild.
+  private void lookAgain(List<BodyName> live) throws LocalFault {
+    int bits = DeviceFragments.MAX_PART_POWER;
+    Map<Leaf, List<RingDevice>> leaves = new LinkedHashMap<>();
+    live.forEach(
+        body -> leaves.put(Leaf.of(body.hash().partition(bits), bits), partitionOf(body).devices));
+    Set<BodyName> wanted = Set.copyOf(live);
+    Map<BodyName, Spread> found = new HashMap<>();
+    descent.list(
+        leaves,
+        page ->
+            page.stream()
+                .filter(body -> wanted.contains(body.name()))
+                .forEach(body -> found.put(body.name(), body.spread())));
+    for (BodyName body : live) {
+      partitionOf(body).addProved(body, Optional.ofNullable(found.get(body)));
+    }
   }
 
   private final class Partition implements Descent.Visitor {
@@ -179,19 +246,13 @@ final class Survey {
     }
 
     @Override
-    public void bodies(List<ListedBody> page) throws LocalFault {
-      Map<BodyName, Liveness> proved =
-          new Records(site)
-              .liveness(page.stream().filter(this::needsProof).map(ListedBody::fragment).toList());
-      for (ListedBody body : page) {
-        Liveness liveness = proved.get(body.name());
-        if (liveness == null) {
-          add(body.spread(), 1);
-        } else if (liveness == Liveness.NAMED
-            || (liveness.deservesRepair() && body.spread().isReadable())) {
-          add(needsProof(body) ? lookAgain(body.name()) : body.spread(), 1);
-        }
+    public void reached(Digests leaf) throws LocalFault {
+      if (unlistedBodies + leaf.count() > Descent.LISTED) {
+        list();
       }
+      unlisted.put(leaf.leaf(), devices);
+      unlistedBodies += leaf.count();
+      ofUnlisted.put(id, this);
     }
 
     /// The body may be on its way in or out. Its record tells, and then a second look.
@@ -204,8 +265,9 @@ final class Survey {
       return spread.left() < Math.min(answering.size(), homes.scheme().fragments());
     }
 
-    private Spread lookAgain(BodyName body) throws LocalFault {
-      Spread spread = peers.find(body, devices);
+    /// @param second empty if no device has a fragment at the second look
+    private void addProved(BodyName body, Optional<Spread> second) throws LocalFault {
+      Spread spread = second.orElseGet(() -> new Spread(homes.scheme(), List.of()));
       proofs += isSuspect(spread) ? 1 : 0;
       if (!spread.isReadable() && unreadable++ < LOGGED) {
         peers
@@ -219,7 +281,7 @@ final class Survey {
                         homes.scheme().data(),
                         spread.left()));
       }
-      return spread;
+      add(spread, 1);
     }
 
     private void add(Spread spread, long count) {

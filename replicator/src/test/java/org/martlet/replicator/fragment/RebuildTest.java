@@ -89,6 +89,16 @@ class RebuildTest {
   }
 
   @Test
+  void countingWhatIsMissingReadsNoFragmentAndSmallPartitionsShareTheirLists() throws Exception {
+    start(new Scheme(4, 2));
+    store(100, 5);
+    rebuild();
+
+    assertThat(requests.count("look")).isZero();
+    assertThat(requests.size()).as(requests.toString()).isLessThan(70);
+  }
+
+  @Test
   void allSourcesShareTheReadsAndEachReadsInTheOrderOfItsDisk() throws Exception {
     start(new Scheme(4, 2));
     store(1000, 5);
