@@ -315,7 +315,7 @@ final class DevicePass {
     shared.forEach(partition -> ours.put(partition, known.getOrDefault(partition, Digest.ZERO)));
     Map<PartitionId, Digest> theirs = exchange.peer(peer).differing(pass.ring().partPower(), ours);
     List<PartitionId> ordered =
-        theirs.isEmpty() ? shared : Refill.mostEndangeredFirst(pass, shared);
+        theirs.isEmpty() ? shared : Refill.mostEndangeredFirst(pass, peer, shared);
     List<PartitionId> empty =
         ordered.stream().filter(partition -> Digest.ZERO.equals(theirs.get(partition))).toList();
     Set<PartitionId> dirty =

@@ -43,7 +43,7 @@ import org.martlet.replicator.plan.RecordPage;
 /// Sends objects of one storage policy from one local device to others. It pushes whole records to
 /// devices that lack them or have older ones. Records that this device lacks are pushed by others.
 ///
-/// - Bound: a page of records for each step that runs, and two batches of bodies.
+/// - Bound: a page of records for each step that runs, and three batches of bodies.
 /// - Threads: any that may block.
 public final class ObjectExchange implements SpaceExchange {
   /// How many records are compared at a time.
@@ -58,7 +58,7 @@ public final class ObjectExchange implements SpaceExchange {
 
   private final ObjectReplica local;
   private final Function<RingDevice, ObjectReplica> peers;
-  private final Executor readAhead;
+  private final Executor senders;
   private final Pusher pusher;
   private final Orphans orphans;
   private final TombstoneReclaim tombstones;
@@ -74,17 +74,17 @@ public final class ObjectExchange implements SpaceExchange {
   }
 
   /// @param purges runs the requests to the devices that forget a page of tombstones
-  /// @param readAhead reads the next batch while one is sent; blocks
+  /// @param senders send batches while the next one is read; they block
   ObjectExchange(
       ObjectReplica local,
       Function<RingDevice, ObjectReplica> peers,
       PassWorkers purges,
-      Executor readAhead) {
+      Executor senders) {
     this.tombstones = new TombstoneReclaim(local, peers, purges);
     this.local = local;
     this.peers = peers;
-    this.readAhead = readAhead;
-    this.pusher = new Pusher(local, readAhead);
+    this.senders = senders;
+    this.pusher = new Pusher(local, senders);
     this.orphans = new Orphans(local, peers);
   }
 
@@ -196,7 +196,7 @@ public final class ObjectExchange implements SpaceExchange {
     Map<RecordName, Pusher.Pushed> results = new HashMap<>();
     try {
       // The peer is the source here, and the local device is where the records go.
-      Pusher source = new Pusher(peer(from), readAhead);
+      Pusher source = new Pusher(peer(from), senders);
       if (bodySizes(wanted).sum() > MOST_FETCHED) {
         // Those with coded bodies are complete without them.
         source.pushBatches(pass, local, wanted, results);

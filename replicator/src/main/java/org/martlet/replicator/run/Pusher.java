@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -39,6 +40,9 @@ final class Pusher {
   /// So large that a hard disk spends more time on the bytes than on the sync.
   private static final long MAX_BATCH_BYTES = 4L << 20;
 
+  /// So many batches are sent at once: the receiver writes one while it checks the next.
+  private static final int UNDER_WAY = 2;
+
   /// What every server has memory for.
   private static final long SMALL_BATCH_BYTES = 1L << 20;
 
@@ -55,12 +59,12 @@ final class Pusher {
   }
 
   private final ObjectReplica local;
-  private final Executor readAhead;
+  private final Executor senders;
 
-  /// @param readAhead reads the next batch while one is sent; blocks
-  Pusher(ObjectReplica local, Executor readAhead) {
+  /// @param senders send batches while the next one is read; they block
+  Pusher(ObjectReplica local, Executor senders) {
     this.local = local;
-    this.readAhead = readAhead;
+    this.senders = senders;
   }
 
   /// Pushes in the given order, large ones last.
@@ -155,25 +159,42 @@ final class Pusher {
     cut(pushes, Pusher::bytesOf, MAX_BATCH_BYTES)
         .forEach(batch -> batches.add(batch.stream().map(push -> push.ours().name()).toList()));
     List<RecordName> alone = new ArrayList<>();
-    FutureTask<List<RecordFrame>> ahead = null;
-    while (!batches.isEmpty() && pass.isCurrent().getAsBoolean()) {
-      List<RecordName> asked = batches.removeFirst();
-      List<RecordFrame> frames = framesOf(ahead == null ? fetch(asked, Runnable::run) : ahead);
-      int reached =
-          frames.isEmpty() ? asked.size() : asked.indexOf(frames.getLast().head().name()) + 1;
-      if (reached < asked.size()) {
-        batches.addFirst(asked.subList(reached, asked.size()));
-      }
-      ahead = batches.isEmpty() ? null : fetch(batches.getFirst(), readAhead);
-      if (!frames.isEmpty()) {
-        List<RecordFrame> sent =
-            frames.stream()
+    Deque<Sent> underWay = new ArrayDeque<>();
+    try {
+      while (!batches.isEmpty() && pass.isCurrent().getAsBoolean()) {
+        List<RecordFrame> frames =
+            fetchNext(batches).stream()
                 .map(frame -> bare.contains(frame.head().name()) ? frame.withoutBody() : frame)
                 .toList();
-        alone.addAll(send(pass, to, sent, results));
+        if (underWay.size() == UNDER_WAY) {
+          alone.addAll(finish(pass, underWay.removeFirst(), results));
+        }
+        if (!frames.isEmpty()) {
+          underWay.add(send(to, frames));
+        }
+        while (!underWay.isEmpty() && underWay.getFirst().answer().isDone()) {
+          alone.addAll(finish(pass, underWay.removeFirst(), results));
+        }
       }
+      while (!underWay.isEmpty()) {
+        alone.addAll(finish(pass, underWay.removeFirst(), results));
+      }
+      return alone;
+    } finally {
+      underWay.forEach(sent -> sent.answer().cancel(true));
     }
-    return alone;
+  }
+
+  /// Reads the first batch. If the answer ends early, the rest takes its place.
+  private List<RecordFrame> fetchNext(Deque<List<RecordName>> batches) throws LocalFault {
+    List<RecordName> asked = batches.removeFirst();
+    List<RecordFrame> frames = LocalFault.in(() -> local.fetch(asked));
+    int reached =
+        frames.isEmpty() ? asked.size() : asked.indexOf(frames.getLast().head().name()) + 1;
+    if (reached < asked.size()) {
+      batches.addFirst(asked.subList(reached, asked.size()));
+    }
+    return frames;
   }
 
   /// A large body is left out at first. If it is coded, the record is all there is to send.
@@ -197,23 +218,26 @@ final class Pusher {
     return batches;
   }
 
-  private FutureTask<List<RecordFrame>> fetch(List<RecordName> names, Executor executor) {
-    FutureTask<List<RecordFrame>> task = new FutureTask<>(() -> local.fetch(names));
-    executor.execute(task);
-    return task;
+  private Sent send(ObjectReplica to, List<RecordFrame> frames) {
+    FutureTask<List<MergeResult>> answer = new FutureTask<>(() -> merge(to, frames));
+    senders.execute(answer);
+    return new Sent(frames, answer);
   }
 
-  private static List<RecordFrame> framesOf(FutureTask<List<RecordFrame>> fetch) throws LocalFault {
-    try {
-      return fetch.get();
-    } catch (InterruptedException e) {
-      throw new LocalFault(ReplicaFault.stopped(e));
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof ReplicaFault fault) {
-        throw new LocalFault(fault);
+  /// A batch on its way.
+  private record Sent(List<RecordFrame> frames, Future<List<MergeResult>> answer) {
+    List<MergeResult> await() throws ReplicaFault {
+      try {
+        return answer.get();
+      } catch (InterruptedException e) {
+        answer.cancel(true);
+        throw ReplicaFault.stopped(e);
+      } catch (ExecutionException e) {
+        Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+        Throwables.throwIfInstanceOf(cause, ReplicaFault.class);
+        Throwables.throwIfUnchecked(cause);
+        throw new IllegalStateException(e);
       }
-      Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
-      throw new IllegalStateException(e);
     }
   }
 
@@ -243,10 +267,10 @@ final class Pusher {
   }
 
   /// @return the records that need a body that was not sent
-  private List<RecordName> send(
-      Pass pass, ObjectReplica to, List<RecordFrame> frames, Map<RecordName, Pushed> results)
+  private static List<RecordName> finish(Pass pass, Sent sent, Map<RecordName, Pushed> results)
       throws ReplicaFault {
-    List<MergeResult> answers = merge(to, frames);
+    List<RecordFrame> frames = sent.frames();
+    List<MergeResult> answers = sent.await();
     List<RecordName> bodiless = new ArrayList<>();
 
     boolean tryLater = false;

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
@@ -42,11 +43,19 @@ final class Refill {
     this.exchange = exchange;
   }
 
-  /// The partitions with the fewest primaries that answer come first. Others keep their order.
-  static List<PartitionId> mostEndangeredFirst(Pass pass, List<PartitionId> partitions) {
+  /// The partitions with the fewest primaries that answer come first. Among equals, a device
+  /// begins with those whose first source it is, and takes the others backwards. In the same order,
+  /// all sources would send a peer the same records at the same time.
+  static List<PartitionId> mostEndangeredFirst(
+      Pass pass, RingDevice peer, List<PartitionId> partitions) {
     Map<PartitionId, Integer> answering = new HashMap<>();
     partitions.forEach(partition -> answering.put(partition, answering(pass, partition)));
-    return partitions.stream().sorted(Comparator.comparing(answering::get)).toList();
+    List<PartitionId> own = new ArrayList<>();
+    List<PartitionId> others = new ArrayList<>();
+    partitions.forEach(one -> (isFirstSource(pass, peer, one) ? own : others).add(one));
+    return Stream.concat(own.stream(), others.reversed().stream())
+        .sorted(Comparator.comparing(answering::get))
+        .toList();
   }
 
   private static int answering(Pass pass, PartitionId partition) {
@@ -56,7 +65,7 @@ final class Refill {
   /// @param empty on the peer; see [#mostEndangeredFirst]
   /// @return whether it has sent anything
   boolean run(List<PartitionId> empty) throws ReplicaFault, LocalFault {
-    List<PartitionId> own = empty.stream().filter(this::isFirstSource).toList();
+    List<PartitionId> own = empty.stream().filter(one -> isFirstSource(pass, peer, one)).toList();
     boolean hasSent = false;
     for (int i = 0; own.size() > 1 && i < own.size() && pass.isCurrent().getAsBoolean(); i++) {
       boolean isSmall = add(own.get(i));
@@ -74,7 +83,7 @@ final class Refill {
   }
 
   /// All other primaries find the peer empty. Only the next one that answers sends a partition.
-  private boolean isFirstSource(PartitionId partition) {
+  private static boolean isFirstSource(Pass pass, RingDevice peer, PartitionId partition) {
     List<RingDevice> primaries = new ArrayList<>(pass.ring().primaries(partition));
     Collections.rotate(primaries, -primaries.indexOf(peer));
     Optional<RingDevice> first =

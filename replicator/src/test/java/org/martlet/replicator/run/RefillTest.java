@@ -101,4 +101,19 @@ class RefillTest {
         .isSorted();
     assertThat(world.calls().get("merge")).isLessThan(names.size() / 50);
   }
+
+  @Test
+  void twoSourcesDoNotSendTheSameLargePartitionsAtTheSameTime() {
+    int[][] rows = {{0, 0, 0, 0}, {2, 2, 1, 1}, {1, 1, 2, 2}};
+    world.adopt(Ring.of(SimWorld.PART_POWER, world.ring().devices(), rows, 3), 1);
+    world.runUntil(world.now() + 5_000);
+    store(5 * ObjectExchange.PAGE, 1);
+
+    passOfNodeOne();
+
+    assertThat(
+            arrivals().stream().map(name -> world.ring().partition(name.hash()).value()).distinct())
+        .as("node 2 begins with 0")
+        .containsExactly(2, 3, 1, 0);
+  }
 }
