@@ -138,6 +138,10 @@ public interface DeviceStore extends AutoCloseable {
   /// volume. Tombstones have an empty body. Empty if the device has nothing.
   Optional<OpenObject> open(ObjectKey key) throws StoreFault;
 
+  /// The same for a caller that reads all of the body with one call. That saves a blob a seek, but
+  /// only the read finds damage in its file.
+  Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault;
+
   /// Queues a mutation for the next group commit.
   ///
   /// The future completes on the committer's thread: continuations must be short, or be moved

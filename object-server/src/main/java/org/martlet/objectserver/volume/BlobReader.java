@@ -3,6 +3,7 @@ package org.martlet.objectserver.volume;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
 
@@ -13,13 +14,16 @@ public final class BlobReader implements BlockReader {
   private static final int BLOCK = BlockChecksums.BLOCK_BYTES;
 
   private final DiskFile file;
-  private final BlobFooter footer;
+  private final long id;
   private final long size;
+  private final int crc32c;
+  private @Nullable BlobFooter footer;
 
-  private BlobReader(DiskFile file, BlobFooter footer, long size) {
+  private BlobReader(DiskFile file, long id, long size, int crc32c) {
     this.file = file;
-    this.footer = footer;
+    this.id = id;
     this.size = size;
+    this.crc32c = crc32c;
   }
 
   /// @param size the size that the body must have
@@ -33,13 +37,27 @@ public final class BlobReader implements BlockReader {
 
   static BlobReader open(BlobFiles files, long id, long size, int crc32c, int window)
       throws DiskFault, NoSuchFileException, MalformedRecord {
-    DiskFile file = files.openForRead(id);
+    BlobReader reader = openAtFront(files, id, size, crc32c);
     try {
-      return new BlobReader(file, BlobFooter.open(file, id, size, crc32c, window), size);
+      reader.footer = BlobFooter.open(reader.file, id, size, crc32c, window);
+      return reader;
     } catch (DiskFault | MalformedRecord | RuntimeException e) {
-      file.close();
+      reader.close();
       throw e;
     }
+  }
+
+  /// Like [#open], but it reads and checks the footer only after the first blocks.
+  public static BlobReader openAtFront(BlobFiles files, long id, long size, int crc32c)
+      throws DiskFault, NoSuchFileException {
+    return new BlobReader(files.openForRead(id), id, size, crc32c);
+  }
+
+  private BlobFooter footer() throws DiskFault, MalformedRecord {
+    if (footer == null) {
+      footer = BlobFooter.open(file, id, size, crc32c, BlobFooter.WINDOW);
+    }
+    return footer;
   }
 
   public Path path() {
@@ -50,7 +68,7 @@ public final class BlobReader implements BlockReader {
   public int[] checksums(int first, int count) throws DiskFault, MalformedRecord {
     int[] sums = new int[count];
     for (int i = 0; i < count; i++) {
-      sums[i] = footer.entry(first + i);
+      sums[i] = footer().entry(first + i);
     }
     return sums;
   }
@@ -74,7 +92,7 @@ public final class BlobReader implements BlockReader {
       throw new MalformedRecord("blob is cut short: " + file.path(), null);
     }
     for (int from = 0, block = first; from < length; from += BLOCK, block++) {
-      if (!footer.matches(block, into.slice(start + from, Math.min(BLOCK, length - from)))) {
+      if (!footer().matches(block, into.slice(start + from, Math.min(BLOCK, length - from)))) {
         throw new MalformedRecord("block " + block + " is damaged in " + file.path(), null);
       }
     }

@@ -130,7 +130,7 @@ public final class FetchedFrames {
   /// @return null if the object is not here, or is damaged
   private @Nullable Chunk frame(ObjectKey key) throws StoreFault {
     try {
-      Optional<OpenObject> found = device.store().open(key);
+      Optional<OpenObject> found = device.store().openWhole(key);
       if (found.isEmpty()) {
         return null;
       }

@@ -417,6 +417,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault {
+    return reads.openWhole(key);
+  }
+
+  @Override
   public CompletableFuture<MutationOutcome> submit(Mutation mutation, SpaceUse atLeast) {
     return submissions.submit(mutation, atLeast);
   }

@@ -14,6 +14,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
+import org.martlet.objectserver.volume.BlobFiles;
 import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
@@ -44,6 +45,11 @@ final class ObjectReads {
 
   private interface Reader<T> {
     T read(ObjectKey key, IndexEntry entry) throws DiskFault, MalformedRecord, NoSuchFileException;
+  }
+
+  private interface BlobOpener {
+    BlobReader open(BlobFiles files, long id, long size, int crc32c)
+        throws DiskFault, MalformedRecord, NoSuchFileException;
   }
 
   ObjectReads(DeviceParts parts, BufferPool buffers, Damage damage) {
@@ -114,7 +120,11 @@ final class ObjectReads {
   }
 
   Optional<OpenObject> open(ObjectKey key) throws StoreFault {
-    return attempt(key, this::open);
+    return attempt(key, (k, entry) -> open(k, entry, BlobReader::open));
+  }
+
+  Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault {
+    return attempt(key, (k, entry) -> open(k, entry, BlobReader::openAtFront));
   }
 
   private <T> Optional<T> attempt(ObjectKey key, Reader<T> reader) throws StoreFault {
@@ -143,14 +153,14 @@ final class ObjectReads {
         : new StoreFault("reading failed", e);
   }
 
-  private OpenObject open(ObjectKey key, IndexEntry entry)
+  private OpenObject open(ObjectKey key, IndexEntry entry, BlobOpener blobs)
       throws DiskFault, MalformedRecord, NoSuchFileException {
     return switch (entry.body()) {
       case BodyLocation.InRecord body ->
           body.at().length() > BufferPool.LARGEST
               ? openLong(key, entry, body)
               : openInline(key, entry, body);
-      case BodyLocation.InBlob blob -> openBlob(key, entry, blob.id());
+      case BodyLocation.InBlob blob -> openBlob(key, entry, blob.id(), blobs);
       case BodyLocation.None none -> openBodiless(key, entry);
       case BodyLocation.InFragments fragments -> openBodiless(key, entry);
     };
@@ -195,13 +205,13 @@ final class ObjectReads {
         reason -> damage.report(key, entry, reason));
   }
 
-  private OpenObject openBlob(ObjectKey key, IndexEntry entry, long id)
+  private OpenObject openBlob(ObjectKey key, IndexEntry entry, long id, BlobOpener blobs)
       throws DiskFault, MalformedRecord, NoSuchFileException {
     Envelope envelope = parts.records().readEnvelope(key, entry.record());
     StoredObject object = new StoredObject(envelope.record(), entry.sequence());
     long size = envelope.record().state().data().size();
     int crc32c = envelope.bodyCrc();
-    BlobReader reader = BlobReader.open(parts.blobs(), id, size, crc32c);
+    BlobReader reader = blobs.open(parts.blobs(), id, size, crc32c);
     return new BlockwiseOpenObject(
         object, crc32c, reader, buffers, reason -> damage.report(key, entry, reason));
   }

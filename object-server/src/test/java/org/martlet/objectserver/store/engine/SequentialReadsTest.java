@@ -1,8 +1,10 @@
 package org.martlet.objectserver.store.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.kv.ForwardingStore;
@@ -21,6 +24,8 @@ import org.martlet.common.model.ByteSize;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.StoreFault;
 
 /// Counts what scrubbing and compaction ask of the index and of the disk's head.
 class SequentialReadsTest {
@@ -135,6 +140,31 @@ class SequentialReadsTest {
       assertThat(machine.volumes()).doesNotContain(first);
       assertThat(randomLookups).hasValue(0);
       Checks.isConsistent(store);
+    }
+  }
+
+  @Test
+  void repairReadsABlobFromFrontToBackAndStillChecksItsFooter() throws IOException {
+    byte[] large = Samples.body(2, 300_000);
+    try (LogDeviceStore store = machine.open(CONFIG)) {
+      Samples.putBlob(store, 1, 10, large);
+    }
+    try (LogDeviceStore store = reopened()) {
+      assertThat(readWhole(store)).isEqualTo(large);
+      assertThat(machine.faults.reads().seeks()).as("the record, and the file").isEqualTo(2);
+
+      machine.flip(
+          machine.files(path -> path.toString().contains("/blobs/")).getFirst(), large.length + 40);
+      assertThatThrownBy(() -> readWhole(store)).isInstanceOf(StoreFault.Damaged.class);
+      assertThat(store.lookup(Samples.key(1))).isEmpty();
+    }
+  }
+
+  private static byte[] readWhole(LogDeviceStore store) throws IOException {
+    try (OpenObject object = store.openWhole(Samples.key(1)).orElseThrow()) {
+      ByteBuffer body = ByteBuffer.allocate((int) object.size());
+      object.read(0, body);
+      return body.array();
     }
   }
 }
