@@ -1,6 +1,5 @@
 package org.martlet.common.http;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -26,8 +25,7 @@ public final class Bodies {
       body.close();
       whole.completeExceptionally(tooLarge(limit));
     } else {
-      int expected = (int) Math.max(body.length(), 0);
-      new Reader(body, limit, whole, new ByteArrayOutputStream(Math.min(expected, 65_536))).run();
+      new Reader(body, limit, whole, new Pieces()).run();
     }
     return whole;
   }
@@ -107,8 +105,7 @@ public final class Bodies {
   }
 
   /// Reads in a loop, so that a body with many ready chunks does not need a deep stack.
-  private record Reader(
-      Body body, int limit, CompletableFuture<byte[]> whole, ByteArrayOutputStream bytes)
+  private record Reader(Body body, int limit, CompletableFuture<byte[]> whole, Pieces bytes)
       implements Runnable {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // took() looks at the failure
@@ -142,7 +139,7 @@ public final class Bodies {
       }
       int size = chunk.size();
       if (size == 0) {
-        whole.complete(bytes.toByteArray());
+        whole.complete(bytes.joined());
         return false;
       }
       if (size > limit - bytes.size()) {
@@ -154,7 +151,7 @@ public final class Bodies {
       byte[] copy = new byte[size];
       chunk.bytes().get(copy);
       chunk.release();
-      bytes.writeBytes(copy);
+      bytes.add(copy);
       return true;
     }
   }
