@@ -70,6 +70,9 @@ public final class Outbox implements AutoCloseable {
 
   private record Place(ContainerNode node, ObjectPath container) {}
 
+  /// A device has one sender for [SlowContainers], and one for all others.
+  private record Line(ContainerNode node, boolean isSlow) {}
+
   /// The single thread. It logs exceptions of its tasks, and stops the process if necessary.
   private static final class OutboxThread extends ScheduledThreadPoolExecutor {
     OutboxThread() {
@@ -89,11 +92,12 @@ public final class Outbox implements AutoCloseable {
   private final ContainerRing ring;
   private final OwnListings own;
   private final HeldMarks held = new HeldMarks(this::synced);
+  private final SlowContainers slow;
   private final ContainerSender.Transport transport;
   private final InstantSource clock;
   private final ScheduledExecutorService thread;
   private final ScheduledExecutorService timeouts = Timers.forTimeouts("outbox-timeouts");
-  private final Map<ContainerNode, ContainerSender> senders = new ConcurrentHashMap<>();
+  private final Map<Line, ContainerSender> senders = new ConcurrentHashMap<>();
   private final Map<InFlight, Delivery> inFlight = new ConcurrentHashMap<>();
   private final Cache<Place, Pause> unknown;
   private final Map<String, Backlog> backlogs = new ConcurrentSkipListMap<>();
@@ -113,7 +117,8 @@ public final class Outbox implements AutoCloseable {
     this.config = config;
     this.ring = ring;
     this.own = own;
-    this.transport = new UpdateTransport(client, signature, config.timeouts());
+    this.slow = new SlowContainers(clock);
+    this.transport = slow.watching(new UpdateTransport(client, signature, config.timeouts()));
     this.clock = clock;
     this.metrics = metrics;
     ScheduledThreadPoolExecutor executor = new OutboxThread();
@@ -235,7 +240,7 @@ public final class Outbox implements AutoCloseable {
     // The backlog may have been faster.
     @Nullable Delivery running =
         dispatch(delivery, node, false) ? delivery : inFlight.get(InFlight.of(delivery));
-    long patience = sender(node).patience(replicas < FEWEST_WITH_A_SPARE);
+    long patience = sender(node, delivery).patience(replicas < FEWEST_WITH_A_SPARE);
     if (running == null || patience == 0) {
       return NOBODY;
     }
@@ -291,7 +296,7 @@ public final class Outbox implements AutoCloseable {
     boolean taken = false;
     try {
       delivery.done().whenComplete((outcome, failure) -> ended(delivery, node, outcome));
-      ContainerSender sender = sender(node);
+      ContainerSender sender = sender(node, delivery);
       taken = leftOver ? sender.retry(delivery) : sender.offer(delivery);
       return taken;
     } finally {
@@ -310,17 +315,17 @@ public final class Outbox implements AutoCloseable {
   private ContainerNode withRoom(Delivery delivery, List<ContainerNode> replicas) {
     return IntStream.range(0, replicas.size())
         .mapToObj(next -> replicas.get((delivery.mark().target() + next) % replicas.size()))
-        .filter(node -> !sender(node).isFull())
+        .filter(node -> !sender(node, delivery).isFull())
         .findFirst()
         .orElseGet(() -> node(delivery, replicas));
   }
 
-  private ContainerSender sender(ContainerNode node) {
+  private ContainerSender sender(ContainerNode node, Delivery delivery) {
     return senders.computeIfAbsent(
-        node,
+        new Line(node, slow.contains(delivery.container())),
         key ->
             new ContainerSender(
-                key, config, transport, thread, clock, this::delivered, this::hurry));
+                node, config, transport, thread, clock, this::delivered, this::hurry));
   }
 
   private void hurry() {

@@ -620,4 +620,39 @@ class OutboxIT {
     allDelivered();
     assertThat(containers().rowCount()).isEqualTo(objects);
   }
+
+  @Test
+  void rowsOfOtherContainersDoNotWaitBehindOneThatWasSlowToTakeMany() throws Exception {
+    node.close();
+    node =
+        new ObjectNode(root.resolve("slow"), 2, config(Duration.ofMillis(20), Duration.ofHours(1)));
+    BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+    containers()
+        .behave(
+            batch ->
+                batch.updates().getFirst().container().toString().endsWith("/huge")
+                    ? CompletableFuture.supplyAsync(
+                        () -> containers().store(batch).join(), answers::add)
+                    : containers().store(batch));
+    String[] first = {"X-Backend-Replica-Index", "0"};
+    put("/a/huge/first", 1, first);
+    Runnable ofOne = answers.take();
+    for (int n = 0; n < 10; n++) {
+      put("/a/huge/" + n, 1, first);
+    }
+    ofOne.run();
+    Runnable ofTen = answers.take();
+    node.clock.advance(Duration.ofMillis(500));
+    ofTen.run();
+    allDelivered();
+
+    put("/a/huge/last", 1, first);
+    Runnable held = answers.take();
+    put("/a/small/o", 1, first);
+
+    eventually("the other row is there", () -> containers().row("c0/a/small/o") != null);
+    assertThat(containers().row("c0/a/huge/last")).isNull();
+    held.run();
+    allDelivered();
+  }
 }
