@@ -21,8 +21,8 @@ record ItemCost(Scheme kept, double bytes) {
   /// With its share of the index.
   private static final double SEEKS_IN_VOLUME = 1.1;
 
-  /// Record, directory, inode, checksums and bytes.
-  private static final double SEEKS_IN_FILE = 5;
+  /// Record, directory, inode and bytes. A stream also seeks for the checksums.
+  private static final double SEEKS_IN_FILE = 4;
 
   /// Streams on the same disk take turns after so many bytes.
   private static final double STREAM_PIECE = 1 << 20;
@@ -43,7 +43,7 @@ record ItemCost(Scheme kept, double bytes) {
     if (bytes <= INLINE_BYTES) {
       return SEEKS_IN_VOLUME;
     }
-    return SEEKS_IN_FILE + (isInPage() ? 0 : bytes / STREAM_PIECE);
+    return SEEKS_IN_FILE + (isInPage() ? 0 : 1 + bytes / STREAM_PIECE);
   }
 
   double writeSeeks() {

@@ -52,7 +52,7 @@ class PlanCommandTest {
 
   /// Worked out apart from the code: a disk has 12.8 TB. That is 1.53 million replicas, each
   /// written in 93 ms. With 8+3 it is 12.2 million fragments, each written in 10.7 ms and read in
-  /// 46.7 ms, and 5.5 million records, which take 2,930 s. Finding them adds a fifth.
+  /// 38.7 ms, and 5.5 million records, which take 2,930 s. Finding them adds a fifth.
   @ParameterizedTest
   @CsvSource({
     "--replicas 3, usable_bytes, 307.2e12",
@@ -65,9 +65,9 @@ class PlanCommandTest {
     "--erasure 8+3 --network-rate 100MB, repair_seconds, 1231000",
     "--erasure 8+3 --bytes-per-second 32MiB, repair_seconds, 384200",
     "--erasure 8+3 --requests-per-second 100, repair_seconds, 1039900",
-    "--erasure 8+3 --spread, repair_seconds, 91770",
-    "--erasure 4+2 --spread, repair_seconds, 110000",
-    "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 579800",
+    "--erasure 8+3 --spread, repair_seconds, 76550",
+    "--erasure 4+2 --spread, repair_seconds, 93960",
+    "--erasure 8+3 --machines 1 --network-rate 100MB, repair_seconds, 482500",
     "--replicas 3 --fast, fast/bytes, 5.493e9",
     "--erasure 8+3 --fast, fast/offline_seconds, 2130",
     "--replicas 3 --fast, fast/listing_disks, 12",
