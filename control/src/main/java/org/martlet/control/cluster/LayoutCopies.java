@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /// The copies of the record on all machines. A server that takes a copy puts its rings in force.
 ///
 /// - Cost: a record grows with the cluster, so servers are asked by its revision first. It goes
-///   only to those that lack it, and comes from one that has it.
+///   only to those that lack it, and comes from one that has it. Many machines get only what has
+///   changed since the copy of this one.
 /// - Threads: one; blocks.
 public final class LayoutCopies {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutCopies.class);
@@ -38,6 +39,9 @@ public final class LayoutCopies {
 
   /// So many bytes of a record are on their way at once, so that each arrives in time.
   private static final int IN_FLIGHT = 256 << 20;
+
+  /// A delta costs both sides some work, and is made only if it can save so many bytes.
+  private static final long WORTH_A_DELTA = 512 << 10;
 
   private static final long NO_LATER_REVISION = 999_999_999_999_999_999L;
 
@@ -89,7 +93,7 @@ public final class LayoutCopies {
   /// Tells this process and all servers how far a change is, for their consoles.
   public void announce(Layout layout, Progress progress) {
     cluster.progress().post(progress, Instant.now());
-    put(LayoutPage.PROGRESS, new Headers(), Json.bytes(progress), servers(layout));
+    send("PUT", LayoutPage.PROGRESS, new Headers(), Json.bytes(progress), servers(layout));
   }
 
   /// The storage servers of the living machines, and proxies that run by themselves.
@@ -198,9 +202,24 @@ public final class LayoutCopies {
     List<Endpoint> firsts = new ArrayList<>();
     List<Endpoint> others = new ArrayList<>();
     lacking.forEach(server -> (hosts.add(server.host()) ? firsts : others).add(server));
-    missing.putAll(send(path, sealed, firsts));
-    missing.putAll(send(path, sealed, offer(path, layout, others, missing)));
+    List<Endpoint> unpatched =
+        path.equals(LayoutPage.COPY) ? patch(layout, sealed, firsts) : firsts;
+    missing.putAll(send("PUT", path, sealed, unpatched));
+    missing.putAll(send("PUT", path, sealed, offer(path, layout, others, missing)));
     return missing;
+  }
+
+  /// @return the servers that still need the whole: they have another copy, or an older release
+  private List<Endpoint> patch(Layout layout, SealedLayout whole, List<Endpoint> servers) {
+    Layout base = cluster.layout().filter(own -> own.revision() < layout.revision()).orElse(null);
+    if (base == null || (servers.size() - 1L) * whole.content().length < WORTH_A_DELTA) {
+      return servers;
+    }
+    SealedLayout delta = SealedLayout.since(base, layout, cluster.ringSeal());
+    String target = LayoutPage.COPY + "?" + LayoutPage.REVISION + base.revision();
+    return delta.content().length < whole.content().length
+        ? List.copyOf(send("PATCH", target, delta, servers).keySet())
+        : servers;
   }
 
   /// Lets servers act on their own copy of a record. Those of older releases refuse that.
@@ -222,21 +241,22 @@ public final class LayoutCopies {
     return lacking;
   }
 
-  private Map<Endpoint, String> send(String path, SealedLayout sealed, List<Endpoint> servers) {
+  private Map<Endpoint, String> send(
+      String method, String path, SealedLayout sealed, List<Endpoint> servers) {
     Map<Endpoint, String> missing = new LinkedHashMap<>();
     for (List<Endpoint> some :
         Lists.partition(servers, Math.max(1, IN_FLIGHT / sealed.content().length))) {
-      missing.putAll(put(path, sealed.headers(), sealed.content(), some));
+      missing.putAll(send(method, path, sealed.headers(), sealed.content(), some));
     }
     return missing;
   }
 
-  private Map<Endpoint, String> put(
-      String path, Headers headers, byte[] content, List<Endpoint> servers) {
+  private Map<Endpoint, String> send(
+      String method, String path, Headers headers, byte[] content, List<Endpoint> servers) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Map<Endpoint, HttpClient.Call> calls = new LinkedHashMap<>();
     for (Endpoint server : servers) {
-      calls.put(server, client.send(server, "PUT", path, headers, content));
+      calls.put(server, client.send(server, method, path, headers, content));
     }
     Map<Endpoint, String> missing = new LinkedHashMap<>();
     calls.forEach(

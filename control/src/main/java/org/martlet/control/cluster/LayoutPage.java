@@ -50,7 +50,8 @@ public final class LayoutPage implements AutoCloseable {
   /// In the query for a copy: it is only wanted if its revision is above this.
   static final String AFTER = "after=";
 
-  /// In the query of a POST, which stands for the PUT of a record that the server has already.
+  /// In the query of a POST, which stands for the PUT of a record that the server has already. In
+  /// that of a PATCH, it names the base.
   static final String REVISION = "revision=";
 
   /// The status of a process that cannot reach the stored record, since it has no proxy.
@@ -131,6 +132,7 @@ public final class LayoutPage implements AutoCloseable {
         case "PUT " + STORED -> Response.empty(stored().replace(received(request)) ? 201 : 409);
         case "GET " + COPY -> giveCopy(request.rawQuery());
         case "PUT " + COPY -> take(received(request));
+        case "PATCH " + COPY -> take(sealed(request).openOver(known(request), cluster.ringSeal()));
         case "PUT " + SETTLED -> settle(received(request));
         case "POST " + COPY -> take(known(request));
         case "POST " + SETTLED -> settle(known(request));
@@ -161,8 +163,12 @@ public final class LayoutPage implements AutoCloseable {
   }
 
   private Layout received(Request request) throws HttpFault {
+    return sealed(request).open(cluster.ringSeal());
+  }
+
+  private static SealedLayout sealed(Request request) throws HttpFault {
     byte[] content = BlockingHandlers.await(Bodies.readAll(request.body(), LayoutFormat.MAX_BYTES));
-    return new SealedLayout(request.headers(), content).open(cluster.ringSeal());
+    return new SealedLayout(request.headers(), content);
   }
 
   private Layout known(Request request) {

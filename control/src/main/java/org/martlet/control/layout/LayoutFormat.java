@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.erasure.Scheme;
@@ -71,7 +70,7 @@ public final class LayoutFormat {
   }
 
   /// @param wantedPartPower only while it is above that of the builder
-  /// @param builder its file, in base64
+  /// @param builder its file: see [BuilderText]
   @JsonInclude(NON_ABSENT)
   private record StoredRing(
       String name,
@@ -80,21 +79,21 @@ public final class LayoutFormat {
       Optional<Integer> wantedPartPower,
       double bytesPerWeight,
       String builder) {
-    static StoredRing of(LayoutRing ring) {
+    static StoredRing of(LayoutRing ring, BuilderText form) {
       return new StoredRing(
           ring.name(),
           ring.scheme().map(Scheme::toString),
           ring.wantedReplicas(),
           ring.awaitsSplit() ? Optional.of(ring.wantedPartPower()) : Optional.empty(),
           ring.bytesPerWeight(),
-          Base64.getEncoder().encodeToString(ring.builderFile()));
+          form.of(ring.builderFile()));
     }
 
-    LayoutRing ring() {
+    LayoutRing ring(BuilderText form) {
       try {
         return new LayoutRing(
             name,
-            BuilderFormat.read(new ByteArrayInputStream(Base64.getDecoder().decode(builder))),
+            BuilderFormat.read(new ByteArrayInputStream(form.file(builder))),
             wantedReplicas,
             bytesPerWeight,
             erasure.map(Scheme::parse),
@@ -124,6 +123,10 @@ public final class LayoutFormat {
   }
 
   public static byte[] write(Layout layout) {
+    return write(layout, BuilderText.BASE64);
+  }
+
+  public static byte[] write(Layout layout, BuilderText form) {
     boolean coded = !layout.schemes().isEmpty();
     Stored stored =
         new Stored(
@@ -131,7 +134,7 @@ public final class LayoutFormat {
             coded ? VERSION : FIRST_VERSION,
             layout.revision(),
             layout.members().stream().map(StoredMember::of).toList(),
-            layout.rings().stream().map(StoredRing::of).toList(),
+            layout.rings().stream().map(ring -> StoredRing.of(ring, form)).toList(),
             coded
                 ? Optional.of(layout.policies().stream().map(StoredPolicy::of).toList())
                 : Optional.empty());
@@ -145,6 +148,10 @@ public final class LayoutFormat {
 
   /// @throws IllegalArgumentException if it is damaged, or of a later version
   public static Layout read(byte[] content) {
+    return read(content, BuilderText.BASE64);
+  }
+
+  public static Layout read(byte[] content, BuilderText form) {
     JsonNode root;
     try {
       root = Json.MAPPER.readTree(content);
@@ -170,7 +177,7 @@ public final class LayoutFormat {
     return new Layout(
         stored.revision(),
         stored.machines().stream().map(StoredMember::member).toList(),
-        stored.rings().stream().map(StoredRing::ring).toList(),
+        stored.rings().stream().map(ring -> ring.ring(form)).toList(),
         policies.stream().map(StoredPolicy::policy).toList());
   }
 }

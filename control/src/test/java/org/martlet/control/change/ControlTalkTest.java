@@ -60,6 +60,22 @@ class ControlTalkTest {
   }
 
   @Test
+  void manyMachinesGetOnlyWhatHasChangedButOlderOnesTheWhole() throws Exception {
+    SimulatedMachines machines = machines(80);
+    machines.older.add("m7");
+
+    Layout stored =
+        new LayoutStore(machines.cluster, machines.client)
+            .change(layout -> SimulatedMachines.joined(layout, 81, 1));
+
+    assertThat(machines.talk().records())
+        .as("the store twice, m1, and the ports of m7")
+        .isBetween(4L, 6L);
+    assertThat(stored.members())
+        .allMatch(one -> machines.revisionOf(one.address()) == stored.revision());
+  }
+
+  @Test
   void olderMachinesGetTheWholeRecordAndTellTheirsWithoutARevision() throws Exception {
     SimulatedMachines machines = machines(8);
     machines.older.addAll(List.of("m1", "m2"));

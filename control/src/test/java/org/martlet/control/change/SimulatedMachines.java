@@ -190,7 +190,8 @@ public final class SimulatedMachines {
       return failedFuture(new HttpFault(HttpFault.Kind.CONNECT, "cannot connect to " + server));
     }
     bytes.addAndGet(request.body().length());
-    records.addAndGet(request.headers().contains(BackendHeaders.RING_SEAL) ? 1 : 0);
+    records.addAndGet(
+        request.headers().getOr(BackendHeaders.RING_SEAL, "").contains(" layout ") ? 1 : 0);
     return answer(server, request)
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> otherPages.apply(server, request))
@@ -252,6 +253,11 @@ public final class SimulatedMachines {
       case "PUT/copy" -> {
         revisions.put(host, Math.max(own, asked));
         yield Response.empty(204);
+      }
+      case "PATCH/copy" -> {
+        boolean fits = !older.contains(host) && request.rawQuery().equals("revision=" + own);
+        revisions.put(host, fits ? asked : own);
+        yield Response.empty(fits ? 204 : older.contains(host) ? 405 : 412);
       }
       case "POST/copy", "POST/settled" ->
           Response.empty(older.contains(host) ? 405 : own == asked ? 204 : 412);
