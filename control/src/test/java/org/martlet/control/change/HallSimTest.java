@@ -67,8 +67,7 @@ class HallSimTest {
     assertThat(large.survey.bytes()).isLessThan(11 * small.survey.bytes());
     assertThat(large.drop.requests()).isLessThan(11 * small.drop.requests());
     assertThat(large.drop.records()).isEqualTo(small.drop.records());
-    // The record itself grows in steps of its part powers, here by more than the machines.
-    assertThat(large.drop.bytes()).isLessThan(15 * small.drop.bytes());
+    assertThat(large.drop.bytes()).isLessThan(11 * small.drop.bytes());
   }
 
   private static Layout grown(Layout from, int machines) {
