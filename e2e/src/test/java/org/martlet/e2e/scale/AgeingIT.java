@@ -161,17 +161,31 @@ class AgeingIT {
     SoftAssertions all = new SoftAssertions();
     Map<String, IntToDoubleFunction> figures =
         Map.of(
-            "files", round -> wear.get(round).files(),
-            "databases", round -> wear.get(round).databases(),
-            "heap", round -> wear.get(round).heap(),
-            "resident memory", round -> wear.get(round).resident(),
-            "open files", round -> wear.get(round).handles(),
-            "threads", round -> wear.get(round).threads(),
-            "bytes written", round -> wear.get(round).written() - wear.get(round - 1).written(),
-            "CPU time", round -> wear.get(round).cpuSeconds() - wear.get(round - 1).cpuSeconds());
+            "files",
+            round -> wear.get(round).files(),
+            "indexes",
+            round -> wear.get(round).entries().indexes(),
+            "listings",
+            round -> wear.get(round).entries().listings(),
+            "heap",
+            round -> wear.get(round).heap(),
+            "resident memory",
+            round -> wear.get(round).resident(),
+            "open files",
+            round -> wear.get(round).handles(),
+            "threads",
+            round -> wear.get(round).threads(),
+            "bytes written",
+            round -> wear.get(round).written() - wear.get(round - 1).written(),
+            "CPU time",
+            round -> wear.get(round).cpuSeconds() - wear.get(round - 1).cpuSeconds());
     figures.forEach(
         (name, figure) ->
             all.assertThat(mean(figure, ROUNDS - 2)).as(name).isLessThan(1.25 * mean(figure, 3)));
+    Wear last = wear.getLast();
+    all.assertThat(last.databases())
+        .as("tables")
+        .isLessThan(3 * (last.entries().indexes() + last.entries().listings()));
     all.assertAll();
   }
 
