@@ -34,6 +34,9 @@ public interface DiskFile extends AutoCloseable {
   /// a hint: it makes nothing durable, and only [#force] reports faults.
   default void beginWriteback(long position, long length) {}
 
+  /// Lets the device begin to read a range into the page cache, in one sweep. This is a hint.
+  default void prefetch(long position, long length) {}
+
   /// Lets the system forget a range that was read, and will not be read again soon. This is a hint.
   default void dropCached(long position, long length) {}
 

@@ -7,12 +7,16 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import org.martlet.common.runtime.CLibrary;
 import org.martlet.common.runtime.DirectMemory;
 
 /// A [FileChannel]. Positional reads run in parallel; `writing` serialises gathering writes,
 /// because the JDK offers them only at the channel's own position.
 final class RealDiskFile implements DiskFile {
+  /// Linux silently cuts a longer hint to what the device reads ahead, by default this.
+  private static final int PREFETCH_STEP = 128 << 10;
+
   private final Path path;
   private final FileChannel channel;
   private final ReentrantLock writing = new ReentrantLock();
@@ -82,11 +86,25 @@ final class RealDiskFile implements DiskFile {
   }
 
   @Override
+  public void prefetch(long position, long length) {
+    hint(
+        descriptor -> {
+          for (long done = 0; done < length; done += PREFETCH_STEP) {
+            CLibrary.prefetch(descriptor, position + done, Math.min(PREFETCH_STEP, length - done));
+          }
+        });
+  }
+
+  @Override
   public void dropCached(long position, long length) {
-    // The JDK does not tell the descriptor of a channel.
+    hint(descriptor -> CLibrary.dropCached(descriptor, position, length));
+  }
+
+  /// The JDK does not tell the descriptor of a channel.
+  private void hint(IntConsumer call) {
     int descriptor = CLibrary.openForRead(path);
     if (descriptor >= 0) {
-      CLibrary.dropCached(descriptor, position, length);
+      call.accept(descriptor);
       CLibrary.close(descriptor);
     }
   }

@@ -29,6 +29,7 @@ public final class CLibrary {
   private static final int F_SETPIPE_SZ = 1031;
   private static final int SPLICE_F_NONBLOCK = 2;
   private static final int SYNC_FILE_RANGE_WRITE = 2;
+  private static final int POSIX_FADV_WILLNEED = 3;
   private static final int POSIX_FADV_DONTNEED = 4;
 
   private static final MethodHandle OPEN =
@@ -88,8 +89,17 @@ public final class CLibrary {
   /// Drops the clean pages of a part of a file from the page cache. Returns 0, or an error's
   /// number.
   public static int dropCached(int file, long position, long length) {
+    return advise(file, position, length, POSIX_FADV_DONTNEED);
+  }
+
+  /// Begins to read a part of a file into the page cache. Returns 0, or an error's number.
+  public static int prefetch(int file, long position, long length) {
+    return advise(file, position, length, POSIX_FADV_WILLNEED);
+  }
+
+  private static int advise(int file, long position, long length, int advice) {
     try {
-      return (int) FADVISE.invokeExact(file, position, length, POSIX_FADV_DONTNEED);
+      return (int) FADVISE.invokeExact(file, position, length, advice);
     } catch (Throwable e) {
       throw unexpected(e);
     }

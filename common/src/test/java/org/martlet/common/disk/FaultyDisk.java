@@ -173,6 +173,12 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public void prefetch(long position, long length) {
+      reads.prefetch(path(), position, Math.toIntExact(length));
+      file.prefetch(position, length);
+    }
+
+    @Override
     public void dropCached(long position, long length) {
       reads.dropped(path());
       file.dropCached(position, length);

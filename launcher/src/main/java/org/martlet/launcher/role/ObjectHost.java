@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.martlet.common.budget.DiskBudgets;
 import org.martlet.common.device.DeviceHost;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.DeviceTable;
@@ -13,6 +14,8 @@ import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.store.engine.LogDeviceStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Opens the stores of an object server's devices.
 record ObjectHost(
@@ -23,6 +26,8 @@ record ObjectHost(
     StoreEnvironment environment,
     DiskBudgets budgets)
     implements DeviceHost {
+  private static final Logger LOG = LoggerFactory.getLogger(ObjectHost.class);
+
   @Override
   public void expect(String name, Path directory) {
     devices.beginOpening(name);
@@ -33,8 +38,12 @@ record ObjectHost(
   public void open(String name, Path directory) throws IOException {
     OpeningProgress progress = devices.beginOpening(name);
     LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
+    DiskKind kind = config.store().diskKind().at(directory);
+    if (kind == DiskKind.HDD) {
+      LOG.info("device {} counts as a hard disk (store.disk_kind)", name);
+    }
     DeviceStoreConfig store =
-        config.store().device(directory).forPartPower(ObjectService.partPower(cluster));
+        config.store().device(directory).on(kind).forPartPower(ObjectService.partPower(cluster));
     try {
       LogDeviceStore opened = LogDeviceStore.open(store, environment, progress, budgets.of(name));
       devices.serve(name, opened);

@@ -18,6 +18,7 @@ import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.BufferPool;
+import org.martlet.common.http.wire.NetworkBuffers;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
@@ -43,6 +44,7 @@ import org.martlet.objectserver.outbox.DeviceLogs;
 import org.martlet.objectserver.server.ObjectServer;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.server.ObjectServerEnvironment;
+import org.martlet.objectserver.server.device.BufferedBodies;
 import org.martlet.objectserver.server.device.ObjectRings;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.StoreEnvironment;
@@ -90,6 +92,8 @@ final class ObjectService implements AutoCloseable {
                 runtime.client(),
                 config.memory().budget(config.requests().queueWait()),
                 new BufferPool(runtime.loops(), config.memory().outgoing().bytes()),
+                BufferedBodies.Memory.of(
+                    runtime.loops(), config.memory().forLongBodies(NetworkBuffers.limit())),
                 runtime.clock(),
                 new SecureRandom(),
                 runtime.metrics().registry()),

@@ -76,6 +76,7 @@ import org.martlet.objectserver.server.ObjectServer;
 import org.martlet.objectserver.server.ObjectServerEnvironment;
 import org.martlet.objectserver.server.RequestLimits;
 import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.BufferedBodies;
 import org.martlet.objectserver.server.device.ObjectRings;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -144,6 +145,7 @@ final class ObjectDevices implements AutoCloseable {
                 client,
                 new BodyBudget(ByteSize.ofMiB(32), 100, LONG),
                 new BufferPool(loops, ByteSize.ofMiB(32).bytes()),
+                BufferedBodies.Memory.of(loops, 0),
                 CLOCK,
                 new SecureRandom(),
                 new SimpleMeterRegistry()),

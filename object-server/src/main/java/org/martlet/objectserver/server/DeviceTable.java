@@ -15,6 +15,7 @@ import org.martlet.common.replication.Repairs;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
+import org.martlet.objectserver.server.device.BufferedBodies;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Gaps;
 import org.martlet.objectserver.server.device.Lanes;
@@ -185,6 +186,7 @@ public final class DeviceTable {
         name,
         store,
         lanes,
+        new BufferedBodies(surroundings.longBodies()),
         repairs,
         quarantined,
         gaps,

@@ -7,6 +7,8 @@ import java.util.List;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.HostKeys;
 import org.martlet.common.device.ServedDevices;
+import org.martlet.common.disk.BlockDevices;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.Timeouts;
@@ -66,6 +68,9 @@ public record ObjectServerConfig(
     public static final Memory DEFAULT = new Memory(ByteSize.ofMiB(64), ByteSize.ofMiB(128));
     private static final int WAITERS = 4096;
 
+    /// Direct memory for event loops, and for the chunks of blobs.
+    private static final long FOR_OTHERS = 96 << 20;
+
     public Memory {
       if (incoming.bytes() < 1 << 20 || outgoing.bytes() < 2 << 20) {
         throw new IllegalArgumentException(
@@ -78,9 +83,31 @@ public record ObjectServerConfig(
           table.size("incoming", DEFAULT.incoming), table.size("outgoing", DEFAULT.outgoing));
     }
 
+    /// The bytes for long bodies on their way to hard disks: what the others leave of the process's
+    /// direct memory, up to a quarter of it.
+    public long forLongBodies(long direct) {
+      return Math.clamp(direct - outgoing.bytes() - FOR_OTHERS, 0, direct / 4);
+    }
+
     /// @param maxWait how long a body may wait for memory
     public BodyBudget budget(Duration maxWait) {
       return new BodyBudget(incoming, WAITERS, maxWait);
+    }
+  }
+
+  /// What the operator says about the disks.
+  public enum KindOfDisks {
+    AUTO,
+    HDD,
+    SSD;
+
+    /// Blocks on the disk.
+    public DiskKind at(Path directory) {
+      return switch (this) {
+        case AUTO -> BlockDevices.SYSTEM.kindOf(directory);
+        case HDD -> DiskKind.HDD;
+        case SSD -> DiskKind.SSD;
+      };
     }
   }
 
@@ -94,6 +121,7 @@ public record ObjectServerConfig(
   /// @param quarantine how long to keep damaged data
   /// @param leafBits leading hash bits of a digest leaf, at least the largest part power
   public record Store(
+      KindOfDisks diskKind,
       ByteSize inlineLimit,
       ByteSize volumeLimit,
       SpaceMarks space,
@@ -105,6 +133,7 @@ public record ObjectServerConfig(
 
     static final Store DEFAULT =
         new Store(
+            KindOfDisks.AUTO,
             ENGINE.inlineLimit(),
             ENGINE.volumeLimit(),
             ENGINE.space(),
@@ -116,6 +145,7 @@ public record ObjectServerConfig(
     static Store read(ConfigTable table) {
       Store read =
           new Store(
+              table.choice("disk_kind", DEFAULT.diskKind),
               table.size("inline_limit", DEFAULT.inlineLimit),
               table.size("volume_limit", DEFAULT.volumeLimit),
               SpaceMarks.ofPercent(

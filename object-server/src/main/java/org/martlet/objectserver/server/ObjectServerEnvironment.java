@@ -7,18 +7,20 @@ import java.util.random.RandomGenerator;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.wire.BufferPool;
 import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.BufferedBodies;
 
 /// The parts that an object server shares with others in its JVM.
 ///
 /// @param client sends listing updates
 /// @param bodies the memory for incoming bodies, one budget per JVM
-/// @param buffers for outgoing bodies, and for collecting incoming ones
+/// @param buffers for outgoing bodies, and for collecting small incoming ones
 /// @param ticker for waiting times
 /// @param random for multipart boundaries; used from many threads
 public record ObjectServerEnvironment(
     HttpClient client,
     BodyBudget bodies,
     BufferPool buffers,
+    BufferedBodies.Memory longBodies,
     InstantSource clock,
     Ticker ticker,
     RandomGenerator random,
@@ -29,9 +31,10 @@ public record ObjectServerEnvironment(
       HttpClient client,
       BodyBudget bodies,
       BufferPool buffers,
+      BufferedBodies.Memory longBodies,
       InstantSource clock,
       RandomGenerator random,
       MeterRegistry metrics) {
-    this(client, bodies, buffers, clock, Ticker.systemTicker(), random, metrics);
+    this(client, bodies, buffers, longBodies, clock, Ticker.systemTicker(), random, metrics);
   }
 }

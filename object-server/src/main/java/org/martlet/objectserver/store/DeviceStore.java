@@ -17,7 +17,6 @@ import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.FragmentDigest;
-import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.Digest;
@@ -160,15 +159,15 @@ public interface DeviceStore extends AutoCloseable {
   /// How many mutations wait for the committer now; never blocks on the device.
   int queued();
 
-  /// The largest body of a client that goes into a volume; a larger one goes through [#newBlob].
+  /// The largest *small* body: one that goes into a volume on any disk.
   int inlineLimit();
 
-  /// The same for bodies that repair brings in batches. A blob costs two syncs, which would keep a
-  /// hard disk far below its speed. A limit that an operator has changed holds for them, too.
-  default int repairInlineLimit() {
-    boolean isDefault = inlineLimit() == DeviceStoreConfig.INLINE_LIMIT.bytes();
-    return isDefault ? FragmentFrame.MAX_FRAGMENT : inlineLimit();
-  }
+  /// The largest body that may go into a volume; a larger one goes through [#newBlob]. Those
+  /// between the limits are *long*. Repair brings them in batches, which share a sync.
+  int longInlineLimit();
+
+  /// Whether a volume is now the better place for a client's long body, too; blocks on the device.
+  boolean wantsLongBodies();
 
   /// Starts a body that is streamed to its own file.
   ///

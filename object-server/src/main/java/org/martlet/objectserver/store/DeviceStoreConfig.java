@@ -2,7 +2,9 @@ package org.martlet.objectserver.store;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.model.ByteSize;
 
 /// The configuration of one device.
@@ -23,8 +25,10 @@ public record DeviceStoreConfig(
     SpaceMarks space,
     QueueLimits queue,
     Background background,
-    int leafBits) {
-  static final ByteSize INLINE_LIMIT = ByteSize.ofKiB(256);
+    int leafBits,
+    DiskKind kind) {
+
+  private static final ByteSize INLINE_LIMIT = ByteSize.ofKiB(256);
 
   private static final int MAX_LEAF_BITS = 24;
   private static final long MAX_INLINE = ByteSize.ofMiB(4).bytes();
@@ -42,13 +46,39 @@ public record DeviceStoreConfig(
     }
   }
 
+  /// For an SSD.
+  public DeviceStoreConfig(
+      Path root,
+      ByteSize inlineLimit,
+      ByteSize volumeLimit,
+      SpaceMarks space,
+      QueueLimits queue,
+      Background background,
+      int leafBits) {
+    this(root, inlineLimit, volumeLimit, space, queue, background, leafBits, DiskKind.SSD);
+  }
+
+  public DeviceStoreConfig on(DiskKind other) {
+    return new DeviceStoreConfig(
+        root, inlineLimit, volumeLimit, space, queue, background, leafBits, other);
+  }
+
+  /// See [DeviceStore#longInlineLimit]. A limit that an operator has changed holds for all bodies.
+  public int longInlineLimit() {
+    if (!inlineLimit.equals(INLINE_LIMIT)) {
+      return (int) inlineLimit.bytes();
+    }
+    return kind == DiskKind.HDD ? (int) MAX_INLINE : FragmentFrame.MAX_FRAGMENT;
+  }
+
   /// The same, with leaves that are at most as large as a partition of a ring with this part power,
   /// if such small leaves are possible. If a device is opened with more leaf bits than before, it
   /// computes its digests again, in one scan of its index. While it is open, it does so when
   /// somebody asks for digests of smaller partitions; from format 5 on, it always waits for that.
   public DeviceStoreConfig forPartPower(int partPower) {
     int bits = Math.clamp(partPower, leafBits, MAX_LEAF_BITS);
-    return new DeviceStoreConfig(root, inlineLimit, volumeLimit, space, queue, background, bits);
+    return new DeviceStoreConfig(
+        root, inlineLimit, volumeLimit, space, queue, background, bits, kind);
   }
 
   /// The defaults, for a device in this directory.
@@ -71,7 +101,7 @@ public record DeviceStoreConfig(
   /// @param syncLimit if a write or sync takes longer, the device counts as hung
   public record QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
     public static final QueueLimits DEFAULT =
-        new QueueLimits(4096, ByteSize.ofMiB(64), Duration.ofSeconds(2), Duration.ofSeconds(10));
+        new QueueLimits(4096, ByteSize.ofMiB(96), Duration.ofSeconds(2), Duration.ofSeconds(10));
   }
 
   /// The background work of a device.

@@ -20,7 +20,7 @@ public sealed interface NewBody permits InlineBody, StagedBlob, FragmentedBody {
   /// and again by the committer. So they must not change until the mutation's future completes.
   /// Positions and limits stay as they are.
   ///
-  /// @param chunks the bytes in order, at most [DeviceStore#repairInlineLimit] in total
+  /// @param chunks the bytes in order, at most [DeviceStore#longInlineLimit] in total
   static NewBody inline(List<ByteBuffer> chunks) {
     return InlineBody.of(chunks);
   }

@@ -22,6 +22,10 @@ public interface OpenObject extends AutoCloseable {
     return false;
   }
 
+  /// A hint: these bytes will be read next, in order. Whoever takes them from the [#unverified]
+  /// file repeats it for each piece.
+  default void expect(long from, long to) {}
+
   /// Copies bytes of the body into the buffer: as many as the buffer has room for, or the body
   /// still has. Each block of 64 KiB is verified first.
   ///

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskKind;
 
 /// Writes one blob file.
 ///
@@ -18,14 +19,19 @@ public final class BlobAppender implements AutoCloseable {
   /// until a sync, and the network during it.
   private static final long WRITEBACK_BYTES = 2L << 20;
 
+  /// Each piece costs a seek if the disk has other work.
+  private static final long WRITEBACK_BYTES_OF_HDD = 8L << 20;
+
   private final BlobFiles files;
   private final long id;
+  private final long piece;
   private final DiskFile file;
   private final BlockChecksums checksums = new BlockChecksums();
   private long forced;
   private long writtenBack;
 
-  public BlobAppender(BlobFiles files, long id) throws IOException {
+  public BlobAppender(BlobFiles files, long id, DiskKind kind) throws IOException {
+    this.piece = kind == DiskKind.HDD ? WRITEBACK_BYTES_OF_HDD : WRITEBACK_BYTES;
     this.files = files;
     this.id = id;
     this.file = files.create(id);
@@ -47,8 +53,8 @@ public final class BlobAppender implements AutoCloseable {
       checksums.update(chunk);
     }
     file.write(chunks, position);
-    for (; size() - writtenBack >= WRITEBACK_BYTES; writtenBack += WRITEBACK_BYTES) {
-      file.beginWriteback(writtenBack, WRITEBACK_BYTES);
+    for (; size() - writtenBack >= piece; writtenBack += piece) {
+      file.beginWriteback(writtenBack, piece);
     }
     if (checksums.size() - forced >= FORCE_BYTES) {
       file.force(false);

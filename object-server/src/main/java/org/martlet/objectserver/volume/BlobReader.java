@@ -18,6 +18,7 @@ public final class BlobReader implements BlockReader {
   private final long size;
   private final int crc32c;
   private @Nullable BlobFooter footer;
+  private @Nullable ReadAhead ahead;
 
   private BlobReader(DiskFile file, long id, long size, int crc32c) {
     this.file = file;
@@ -53,6 +54,18 @@ public final class BlobReader implements BlockReader {
     return new BlobReader(files.openForRead(id), id, size, crc32c);
   }
 
+  /// Lets it read far ahead in what it is told to [#expect].
+  public void readAheadIn(Sweeps sweeps) {
+    ahead = new ReadAhead(sweeps, file, size);
+  }
+
+  @Override
+  public void expect(long from, long to) {
+    if (ahead != null) {
+      ahead.expect(from, to);
+    }
+  }
+
   private BlobFooter footer() throws DiskFault, MalformedRecord {
     if (footer == null) {
       footer = BlobFooter.open(file, id, size, crc32c, BlobFooter.WINDOW);
@@ -85,6 +98,9 @@ public final class BlobReader implements BlockReader {
     long offset = (long) first * BLOCK;
     long rest = size - offset;
     int length = into.remaining() >= rest ? (int) rest : into.remaining() / BLOCK * BLOCK;
+    if (ahead != null) {
+      ahead.reached(offset);
+    }
     into.limit(start + length);
     int read = file.read(into, offset);
     into.limit(limit);

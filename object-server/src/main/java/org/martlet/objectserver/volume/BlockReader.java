@@ -10,6 +10,9 @@ public interface BlockReader extends AutoCloseable {
   /// The size of one block: 64 KiB, except for the last one.
   int blockLength(int block);
 
+  /// A hint: these bytes of the body will be read next, in order.
+  default void expect(long from, long to) {}
+
   /// Reads and verifies whole blocks, as many as fit into the buffer.
   ///
   /// @param into is advanced by the bytes read; must have room for at least the first block

@@ -3,6 +3,7 @@ package org.martlet.objectserver.volume;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.objectserver.state.ObjectKey;
@@ -66,10 +67,11 @@ public final class RecordReader {
     }
   }
 
-  /// Reads a record's envelope, and leaves its body to be read later.
+  /// Reads a record's envelope, and leaves its body to be read later. A hard disk reads all of it
+  /// at once: even a short range needs both ends of the record, and so three seeks.
   ///
   /// @throws MalformedRecord if there is no valid record of this key
-  public RecordBlocks openBlocks(ObjectKey key, RecordLocation at)
+  public RecordBlocks openBlocks(ObjectKey key, RecordLocation at, Optional<Sweeps> ofHardDisk)
       throws DiskFault, MalformedRecord {
     Volumes.Pin pin;
     try {
@@ -78,6 +80,7 @@ public final class RecordReader {
       throw new MalformedRecord("volume " + at.volume() + " is missing", e);
     }
     try {
+      ofHardDisk.ifPresent(sweeps -> sweeps.prefetch(pin.file(), at.offset(), at.length()));
       ByteBuffer head = ByteBuffer.allocate(at.headLength());
       pin.file().read(head, at.offset());
       RecordHeader header = header(key, at, pin, head.flip());

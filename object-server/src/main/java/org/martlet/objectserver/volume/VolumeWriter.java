@@ -10,6 +10,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.runtime.DirectMemory;
 
 /// Appends records to the device's newest volume, in groups.
@@ -52,6 +53,7 @@ public final class VolumeWriter implements AutoCloseable {
   public record Settings(
       UUID device,
       long limit,
+      DiskKind kind,
       int epoch,
       LongSupplier salts,
       LongSupplier ticks,
@@ -64,7 +66,7 @@ public final class VolumeWriter implements AutoCloseable {
     this.directory = directory;
     this.volumes = volumes;
     this.settings = settings;
-    this.zeros = new ZerosAhead(settings.limit());
+    this.zeros = new ZerosAhead(settings.limit(), settings.kind());
     this.summary = new SummaryWriter(directory.summaries());
     this.number = last;
     this.end = lastEnd;

@@ -18,6 +18,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.RejoinRule;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
@@ -51,6 +52,7 @@ import org.martlet.objectserver.outbox.AnswerWait;
 import org.martlet.objectserver.outbox.ContainerNode;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.device.BodyBudget;
+import org.martlet.objectserver.server.device.BufferedBodies;
 import org.martlet.objectserver.server.device.ObjectRings;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -91,6 +93,7 @@ public final class ObjectNode implements AutoCloseable {
   public final HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   final BodyBudget budget = new BodyBudget(ByteSize.ofMiB(8), 100, Duration.ofSeconds(2));
   final BufferPool buffers = new BufferPool(loops, ByteSize.ofMiB(16).bytes());
+  public final BufferedBodies.Memory longBodies = BufferedBodies.Memory.of(loops, 8 << 20);
   public final ContainerDouble containers;
 
   /// What the server's ring says; by default that `sda` is a primary of everything.
@@ -114,6 +117,8 @@ public final class ObjectNode implements AutoCloseable {
 
   /// Of the device, from its next start on.
   int inlineLimit = INLINE;
+
+  DiskKind kind = DiskKind.SSD;
 
   private DeviceStore store;
   ObjectServer server;
@@ -147,7 +152,8 @@ public final class ObjectNode implements AutoCloseable {
             new SpaceMarks(0, 0),
             usual.queue(),
             usual.background(),
-            usual.leafBits());
+            usual.leafBits(),
+            kind);
     store =
         LogDeviceStore.open(
             config,
@@ -212,7 +218,7 @@ public final class ObjectNode implements AutoCloseable {
                 ErasureTimes.DEFAULT,
                 offers -> Map.of()),
             new ObjectServerEnvironment(
-                client, budget, buffers, clock, ticker, new SecureRandom(), metrics),
+                client, budget, buffers, longBodies, clock, ticker, new SecureRandom(), metrics),
             (at, name, row) -> own.store(at, name, row));
     server.devices().serve("sda", store);
     refused.forEach(server.devices()::refuse);

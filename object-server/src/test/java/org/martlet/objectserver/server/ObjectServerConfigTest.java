@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,5 +54,13 @@ class ObjectServerConfigTest {
     assertThatThrownBy(() -> ConfigReader.parse("test", text, ObjectServerConfig::read))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("reserves are not in order");
+  }
+
+  @Test
+  void longBodiesGetOnlyMemoryThatNobodyElseNeeds() {
+    ObjectServerConfig.Memory memory = ObjectServerConfig.Memory.DEFAULT;
+    assertThat(memory.forLongBodies(85 << 20)).isZero();
+    assertThat(memory.forLongBodies(256 << 20)).isEqualTo(32 << 20);
+    assertThat(memory.forLongBodies(4L << 30)).isEqualTo(1 << 30);
   }
 }

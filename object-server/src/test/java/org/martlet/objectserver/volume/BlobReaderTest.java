@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.PowerSwitch;
 
 /// Large bodies, whose tables of checksums are read in parts: here of two entries.
@@ -33,7 +34,7 @@ class BlobReaderTest {
   void write() throws IOException {
     new Random(1).nextBytes(body);
     disk.createDirectory(ROOT.resolve("blobs"));
-    try (BlobAppender appender = new BlobAppender(files, ID)) {
+    try (BlobAppender appender = new BlobAppender(files, ID, DiskKind.SSD)) {
       appender.append(ByteBuffer.wrap(body));
       crc32c = appender.finish().whole();
     }

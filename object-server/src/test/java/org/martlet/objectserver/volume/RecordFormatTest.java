@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
@@ -48,7 +49,8 @@ class RecordFormatTest {
     return new VolumeWriter(
         directory,
         volumes,
-        new VolumeWriter.Settings(DEVICE, limit, 1, () -> 0x1234_5678_9abcL, () -> 1, () -> 1),
+        new VolumeWriter.Settings(
+            DEVICE, limit, DiskKind.SSD, 1, () -> 0x1234_5678_9abcL, () -> 1, () -> 1),
         last,
         lastEnd);
   }
@@ -199,7 +201,7 @@ class RecordFormatTest {
   void aVolumeThatANewFormatEndsKeepsNoZerosEvenAfterAPowerCut() throws IOException {
     AtomicInteger format = new AtomicInteger(1);
     VolumeWriter.Settings settings =
-        new VolumeWriter.Settings(DEVICE, 1 << 20, 1, () -> 1, () -> 1, format::get);
+        new VolumeWriter.Settings(DEVICE, 1 << 20, DiskKind.SSD, 1, () -> 1, () -> 1, format::get);
     writer = new VolumeWriter(directory, volumes, settings, 0, 0);
     RecordLocation last = appendSmallGroups(ZerosAhead.GROUPS_IN_A_ROW);
     format.set(2);

@@ -12,8 +12,9 @@ import org.martlet.common.http.Body;
 public final class BodyMemory {
   private final BodyBudget budget;
   private final Device device;
-  private final GatheredBody gathered;
+  private GatheredBody gathered;
   private long reserved;
+  private boolean isLong;
 
   /// @param expected the length of the body if known, otherwise -1
   public BodyMemory(BodyBudget budget, Device device, long expected, ReadBuffers buffers) {
@@ -40,6 +41,17 @@ public final class BodyMemory {
     return isRoom;
   }
 
+  /// The same for one of the device's [BufferedBodies], before anything is collected.
+  boolean reserveForLong(long bytes) {
+    long segments = GatheredBody.roomFor(bytes);
+    isLong = device.longBodies().reserve(segments);
+    if (isLong) {
+      reserved = segments;
+      gathered = new GatheredBody(-1, device.longBodies().buffers());
+    }
+    return isLong;
+  }
+
   /// How many bytes may be collected.
   public long reserved() {
     return reserved;
@@ -61,7 +73,11 @@ public final class BodyMemory {
     try {
       gathered.release();
     } finally {
-      budget.release(device.name(), bytes);
+      if (isLong) {
+        device.longBodies().release(bytes);
+      } else {
+        budget.release(device.name(), bytes);
+      }
     }
   }
 

@@ -17,10 +17,10 @@ import org.martlet.objectserver.store.StoreFault;
 
 /// Receives the body of one object or fragment, and stores it.
 ///
-/// Small bodies are collected in memory within the budget. Others are written to a file as they
-/// arrive. A body of unknown length begins in memory, and moves to a file when it becomes too
-/// large. If the reception ends early, for whatever reason, nothing is stored, and all memory is
-/// free again.
+/// Small bodies are collected in memory within the budget, and so are a hard disk's
+/// [BufferedBodies]. Others are written to a file as they arrive. A body of unknown length begins
+/// in memory, and moves to a file when it becomes too large. If the reception ends early, for
+/// whatever reason, nothing is stored, and all memory is free again.
 ///
 /// - Threads: one step at a time: the body's event loop, then the device's threads.
 public final class BodyReception {
@@ -36,7 +36,7 @@ public final class BodyReception {
   private final boolean small;
   private final boolean checkedBefore;
   private final BodyMemory memory;
-  private final GatheredBody gathered;
+  private boolean isLong;
   private @Nullable BlobSink blob;
 
   /// Decides about the body.
@@ -78,7 +78,6 @@ public final class BodyReception {
     this.small = expectedBytes >= 0 && expectedBytes <= inlineLimit;
     this.checkedBefore = !small || request.expectsContinue();
     this.memory = new BodyMemory(budget, device, body.length(), buffers);
-    this.gathered = memory.gathered();
   }
 
   /// Completes with the committer's outcome, or fails with the reason for the answer.
@@ -100,11 +99,20 @@ public final class BodyReception {
       throw new StoreFault("the device takes no body", refusal.get());
     }
     receiver.checkBefore();
+    isLong =
+        expectedBytes > inlineLimit
+            && expectedBytes <= device.store().longInlineLimit()
+            && device.store().wantsLongBodies()
+            && memory.reserveForLong(expectedBytes);
     return true;
   }
 
   /// Reserves memory for a body that is, or may be, small.
   private CompletableFuture<@Nullable Void> reserve() {
+    if (isLong) {
+      body.allowLongChunks();
+      return DONE;
+    }
     if (!small && expectedBytes >= 0) {
       return beginBlob();
     }
@@ -129,7 +137,8 @@ public final class BodyReception {
     if (sink != null) {
       return sink.accept(chunk);
     }
-    if (gathered.size() + chunk.size() <= inlineLimit) {
+    GatheredBody gathered = memory.gathered();
+    if (gathered.size() + chunk.size() <= (isLong ? expectedBytes : inlineLimit)) {
       gathered.add(chunk);
       return DONE;
     }
@@ -146,6 +155,11 @@ public final class BodyReception {
     if (sink != null) {
       return sink.finish(this::commit);
     }
+    if (isLong) {
+      return device
+          .longBodies()
+          .inTurn(expectedBytes, () -> device.lanes().blobs().resumeAsync(this::commitGathered));
+    }
     return checkedBefore
         ? device.lane().resumeAsync(this::commitGathered)
         : device.lane().callAsync(this::commitGathered);
@@ -156,6 +170,7 @@ public final class BodyReception {
   }
 
   private CompletableFuture<MutationOutcome> commitGathered() throws StoreFault {
+    GatheredBody gathered = memory.gathered();
     Invariant.check(
         gathered.size() <= memory.reserved(), "a body took more memory than it asked for");
     List<ByteBuffer> views = gathered.views();

@@ -27,6 +27,7 @@ public record Device(
     String name,
     DeviceStore store,
     Lanes lanes,
+    BufferedBodies longBodies,
     RepairQueue repairs,
     QuarantineCounts quarantined,
     Gaps gaps,
@@ -47,7 +48,7 @@ public record Device(
   /// The same device for one request, whose work passes the disk's budget.
   public Device at(Priority priority) {
     return new Device(
-        name, store, lanes.of(priority), repairs, quarantined, gaps, merged, fragments);
+        name, store, lanes.of(priority), longBodies, repairs, quarantined, gaps, merged, fragments);
   }
 
   /// The threads for requests.

@@ -27,6 +27,11 @@ public final class GatheredBody {
     this.buffers = buffers;
   }
 
+  /// The memory that so many bytes take if their number is not known.
+  static long roomFor(long bytes) {
+    return Math.ceilDiv(bytes, SEGMENT) * SEGMENT;
+  }
+
   public long size() {
     return size;
   }

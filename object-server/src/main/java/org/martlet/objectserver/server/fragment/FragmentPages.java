@@ -140,7 +140,7 @@ record FragmentPages(
 
   private CompletableFuture<Boolean> store(FragmentCall call, Received one) throws StoreFault {
     call.device().followFormat(DeviceIdentity.ENCRYPTION_FORMAT);
-    if (one.frame().length() <= call.store().repairInlineLimit()) {
+    if (one.frame().length() <= call.store().longInlineLimit()) {
       return submit(call, one.frame(), NewBody.inline(one.pieces()));
     }
     try (BlobWriter writer = call.store().newBlob()) {

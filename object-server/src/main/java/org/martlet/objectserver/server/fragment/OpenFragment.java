@@ -44,6 +44,11 @@ final class OpenFragment implements OpenObject {
   }
 
   @Override
+  public void expect(long from, long to) {
+    open.expect(from, to);
+  }
+
+  @Override
   public int read(long offset, ByteBuffer into) throws StoreFault {
     return open.read(offset, into);
   }

@@ -1,6 +1,7 @@
 package org.martlet.objectserver.server.object;
 
 import java.util.Optional;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.MessageLimits;
@@ -32,6 +33,7 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
   public Body of(
       ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
       throws StoreFault {
+    announce(server, object, layout);
     Optional<OpenObject.Unverified> unverified =
         server.takesPipes()
                 && server.request().headers().contains(BackendHeaders.VERIFIES)
@@ -41,7 +43,12 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
     unverified.ifPresent(
         blocks -> headers.set(BackendHeaders.BLOCK_SUMS, BlockSums.encode(blocks.checksums())));
     return new StoredBody(
-        object, layout, device.lane(), buffers, chunkBytes, unverified.map(this::throughPipes));
+        object,
+        layout,
+        device.lane(),
+        buffers,
+        chunkBytes,
+        unverified.map(blocks -> throughPipes(server, object, blocks)));
   }
 
   /// The same for a reader that wants the checksums also if the device verifies the blocks.
@@ -49,6 +56,7 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
       ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
       throws StoreFault {
     if (!server.takesPipes()) {
+      announce(server, object, layout);
       unverified(object, layout)
           .ifPresent(
               blocks ->
@@ -57,11 +65,28 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
     return of(server, device, object, layout, headers);
   }
 
-  private StoredBody.Shortcut throughPipes(OpenObject.Unverified blocks) {
-    return (position, left) ->
-        pipes
-            .filled(blocks.file(), position, (int) Math.min(left, Pipes.BYTES))
-            .map(PipedChunk::new);
+  /// Comes before anything is read, also checksums.
+  private static void announce(ServerRequest server, OpenObject object, BodyLayout layout) {
+    if (!object.isInMemory() && layout.parts().getFirst() instanceof BodyLayout.Stored only) {
+      announce(server, object, only.range().start(), only.range().end());
+    }
+  }
+
+  /// Background work reads only in its turns, and so not ahead.
+  private static void announce(ServerRequest server, OpenObject object, long from, long to) {
+    if (Priority.of(server.request()) == Priority.CLIENT) {
+      object.expect(from, to);
+    }
+  }
+
+  private StoredBody.Shortcut throughPipes(
+      ServerRequest server, OpenObject object, OpenObject.Unverified blocks) {
+    return (position, left) -> {
+      announce(server, object, position, position + left);
+      return pipes
+          .filled(blocks.file(), position, (int) Math.min(left, Pipes.BYTES))
+          .map(PipedChunk::new);
+    };
   }
 
   /// Whether the checksums fit into the head, beside the fields that are added later.

@@ -122,7 +122,7 @@ final class BatchMerge {
     if (welcome.bodyBytes() == FrameHead.OMITTED) {
       return merger.merge(device, welcome, Optional.empty());
     }
-    if (welcome.bodyBytes() <= device.store().repairInlineLimit()) {
+    if (welcome.bodyBytes() <= device.store().longInlineLimit()) {
       NewBody inline = NewBody.inline(body);
       return RecordMerger.isBodyOf(welcome, inline)
           ? merger.merge(device, welcome, Optional.of(inline))

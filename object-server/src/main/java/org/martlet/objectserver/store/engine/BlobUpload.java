@@ -37,7 +37,7 @@ final class BlobUpload implements BlobWriter {
     DeviceHealth.Watch watch = parts.health().watch();
     try {
       long id = parts.notes().blobIds().next();
-      return new BlobUpload(parts, new BlobAppender(parts.blobs(), id), use);
+      return new BlobUpload(parts, new BlobAppender(parts.blobs(), id, parts.kind()), use);
     } catch (IOException e) {
       throw fault(parts, e);
     } finally {

@@ -62,6 +62,11 @@ final class BlockwiseOpenObject implements OpenObject {
   }
 
   @Override
+  public void expect(long from, long to) {
+    reader.expect(from, to);
+  }
+
+  @Override
   public int read(long offset, ByteBuffer into) throws StoreFault {
     if (closed) {
       throw new IllegalStateException("the object is closed");

@@ -20,7 +20,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 /// Threads: any may add; one takes.
 final class CommitQueue {
   private static final int GROUP_REQUESTS = 256;
-  private static final long GROUP_BYTES = 8L << 20;
+  private static final long GROUP_BYTES = 16L << 20;
 
   private final DeviceStoreConfig.QueueLimits limits;
   private final Ticker ticker;

@@ -74,7 +74,7 @@ final class Compactor {
   }
 
   /// Then clients need compaction more than they need the disk's time.
-  private boolean isSpaceShort() {
+  boolean isSpaceShort() {
     return parts.health().isSpaceShort(2 * volumeLimit);
   }
 

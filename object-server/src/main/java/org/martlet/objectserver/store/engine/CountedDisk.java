@@ -259,6 +259,11 @@ final class CountedDisk implements Disk {
     }
 
     @Override
+    public void prefetch(long position, long length) {
+      file.prefetch(position, length);
+    }
+
+    @Override
     public void dropCached(long position, long length) {
       file.dropCached(position, length);
     }

@@ -197,7 +197,8 @@ final class DeviceOpening {
     VolumeWriter writer = writer(log, sequences.epoch(), index.position());
     StartNotes notes = new StartNotes(format, blobIds, table);
     return new Opened(
-        new DeviceParts(index, log.volumes(), writer, blobs, sequences, notes, health),
+        new DeviceParts(
+            index, log.volumes(), writer, blobs, sequences, notes, health, config.kind()),
         new RecoveryReport(
             rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept));
   }
@@ -371,6 +372,7 @@ final class DeviceOpening {
         new VolumeWriter.Settings(
             format.device(),
             config.volumeLimit().bytes(),
+            config.kind(),
             epoch,
             environment.random()::nextLong,
             () -> Timestamp.of(environment.clock().instant()).ticks(),

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
+import org.martlet.common.disk.DiskKind;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.volume.BlobFiles;
 import org.martlet.objectserver.volume.RecordReader;
@@ -14,7 +15,8 @@ record DeviceParts(
     BlobFiles blobs,
     Sequences sequences,
     StartNotes notes,
-    DeviceHealth health) {
+    DeviceHealth health,
+    DiskKind kind) {
   RecordReader records() {
     return new RecordReader(volumes);
   }

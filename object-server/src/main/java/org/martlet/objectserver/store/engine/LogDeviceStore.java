@@ -24,6 +24,7 @@ import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.DiskLock;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
@@ -138,7 +139,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
-    this.submissions = new Submissions(parts, format, reads, queue, repairInlineLimit());
+    this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker());
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config, pacers);
@@ -462,6 +463,17 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public int inlineLimit() {
     return Math.toIntExact(config.inlineLimit().bytes());
+  }
+
+  @Override
+  public int longInlineLimit() {
+    return config.longInlineLimit();
+  }
+
+  /// A file frees its space without compaction, for which a nearly full disk has little room.
+  @Override
+  public boolean wantsLongBodies() {
+    return config.kind() == DiskKind.HDD && !compactor.isSpaceShort();
   }
 
   @Override

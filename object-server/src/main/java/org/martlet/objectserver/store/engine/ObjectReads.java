@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.DiskOutOfHandles;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.objectserver.index.IndexEntry;
@@ -22,6 +23,7 @@ import org.martlet.objectserver.volume.MalformedRecord;
 import org.martlet.objectserver.volume.RecordBlocks;
 import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordReader.WholeRecord;
+import org.martlet.objectserver.volume.Sweeps;
 
 /// Finds and verifies objects.
 ///
@@ -35,6 +37,9 @@ final class ObjectReads {
   private final DeviceParts parts;
   private final BufferPool buffers;
   private final Damage damage;
+
+  /// Only for a hard disk.
+  private final Optional<Sweeps> sweeps;
 
   /// Handles damaged objects.
   interface Damage {
@@ -56,6 +61,7 @@ final class ObjectReads {
     this.parts = parts;
     this.buffers = buffers;
     this.damage = damage;
+    this.sweeps = parts.kind() == DiskKind.HDD ? Optional.of(new Sweeps()) : Optional.empty();
   }
 
   /// The entry of an object or tombstone; null if there is neither.
@@ -120,7 +126,8 @@ final class ObjectReads {
   }
 
   Optional<OpenObject> open(ObjectKey key) throws StoreFault {
-    return attempt(key, (k, entry) -> open(k, entry, BlobReader::open));
+    BlobOpener blobs = sweeps.isPresent() ? BlobReader::openAtFront : BlobReader::open;
+    return attempt(key, (k, entry) -> open(k, entry, blobs));
   }
 
   Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault {
@@ -195,7 +202,7 @@ final class ObjectReads {
       throws DiskFault, MalformedRecord {
     Envelope later =
         body.at().equals(entry.record()) ? null : parts.records().readEnvelope(key, entry.record());
-    RecordBlocks reader = parts.records().openBlocks(key, body.at());
+    RecordBlocks reader = parts.records().openBlocks(key, body.at(), sweeps);
     Envelope newest = later == null ? reader.envelope() : later;
     return new BlockwiseOpenObject(
         new StoredObject(newest.record(), entry.sequence()),
@@ -212,6 +219,7 @@ final class ObjectReads {
     long size = envelope.record().state().data().size();
     int crc32c = envelope.bodyCrc();
     BlobReader reader = blobs.open(parts.blobs(), id, size, crc32c);
+    sweeps.ifPresent(reader::readAheadIn);
     return new BlockwiseOpenObject(
         object, crc32c, reader, buffers, reason -> damage.report(key, entry, reason));
   }

@@ -80,6 +80,7 @@ class BlobSinkIT {
             "sda",
             node.store(),
             new Lanes(lane, lane, lane, DiskBudget.unshared()),
+            new BufferedBodies(node.longBodies),
             new RepairQueue(0),
             new QuarantineCounts(),
             new Gaps(),
