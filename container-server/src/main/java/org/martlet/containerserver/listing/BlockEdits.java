@@ -35,12 +35,10 @@ final class BlockEdits implements AutoCloseable {
   private final List<String> settled = new ArrayList<>();
   private @Nullable KeyValueCursor cursor;
 
-  /// The last seek: no end is stored from the first name to just before the second.
-  private String soughtFrom = RowNames.PAST_ALL;
+  private LastSeeks.Seek last;
 
-  private String found = RowNames.PAST_ALL;
-
-  BlockEdits(KeyValueReader stored, ListingId id) throws KeyValueFault {
+  BlockEdits(KeyValueReader stored, ListingId id, LastSeeks.Seek last) throws KeyValueFault {
+    this.last = last;
     this.stored = stored;
     this.id = id;
     this.hasEnds = hasEnds(stored, id);
@@ -66,7 +64,7 @@ final class BlockEdits implements AutoCloseable {
 
   /// Changes the digest of the block that has a name. The rows after the last end have none.
   void add(String name, Digest delta) throws KeyValueFault {
-    changed.computeIfPresent(endFrom(name), (last, end) -> end.plus(delta));
+    changed.computeIfPresent(endFrom(name), (same, end) -> end.plus(delta));
   }
 
   /// Lets a block end at a name, if the name has the edge for it and none ends there yet.
@@ -106,22 +104,43 @@ final class BlockEdits implements AutoCloseable {
   ///
   /// @return [RowNames#PAST_ALL] if there is none
   private String endFrom(String name) throws KeyValueFault {
-    if (!hasEnds
-        || (RowNames.compare(soughtFrom, name) <= 0 && RowNames.compare(name, found) <= 0)) {
-      return found;
+    if (!hasEnds) {
+      return RowNames.PAST_ALL;
+    }
+    if (last.covers(name) && isLoaded(last.found())) {
+      return last.found();
     }
     if (cursor == null) {
       cursor = stored.cursor(ListingKeys.DIGESTS, ListingKeys.blockEnds(id));
     }
-    soughtFrom = name;
-    found = RowNames.PAST_ALL;
+    String found = RowNames.PAST_ALL;
     if (cursor.seek(ListingKeys.blockEnd(id, name))) {
       found = ListingKeys.nameOfBlockEnd(cursor.key());
       if (!changed.containsKey(found)) {
         changed.put(found, BlockEnd.decode(cursor.value()));
       }
     }
+    last = new LastSeeks.Seek(name, found);
     return found;
+  }
+
+  /// Puts an end that an earlier commit has found into [#changed].
+  ///
+  /// @return false if it was removed since
+  private boolean isLoaded(String end) throws KeyValueFault {
+    if (end.equals(RowNames.PAST_ALL) || changed.containsKey(end)) {
+      return true;
+    }
+    byte @Nullable [] value = stored.get(ListingKeys.DIGESTS, ListingKeys.blockEnd(id, end));
+    if (value != null) {
+      changed.put(end, BlockEnd.decode(value));
+    }
+    return value != null;
+  }
+
+  /// What the next commit may begin with.
+  LastSeeks.Seek lastSeek() {
+    return begun.isEmpty() ? last : LastSeeks.Seek.NONE;
   }
 
   /// May be called after [#close].

@@ -66,7 +66,7 @@ final class BlockFindings {
         || transaction.info(id) == null) {
       return;
     }
-    try (BlockEdits edits = new BlockEdits(transaction.stored(), id)) {
+    try (BlockEdits edits = new BlockEdits(transaction.stored(), id, LastSeeks.Seek.NONE)) {
       for (Finding finding : unsettled) {
         edits.settle(finding.name, finding.error);
       }

@@ -87,6 +87,7 @@ public final class ListingStore implements AutoCloseable {
   private final Lookups lookups;
   private final StateHasher hasher;
   private final RowTrees trees = new RowTrees();
+  private final LastSeeks seeks = new LastSeeks();
   private final Thread committer;
   private final Counter rowsChanged;
   private final Timer commits;
@@ -590,7 +591,7 @@ public final class ListingStore implements AutoCloseable {
   /// Null if a change failed: it was taken out, and the rest must be applied to a new transaction.
   private @Nullable ListingTransaction apply(List<PendingChange<?>> changes) throws KeyValueFault {
     Timestamp now = Timestamp.of(environment.clock().instant());
-    ListingTransaction transaction = new ListingTransaction(ahead, hasher, now);
+    ListingTransaction transaction = new ListingTransaction(ahead, hasher, now, seeks);
     for (PendingChange<?> change : changes) {
       try {
         change.prefetch(transaction);

@@ -50,6 +50,7 @@ public final class ListingTransaction {
   private final KeyValueReader stored;
   private final StateHasher hasher;
   private final Timestamp now;
+  private final LastSeeks seeks;
   private final Map<ListingId, Listing> listings = new LinkedHashMap<>();
   private final Map<RowKey, Row<?>> rows = new LinkedHashMap<>();
   private final Map<ByteBuffer, Digest> leaves = new HashMap<>();
@@ -62,6 +63,12 @@ public final class ListingTransaction {
   private int dropsWithBlocks;
 
   ListingTransaction(KeyValueReader stored, StateHasher hasher, Timestamp now) {
+    this(stored, hasher, now, new LastSeeks());
+  }
+
+  /// @param seeks shared by all transactions that are written
+  ListingTransaction(KeyValueReader stored, StateHasher hasher, Timestamp now, LastSeeks seeks) {
+    this.seeks = seeks;
     this.stored = stored;
     this.hasher = hasher;
     this.now = now;
@@ -364,6 +371,9 @@ public final class ListingTransaction {
     writeLeaves(batch);
     writeDueEdits(batch);
     writes.forEach(change -> change.accept(batch));
+    if (!writes.isEmpty()) {
+      seeks.clear();
+    }
   }
 
   /// Finds the listed and counted version of each changed name with versions.
@@ -503,9 +513,11 @@ public final class ListingTransaction {
     Map<ListingId, List<RowChange>> byListing =
         rowChanges.stream().collect(Collectors.groupingBy(RowChange::listing));
     for (Map.Entry<ListingId, List<RowChange>> changes : byListing.entrySet()) {
-      try (BlockEdits edits = new BlockEdits(stored, changes.getKey())) {
+      ListingId id = changes.getKey();
+      try (BlockEdits edits = new BlockEdits(stored, id, seeks.of(id))) {
         edits.follow(changes.getValue(), hasher);
         edits.writeTo(batch);
+        seeks.keep(id, edits.lastSeek());
       }
     }
   }

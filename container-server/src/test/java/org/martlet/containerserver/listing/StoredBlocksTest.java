@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
@@ -25,9 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
+import org.martlet.common.kv.ForwardingStore;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
+import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
@@ -45,6 +49,7 @@ import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.RowPosition;
+import org.martlet.containerserver.listing.row.RowType;
 
 /// The stored digests of blocks, beside the rows that they are of.
 class StoredBlocksTest {
@@ -408,6 +413,54 @@ class StoredBlocksTest {
       } catch (KeyValueFault e) {
         assertThat(e.kind()).isEqualTo(KeyValueFault.Kind.CORRUPT);
       }
+    }
+  }
+
+  /// Each commit begins with the seek of the one before, also where that has begun a block.
+  @Test
+  void namesInOrderReachTheirBlocksWhileEndsAppearAmongThem() throws Exception {
+    try (Listings listings = Listings.empty()) {
+      keepUp(listings);
+      put(listings, Stream.of(ENDS.get(5)), 1);
+      for (String end : ENDS.subList(0, 8)) {
+        put(listings, Stream.of(end), 2);
+        put(listings, Stream.of(end), 3);
+        keepUp(listings);
+        put(listings, Stream.of(end), 4);
+        put(listings, Stream.of(end + "a"), 5);
+        assertThat(areTheirRows(listings, ID, RowSpan.ALL, 8)).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void aCommitInTheBlockOfTheLastOneOpensNoCursor() throws Exception {
+    try (Listings listings = Listings.empty()) {
+      keepUp(listings);
+      put(listings, ENDS.stream(), 1);
+      AtomicInteger cursors = new AtomicInteger();
+      KeyValueStore stored = listings.store().read(store -> store);
+      KeyValueStore counted =
+          new ForwardingStore() {
+            @Override
+            protected KeyValueStore delegate() {
+              return stored;
+            }
+
+            @Override
+            public KeyValueCursor cursor(KeyValueFamily family, KeyRange range)
+                throws KeyValueFault {
+              cursors.incrementAndGet();
+              return stored.cursor(family, range);
+            }
+          };
+      LastSeeks seeks = new LastSeeks();
+      for (String rest : List.of("a", "b", "c")) {
+        var commit = new ListingTransaction(counted, hasher(), Listings.at(2), seeks);
+        commit.merge(ID, RowType.OBJECTS, Listings.row(ENDS.get(1) + rest, 2, 1));
+        commit.writeTo(stored.newBatch());
+      }
+      assertThat(cursors).hasValue(1);
     }
   }
 }
