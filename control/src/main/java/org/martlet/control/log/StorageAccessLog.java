@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.LoggedTarget;
 import org.martlet.common.http.PercentCoding;
@@ -36,6 +37,7 @@ public final class StorageAccessLog implements RequestLog {
               .withZone(ZoneOffset.UTC));
 
   private static final int SERVER_ERROR = 500;
+  private static final int DEFERRED = 503;
   private static final Duration SLOW = Duration.ofSeconds(1);
 
   private final Logger log;
@@ -68,11 +70,17 @@ public final class StorageAccessLog implements RequestLog {
 
   private boolean isWanted(Ended request) {
     if (request.status() >= SERVER_ERROR || request.took().compareTo(SLOW) >= 0) {
-      return true;
+      return !isHeldBack(request);
     }
     // If a device has only confirmed a state, the one that served the read has its line.
     return wantsAll.getAsBoolean()
         && !request.request().headers().contains(BackendHeaders.STATE_ONLY);
+  }
+
+  /// A disk's budget delays and defers repair on purpose.
+  private static boolean isHeldBack(Ended request) {
+    return (request.status() < SERVER_ERROR || request.status() == DEFERRED)
+        && Priority.of(request.request()) == Priority.REPAIR;
   }
 
   /// Whether a path belongs to an object, a container or an account, or to rows for one.
@@ -91,6 +99,7 @@ public final class StorageAccessLog implements RequestLog {
         && !path.startsWith("/recon/")
         && !path.startsWith("/rings/")
         && !path.startsWith("/log/")
+        && !(path.startsWith("/bench/") && path.lastIndexOf('/') == second)
         && !path.startsWith("/replication/");
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.server.RequestLog;
@@ -108,6 +109,7 @@ class StorageAccessLogTest {
         "/rings",
         "/rings/object.ring.gz",
         "/log/levels",
+        "/bench/sink",
         "/d1/replication/digests?policy=0",
         "/replication/pause"
       })
@@ -139,5 +141,16 @@ class StorageAccessLogTest {
             "\"txn\":\"tx9\"",
             "\"policy\":0",
             "\"seconds\":0.012");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REPAIR, 503, 0", "REPAIR, 201, 0", "REPAIR, 500, 1", "CLIENT, 503, 1"})
+  void repairThatWaitsForItsDiskIsNoFailure(Priority priority, int status, int count) {
+    wantsAll = false;
+    Headers headers = new Headers();
+    priority.mark(headers);
+    Request request = Request.withoutBody("POST", "/d1/fragments/page", headers);
+    log.ended(new RequestLog.Ended(request, null, status, true, 0, 0, 0, Duration.ofSeconds(2)));
+    assertThat(lines()).hasSize(count);
   }
 }
