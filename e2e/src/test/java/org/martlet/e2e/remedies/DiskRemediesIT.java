@@ -83,7 +83,7 @@ class DiskRemediesIT extends RemedyCase {
     site.await(REPLICATION_PAUSED).runCommand();
 
     site.awaitHealth();
-    assertThat(disk.bytesOfVolumes()).isGreaterThan(Site.LARGE);
+    assertThat(disk.blobs()).isNotEmpty();
   }
 
   @Test

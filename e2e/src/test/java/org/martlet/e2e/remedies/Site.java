@@ -32,7 +32,8 @@ final class Site implements AutoCloseable {
   static final String BUCKET = "photos";
 
   /// Such a body has a file of its own, also as a fragment.
-  static final int LARGE = 1_200_000;
+  /// A file of its own, also when repair has brought it.
+  static final int LARGE = 2_200_000;
 
   private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("remedy.seconds", 180));
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
