@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.security.Security;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.martlet.cli.bench.BenchCommand;
 import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.declare.ImportCommand;
 import org.martlet.cli.device.DeviceInfoCommand;
@@ -159,6 +160,7 @@ public final class Martlet implements Runnable {
             new WhereCommand(),
             new DeviceInfoCommand(),
             new ObjectInfoCommand(),
+            new BenchCommand(),
             new HelpCommand()),
         CommandGroup.of(
             "Maintain",

@@ -10,7 +10,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /// Reads the small documents of the S3 API. What is not XML has no elements.
-final class Xml {
+public final class Xml {
   private Xml() {}
 
   /// An element without children.
@@ -19,7 +19,7 @@ final class Xml {
   private record Leaf(int group, String name, String text) {}
 
   /// The text of the first element with that name; empty if there is none.
-  static String text(String document, String name) {
+  public static String text(String document, String name) {
     return texts(document, name).stream().findFirst().orElse("");
   }
 

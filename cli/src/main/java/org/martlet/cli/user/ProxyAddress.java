@@ -28,7 +28,7 @@ public record ProxyAddress(URI url, Optional<SSLContext> trust, Optional<Path> a
   /// The proxy that `proxy-server.toml` beside the cluster's file describes, then the others.
   ///
   /// @throws UserMistake if that file is wrong
-  static List<ProxyAddress> of(Path clusterFile, Cluster cluster) {
+  public static List<ProxyAddress> of(Path clusterFile, Cluster cluster) {
     Path own = clusterFile.toAbsolutePath().resolveSibling("proxy-server.toml");
     Optional<Home> home =
         Optional.of(new Home(own.resolveSibling("..").normalize())).filter(Home::exists);
@@ -71,7 +71,7 @@ public record ProxyAddress(URI url, Optional<SSLContext> trust, Optional<Path> a
   }
 
   /// The same proxy or another one, at an address that the user gave.
-  ProxyAddress at(URI other) {
+  public ProxyAddress at(URI other) {
     return new ProxyAddress(
         URI.create(other.getScheme() + "://" + other.getRawAuthority()), trust, authority);
   }

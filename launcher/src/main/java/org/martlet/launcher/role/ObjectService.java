@@ -29,6 +29,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.control.bench.BenchPage;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.device.DevicePage;
@@ -129,7 +130,9 @@ final class ObjectService implements AutoCloseable {
                 runtime.mounted(
                     new BatchHandler(
                         cluster.signature(runtime.clock()), server, System::nanoTime)));
-    HttpHandler pages = witnesses.before(background.before(devices.before(recon.before(service))));
+    BenchPage bench = BenchWiring.page(config, server.devices(), cluster, runtime);
+    HttpHandler pages =
+        witnesses.before(background.before(devices.before(bench.before(recon.before(service)))));
     @Nullable HttpServer http = null;
     try {
       watch.recall();

@@ -19,6 +19,7 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.control.audit.OperatorName;
+import org.martlet.control.bench.BenchPage;
 import org.martlet.control.device.DevicePage;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
@@ -60,6 +61,8 @@ final class OperatorAudit {
               OF_ALL.stream(),
               Stream.of(
                   new Route("POST", "/join", "cluster:Join"),
+                  new Route("POST", BenchPage.DISKS, "bench:Disks"),
+                  new Route("POST", BenchPage.LINK, "bench:Link"),
                   new Route("POST", DevicePage.OPEN, "device:Open"),
                   new Route("POST", DevicePage.CLOSE, "device:Close"),
                   new Route("POST", "/replication/pause", "replication:Pause"),

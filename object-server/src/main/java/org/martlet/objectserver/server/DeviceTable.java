@@ -154,6 +154,14 @@ public final class DeviceTable {
     return device == null ? PolledQueue.Changes.UNKNOWN : device::changes;
   }
 
+  /// The names of the devices that answer requests; never blocks.
+  public List<String> answering() {
+    return devices.values().stream()
+        .filter(device -> device.store().lastStatus().answers())
+        .map(Device::name)
+        .toList();
+  }
+
   /// Whether any device answers requests; never blocks.
   public boolean anyAnswers() {
     return devices.values().stream().anyMatch(device -> device.store().lastStatus().answers());

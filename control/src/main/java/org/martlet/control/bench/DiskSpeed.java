@@ -1,0 +1,14 @@
+package org.martlet.control.bench;
+
+import java.util.Optional;
+
+/// What a disk did for one writer and reader.
+///
+/// @param readBytesPerSecond empty if the file system would answer from memory
+/// @param syncsPerSecond of appends of 4 KiB, one after the other
+/// @param spareBytes what a benchmark may write to it
+public record DiskSpeed(
+    long writeBytesPerSecond,
+    Optional<Long> readBytesPerSecond,
+    long syncsPerSecond,
+    long spareBytes) {}
