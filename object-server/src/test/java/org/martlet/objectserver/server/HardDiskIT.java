@@ -60,11 +60,11 @@ class HardDiskIT {
   }
 
   /// Stores a body, reads it back, and counts the files of blobs.
-  private long filesFor(int size, long announced) throws Exception {
+  private long filesFor(int size, long announced, String... headers) throws Exception {
     byte[] bytes = new byte[size];
     new Random(1).nextBytes(bytes);
     int free = node.longBodies.free().availablePermits();
-    assertThat(put(bytes, announced)).isEqualTo(201);
+    assertThat(put(bytes, announced, headers)).isEqualTo(201);
     assertThat(node.longBodies.free().availablePermits()).isEqualTo(free);
     assertThat(node.send("GET", "/a/c/o").body()).isEqualTo(bytes);
     assertThat(node.send("GET", "/a/c/o", "Range", "bytes=70000-70009").body())
@@ -87,6 +87,12 @@ class HardDiskIT {
       throws Exception {
     restart(kind, inlineKib, freeGib);
     assertThat(filesFor(size, size)).isEqualTo(files);
+  }
+
+  @Test
+  void backgroundWorkUsesTheVolumeToo() throws Exception {
+    restart(DiskKind.HDD, 256, 50);
+    assertThat(filesFor(MIB, MIB, BackendHeaders.PRIORITY, "service")).isZero();
   }
 
   @Test

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.common.http.Request;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.runtime.Invariant;
 import org.martlet.objectserver.store.BlobWriter;
@@ -28,6 +30,7 @@ public final class BodyReception {
       CompletableFuture.completedFuture(null);
 
   private final Device device;
+  private final Request request;
   private final Body body;
   private final Receiver receiver;
   private final long expectedBytes;
@@ -70,6 +73,7 @@ public final class BodyReception {
       BodyBudget budget,
       ReadBuffers buffers) {
     this.device = device;
+    this.request = request.request();
     this.body = request.request().body();
     this.receiver = receiver;
     this.expectedBytes = expectedBytes;
@@ -156,9 +160,10 @@ public final class BodyReception {
       return sink.finish(this::commit);
     }
     if (isLong) {
-      return device
-          .longBodies()
-          .inTurn(expectedBytes, () -> device.lanes().blobs().resumeAsync(this::commitGathered));
+      // Background work waits for the disk's budget, and would keep clients waiting with its turn.
+      return Priority.of(request) == Priority.CLIENT
+          ? device.longBodies().inTurn(expectedBytes, this::commitLong)
+          : commitLong();
     }
     return checkedBefore
         ? device.lane().resumeAsync(this::commitGathered)
@@ -167,6 +172,10 @@ public final class BodyReception {
 
   private CompletableFuture<MutationOutcome> commit(BlobWriter writer) throws StoreFault {
     return receiver.submit(writer.finish());
+  }
+
+  private CompletableFuture<MutationOutcome> commitLong() {
+    return device.lanes().blobs().resumeAsync(this::commitGathered);
   }
 
   private CompletableFuture<MutationOutcome> commitGathered() throws StoreFault {
