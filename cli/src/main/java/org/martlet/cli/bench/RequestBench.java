@@ -41,6 +41,8 @@ final class RequestBench {
 
   /// @param mostBytes ends it early; but each client writes one object
   Load puts(long mostBytes) throws IOException {
+    // Handshakes, and the first run of this process's code, are not the cluster's time.
+    Clients.run(names.length, client -> bucket.put(name(client, 0), new byte[1]));
     return measure(
         "PUT",
         mostBytes / body.length / names.length,
