@@ -3,11 +3,10 @@ package org.martlet.containerserver.listing;
 import java.util.HashMap;
 import java.util.Map;
 import org.martlet.common.replication.RowNames;
-import org.martlet.containerserver.listing.row.BlockEnd;
 import org.martlet.containerserver.listing.row.ListingId;
 
-/// The last search for a [BlockEnd] in each busy listing. Most clients write neighbouring names, so
-/// the next commit usually needs no cursor.
+/// The last search for the end of a block in each busy listing. Most clients write neighbouring
+/// names, so the next commit usually needs no cursor.
 ///
 /// - Invariant: each is true of the database, whether or not the commit that left it was written.
 /// - Threads: one.
