@@ -46,8 +46,12 @@ class DeviceStoreCrashSimTest {
   void whatWasAcknowledgedSurvivesAnyPowerLoss(long group) throws IOException {
     int removedVolumes = 0;
     int forgotten = 0;
-    for (long run : ONLY >= 0 ? new long[1] : Seeds.from(0, RUNS, RUNS)) {
-      long seed = ONLY >= 0 ? ONLY : group * 1_000_000 + run;
+    long[] runs = ONLY >= 0 ? new long[1] : Seeds.from(0, RUNS, RUNS);
+    boolean hasMetEnough = false;
+    // How far a run gets before its cut depends on how the committer's thread groups mutations. So
+    // further seeds follow until enough has happened.
+    for (int i = 0; i < runs.length + (hasMetEnough ? 0 : RUNS); i++) {
+      long seed = ONLY >= 0 ? ONLY : group * 1_000_000 + (i < runs.length ? runs[i] : i);
       Run one = new Run(new Random(seed), Machine.smallConfig());
       try {
         one.go();
@@ -56,9 +60,9 @@ class DeviceStoreCrashSimTest {
       }
       removedVolumes += one.removedVolumes;
       forgotten += one.forgotten;
+      hasMetEnough = ONLY >= 0 || (removedVolumes > RUNS && forgotten > 4 * RUNS);
     }
-    assertThat(ONLY >= 0 || removedVolumes > RUNS).as("removed " + removedVolumes).isTrue();
-    assertThat(ONLY >= 0 || forgotten > 4 * RUNS).as("forgotten " + forgotten).isTrue();
+    assertThat(hasMetEnough).as("removed %d, forgotten %d", removedVolumes, forgotten).isTrue();
   }
 
   @Test
