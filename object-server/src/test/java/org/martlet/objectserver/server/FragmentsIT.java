@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.budget.BusyDisk;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.budget.Priority;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.Scheme;
@@ -206,6 +208,20 @@ class FragmentsIT {
 
   private DropResult dropGarbage(Sample sample) throws Exception {
     return device.dropGarbage(CODED, List.of(sample.name())).getFirst();
+  }
+
+  @Test
+  void onAHardDiskOnlyAPartsFragmentTakesAFile() throws Exception {
+    node.kind = DiskKind.HDD;
+    node.inlineLimit = 256 << 10;
+    node.faults.showSpace(root.resolve("sda"), new DiskSpace(50L << 30, 100L << 30));
+    restart();
+
+    store(sample(ObjectPath.object(".uploads_a", "c~parts-1", "p"), CODED, 1 << 20, false), HOME);
+    assertThat(node.store().volumes().bytes()).isLessThan(1 << 20);
+
+    store(sample(1 << 20), HOME);
+    assertThat(node.store().volumes().bytes()).isGreaterThan(1 << 20);
   }
 
   @Test

@@ -29,6 +29,7 @@ class HardDiskIT {
 
   @TempDir Path root;
   private ObjectNode node;
+  private String path = "/a/c/o";
 
   @BeforeEach
   void start() throws IOException {
@@ -55,7 +56,7 @@ class HardDiskIT {
             .set("X-Timestamp", "1700000001.00000")
             .set("Content-Type", "text/plain")
             .set(BackendHeaders.LENGTH_HINT, announced);
-    return node.send("PUT", "/a/c/o", Bodies.pulling(-1, pieces::next, pieces::close), headers)
+    return node.send("PUT", path, Bodies.pulling(-1, pieces::next, pieces::close), headers)
         .status();
   }
 
@@ -66,8 +67,8 @@ class HardDiskIT {
     int free = node.longBodies.free().availablePermits();
     assertThat(put(bytes, announced, headers)).isEqualTo(201);
     assertThat(node.longBodies.free().availablePermits()).isEqualTo(free);
-    assertThat(node.send("GET", "/a/c/o").body()).isEqualTo(bytes);
-    assertThat(node.send("GET", "/a/c/o", "Range", "bytes=70000-70009").body())
+    assertThat(node.send("GET", path).body()).isEqualTo(bytes);
+    assertThat(node.send("GET", path, "Range", "bytes=70000-70009").body())
         .isEqualTo(Arrays.copyOfRange(bytes, 70_000, 70_010));
     try (Stream<Path> all = Files.walk(root.resolve("sda/blobs"))) {
       return all.filter(Files::isRegularFile).count();
@@ -93,6 +94,13 @@ class HardDiskIT {
   void backgroundWorkUsesTheVolumeToo() throws Exception {
     restart(DiskKind.HDD, 256, 50);
     assertThat(filesFor(MIB, MIB, BackendHeaders.PRIORITY, "service")).isZero();
+  }
+
+  @Test
+  void aPartOfAMultipartUploadBecomesAFile() throws Exception {
+    restart(DiskKind.HDD, 256, 50);
+    path = "/.uploads_a/c~parts-0/id/bytes/1/1";
+    assertThat(filesFor(MIB, MIB)).isEqualTo(1);
   }
 
   @Test
@@ -125,7 +133,7 @@ class HardDiskIT {
     Headers headers = new Headers();
     priority.mark(headers);
     node.faults.reads().clear();
-    assertThat(node.send("GET", "/a/c/o", Body.empty(), headers).body()).hasSize(6 * MIB);
+    assertThat(node.send("GET", path, Body.empty(), headers).body()).hasSize(6 * MIB);
     assertThat(node.faults.reads().seeks()).isEqualTo(seeks);
   }
 }

@@ -11,6 +11,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.Invariant;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.MutationOutcome;
@@ -47,6 +49,9 @@ public final class BodyReception {
     /// Refuses the request before a byte is read. A small body that is on its way already comes
     /// without this call.
     void checkBefore() throws StoreFault;
+
+    /// The object that the body belongs to.
+    ObjectPath owner();
 
     /// What the body counts as when the device is nearly full.
     default SpaceUse spaceUse() {
@@ -106,9 +111,15 @@ public final class BodyReception {
     isLong =
         expectedBytes > inlineLimit
             && expectedBytes <= device.store().longInlineLimit()
+            && !isPart()
             && device.store().wantsLongBodies()
             && memory.reserveForLong(expectedBytes);
     return true;
+  }
+
+  /// The space of a deleted part must return within minutes, and compaction may wait for ever.
+  private boolean isPart() {
+    return UploadNames.containerOfParts(receiver.owner()).isPresent();
   }
 
   /// Reserves memory for a body that is, or may be, small.

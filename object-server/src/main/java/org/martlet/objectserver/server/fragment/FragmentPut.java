@@ -93,6 +93,11 @@ final class FragmentPut implements BodyReception.Receiver {
   }
 
   @Override
+  public ObjectPath owner() {
+    return owner;
+  }
+
+  @Override
   public void checkBefore() {
     checkFormat();
   }

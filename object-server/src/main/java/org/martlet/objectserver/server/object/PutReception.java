@@ -11,6 +11,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.Md5;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.Standing;
@@ -63,6 +64,11 @@ final class PutReception implements BodyReception.Receiver {
             budget,
             buffers)
         .receive();
+  }
+
+  @Override
+  public ObjectPath owner() {
+    return request.call().path();
   }
 
   @Override
