@@ -13,6 +13,7 @@ import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.StoreEnvironment;
+import org.martlet.objectserver.store.engine.ClosedDevice;
 import org.martlet.objectserver.store.engine.LogDeviceStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ record ObjectHost(
   @Override
   public void open(String name, Path directory) throws IOException {
     OpeningProgress progress = devices.beginOpening(name);
-    LogDeviceStore.checkRejoin(config.devices().rejoin(), directory, environment);
+    ClosedDevice.checkRejoin(config.devices().rejoin(), directory, environment);
     DiskKind kind = config.store().diskKind().at(directory);
     if (kind == DiskKind.HDD) {
       LOG.info("device {} counts as a hard disk (store.disk_kind)", name);

@@ -11,7 +11,7 @@ import org.martlet.control.log.Logging;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.RecoveryReport;
-import org.martlet.objectserver.store.engine.LogDeviceStore;
+import org.martlet.objectserver.store.engine.ClosedDevice;
 import picocli.CommandLine.Command;
 
 /// `martlet object-server rebuild-index`: rebuilds the index of devices that no server has open.
@@ -36,7 +36,7 @@ final class RebuildIndexCommand extends DirectoriesCommand {
   private static String rebuilt(Path directory, Cluster cluster, SharedRuntime runtime)
       throws IOException {
     RecoveryReport report =
-        LogDeviceStore.rebuildIndex(
+        ClosedDevice.rebuildIndex(
             DeviceStoreConfig.of(directory).forPartPower(ObjectService.partPower(cluster)),
             ObjectService.environment(cluster, runtime));
     String damage =

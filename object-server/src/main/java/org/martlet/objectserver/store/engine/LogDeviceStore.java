@@ -1,7 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,10 +17,6 @@ import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.device.DeviceLocked;
-import org.martlet.common.device.LastPass;
-import org.martlet.common.device.RejoinRule;
-import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskKind;
@@ -84,7 +79,6 @@ import org.slf4j.LoggerFactory;
 /// lock file `object.lock` keeps other processes out.
 public final class LogDeviceStore implements DeviceStore {
   private static final Logger LOG = LoggerFactory.getLogger(LogDeviceStore.class);
-  static final String LOCK = "object.lock";
   static final String SERVICE = "object";
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
@@ -199,7 +193,7 @@ public final class LogDeviceStore implements DeviceStore {
             environment.disk(),
             config.root(),
             DeviceIdentity.read(environment.disk(), config.root(), environment.clusterId()));
-    DiskLock lock = lock(config, environment);
+    DiskLock lock = ClosedDevice.lock(config, environment);
     try {
       SpaceGauge space =
           new SpaceGauge(
@@ -225,36 +219,6 @@ public final class LogDeviceStore implements DeviceStore {
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
-    }
-  }
-
-  private static DiskLock lock(DeviceStoreConfig config, StoreEnvironment environment)
-      throws IOException {
-    Path file = config.root().resolve(LOCK);
-    return environment
-        .disk()
-        .tryLock(file)
-        .orElseThrow(() -> new DeviceLocked(config.root(), file));
-  }
-
-  /// Rebuilds the index of a device from its volumes; the old index goes to quarantine.
-  ///
-  /// After a crash in the middle, the next start rebuilds it.
-  ///
-  /// @return what the volumes held
-  /// @throws DeviceRefused if this is not a device of the cluster, or a server has it open
-  /// @throws IOException if the disk or the new index fails
-  public static RecoveryReport rebuildIndex(DeviceStoreConfig config, StoreEnvironment environment)
-      throws IOException {
-    DeviceIdentity.read(environment.disk(), config.root(), environment.clusterId());
-    DiskLock lock = lock(config, environment);
-    try {
-      new DamagedIndexMark(environment.disk(), config.root()).setOnRequest();
-    } finally {
-      lock.close();
-    }
-    try (LogDeviceStore store = open(config, environment)) {
-      return store.recovery();
     }
   }
 
@@ -712,20 +676,6 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public DeviceFacts describe() {
     return inspection.device();
-  }
-
-  /// Whether a device may be opened with its data. A device that was away for too long may be
-  /// opened only if it is empty.
-  ///
-  /// @throws DeviceRefused if it may not be opened
-  /// @throws IOException if the disk fails
-  public static void checkRejoin(RejoinRule rule, Path root, StoreEnvironment environment)
-      throws IOException {
-    Path volumes = root.resolve(DeviceOpening.VOLUMES);
-    Disk disk = environment.disk();
-    if (disk.exists(volumes) && !disk.list(volumes).isEmpty()) {
-      rule.check(new LastPass(disk, root, SERVICE), root, environment.clock().instant());
-    }
   }
 
   @Override

@@ -96,7 +96,7 @@ public final class OfflineDevice implements AutoCloseable {
       IndexOpener indexes)
       throws IOException {
     DeviceIdentity identity = DeviceIdentity.read(disk, config.root(), clusterId);
-    Path file = config.root().resolve(LogDeviceStore.LOCK);
+    Path file = config.root().resolve(ClosedDevice.LOCK);
     // If root made the file, the server's user could not lock it.
     Optional<DiskLock> lock = disk.exists(file) ? disk.tryLock(file) : Optional.of(() -> {});
     if (lock.isEmpty()) {

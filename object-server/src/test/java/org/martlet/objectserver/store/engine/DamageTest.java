@@ -195,7 +195,7 @@ class DamageTest {
   }
 
   private RecoveryReport rebuildIndex() throws IOException {
-    return LogDeviceStore.rebuildIndex(Machine.config(), machine.environment(Machine.CLUSTER));
+    return ClosedDevice.rebuildIndex(Machine.config(), machine.environment(Machine.CLUSTER));
   }
 
   @Test

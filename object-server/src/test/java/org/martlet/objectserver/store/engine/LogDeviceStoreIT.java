@@ -175,7 +175,7 @@ class LogDeviceStoreIT {
       assertThat(Everything.of(store)).isEqualTo(all);
       assertThat(oldIndexes()).hasSize(1);
     }
-    LogDeviceStore.rebuildIndex(Machine.realConfig(root), environment());
+    ClosedDevice.rebuildIndex(Machine.realConfig(root), environment());
     assertThat(oldIndexes()).as("one old index is kept, not more").hasSize(1);
   }
 

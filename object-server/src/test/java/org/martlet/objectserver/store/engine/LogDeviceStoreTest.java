@@ -78,24 +78,23 @@ class LogDeviceStoreTest {
   void mayNotBeOpenedWithDataAfterItWasAwayTooLong() throws IOException {
     RejoinRule hour = new RejoinRule(true, Duration.ofHours(1));
     machine.initialise();
-    LogDeviceStore.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));
+    ClosedDevice.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));
     try (DeviceStore store = machine.open()) {
       assertThat(store.lastPass()).isEmpty();
       store.passed(Instant.EPOCH, Duration.ZERO);
       assertThat(store.lastPass()).contains(Instant.EPOCH);
     }
-    LogDeviceStore.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));
+    ClosedDevice.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER));
     try (DeviceStore store = machine.open()) {
       store.submit(Samples.put(1, 100, Samples.body(1, 10))).join();
     }
     assertThatThrownBy(
             () ->
-                LogDeviceStore.checkRejoin(
-                    hour, Machine.ROOT, machine.environment(Machine.CLUSTER)))
+                ClosedDevice.checkRejoin(hour, Machine.ROOT, machine.environment(Machine.CLUSTER)))
         .isInstanceOf(DeviceRefused.class)
         .hasMessageContaining("rejoin-device");
     RejoinRule never = new RejoinRule(false, Duration.ofHours(1));
-    LogDeviceStore.checkRejoin(never, Machine.ROOT, machine.environment(Machine.CLUSTER));
+    ClosedDevice.checkRejoin(never, Machine.ROOT, machine.environment(Machine.CLUSTER));
   }
 
   @Test

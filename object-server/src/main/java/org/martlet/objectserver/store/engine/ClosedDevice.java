@@ -1,0 +1,64 @@
+package org.martlet.objectserver.store.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.DeviceLocked;
+import org.martlet.common.device.LastPass;
+import org.martlet.common.device.RejoinRule;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskLock;
+import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.store.RecoveryReport;
+import org.martlet.objectserver.store.StoreEnvironment;
+
+/// What is done to a device before a server opens it.
+public final class ClosedDevice {
+  static final String LOCK = "object.lock";
+
+  private ClosedDevice() {}
+
+  static DiskLock lock(DeviceStoreConfig config, StoreEnvironment environment) throws IOException {
+    Path file = config.root().resolve(LOCK);
+    return environment
+        .disk()
+        .tryLock(file)
+        .orElseThrow(() -> new DeviceLocked(config.root(), file));
+  }
+
+  /// Rebuilds the index of a device from its volumes; the old index goes to quarantine.
+  ///
+  /// After a crash in the middle, the next start rebuilds it.
+  ///
+  /// @return what the volumes held
+  /// @throws DeviceRefused if this is not a device of the cluster, or a server has it open
+  /// @throws IOException if the disk or the new index fails
+  public static RecoveryReport rebuildIndex(DeviceStoreConfig config, StoreEnvironment environment)
+      throws IOException {
+    DeviceIdentity.read(environment.disk(), config.root(), environment.clusterId());
+    DiskLock lock = lock(config, environment);
+    try {
+      new DamagedIndexMark(environment.disk(), config.root()).setOnRequest();
+    } finally {
+      lock.close();
+    }
+    try (LogDeviceStore store = LogDeviceStore.open(config, environment)) {
+      return store.recovery();
+    }
+  }
+
+  /// Whether a device may be opened with its data. A device that was away for too long may be
+  /// opened only if it is empty.
+  ///
+  /// @throws DeviceRefused if it may not be opened
+  /// @throws IOException if the disk fails
+  public static void checkRejoin(RejoinRule rule, Path root, StoreEnvironment environment)
+      throws IOException {
+    Path volumes = root.resolve(DeviceOpening.VOLUMES);
+    Disk disk = environment.disk();
+    if (disk.exists(volumes) && !disk.list(volumes).isEmpty()) {
+      rule.check(
+          new LastPass(disk, root, LogDeviceStore.SERVICE), root, environment.clock().instant());
+    }
+  }
+}
