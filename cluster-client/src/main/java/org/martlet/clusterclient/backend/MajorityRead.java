@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.backend;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,13 +109,19 @@ final class MajorityRead {
     this.missed = missed;
     this.query = query;
     this.mayGoOnWithout = mayGoOnWithout;
-    List<String> best = new ArrayList<>();
+    List<BackendNode> punctual = new ArrayList<>();
     List<String> last = new ArrayList<>(0);
     for (BackendNode node : order.of(query.placement().members(), BackendNode::device)) {
       String key = node.key();
       members.put(key, node);
-      (client.isPunctual(node) ? best : last).add(key);
+      if (client.isPunctual(node)) {
+        punctual.add(node);
+      } else {
+        last.add(key);
+      }
     }
+    order.preferLocal(punctual, client::isLocal);
+    List<String> best = new ArrayList<>(Lists.transform(punctual, BackendNode::key));
     best.addAll(last);
     this.agreement = new Agreement(query.placement().electorate(), best, Set.copyOf(last));
   }

@@ -41,6 +41,7 @@ public final class Members {
     List<BackendNode> nodes = new ArrayList<>();
     List<BackendNode> last = new ArrayList<>();
     all.forEach(node -> (isPunctual(node) ? nodes : last).add(node));
+    order.preferLocal(nodes, client::isLocal);
     nodes.addAll(last);
     return nodes;
   }

@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.backend;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -103,11 +105,33 @@ public final class ReadOrder {
       fastest = estimate == null ? fastest : Math.min(fastest, nanos);
       slowest = Math.max(slowest, nanos);
     }
-    double enough = 2 * fastest + SLACK_NANOS;
+    double enough = aboutAsFastAs(fastest);
     if (slowest <= enough) {
       return ordered;
     }
     expected.sort(Comparator.comparingDouble(one -> one.nanos <= enough ? 0 : one.nanos));
     return expected.stream().map(Expected::thing).toList();
+  }
+
+  /// Moves a device of this process to the front, unless it is much slower than the best. Its bytes
+  /// then pass no socket. If all clients use one machine, its disks become slow, and others help.
+  ///
+  /// @param ordered best first
+  void preferLocal(List<BackendNode> ordered, Predicate<BackendNode> isLocal) {
+    int local = Iterables.indexOf(ordered, isLocal::test);
+    if (local > 0 && keepsUp(ordered.get(local).device(), ordered.getFirst().device())) {
+      ordered.addFirst(ordered.remove(local));
+    }
+  }
+
+  private boolean keepsUp(RingDevice device, RingDevice other) {
+    @Nullable Estimate own = estimates.get(DeviceKey.of(device));
+    @Nullable Estimate best = estimates.get(DeviceKey.of(other));
+    long now = ticker.read();
+    return own == null || own.decayed(now) <= aboutAsFastAs(best == null ? 0 : best.decayed(now));
+  }
+
+  private static double aboutAsFastAs(double nanos) {
+    return 2 * nanos + SLACK_NANOS;
   }
 }

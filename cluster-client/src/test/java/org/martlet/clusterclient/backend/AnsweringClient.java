@@ -9,7 +9,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 
 /// A client whose requests, which are sent whole, are answered by a function.
-public final class AnsweringClient implements HttpClient {
+public class AnsweringClient implements HttpClient {
   private final BiFunction<Endpoint, Request, CompletableFuture<Response>> answers;
 
   public AnsweringClient(BiFunction<Endpoint, Request, CompletableFuture<Response>> answers) {
