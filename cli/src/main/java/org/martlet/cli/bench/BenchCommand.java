@@ -6,7 +6,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -174,9 +173,9 @@ public final class BenchCommand implements Callable<Integer> {
   private void measureRequests(ScratchBucket bucket, Cluster cluster) {
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> remove(bucket)));
     try {
+      long room = Math.round(UploadRoom.of(cluster) / overhead(cluster));
       tell("requests: making the bucket " + bucket.name());
       bucket.create();
-      long room = room(cluster);
       int large = Math.clamp(room / RequestBench.LARGE, 1, LARGE_CLIENTS);
       putAndGet(bucket, RequestBench.SMALL, SMALL_CLIENTS, room);
       putAndGet(bucket, RequestBench.LARGE, large, room);
@@ -203,18 +202,6 @@ public final class BenchCommand implements Callable<Integer> {
     } catch (IOException e) {
       fault(Failures.reason(e));
     }
-  }
-
-  /// The bytes that uploads may have: overwritten ones take space for a while, too.
-  private long room(Cluster cluster) {
-    LongSummaryStatistics spare =
-        disks.stream()
-            .filter(disk -> !disk.fast())
-            .mapToLong(disk -> disk.speed().spareBytes())
-            .summaryStatistics();
-    return spare.getCount() == 0
-        ? ByteSize.ofGiB(1).bytes()
-        : Math.round(spare.getMin() / overhead(cluster) * spare.getCount());
   }
 
   private static double overhead(Cluster cluster) {

@@ -22,7 +22,7 @@ class BottleneckTest {
 
   private static DiskRow disk(String name, boolean rotates, long writes, long reads, long syncs) {
     return new DiskRow(
-        "a", name, rotates, false, new DiskSpeed(writes * MIB, Optional.of(reads * MIB), syncs, 0));
+        "a", name, rotates, false, new DiskSpeed(writes * MIB, Optional.of(reads * MIB), syncs));
   }
 
   private static List<LinkRow> links(long... rates) {

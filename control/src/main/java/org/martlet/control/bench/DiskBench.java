@@ -20,11 +20,9 @@ import org.martlet.common.runtime.CLibrary;
 
 /// Measures a disk with a file that loses its name at once, so that even a kill leaves nothing.
 ///
-/// - Bound: [#MOST_BYTES] on the disk, and a MiB of memory.
+/// - Bound: [SpareSpace] on the disk, and a MiB of memory.
 /// - Threads: a platform thread; blocks on the disk.
 final class DiskBench {
-  private static final long MOST_BYTES = 2L << 30;
-  private static final long LEAST_BYTES = 8 << 20;
   private static final int PIECE = 1 << 20;
   private static final int APPEND = 4096;
   private static final Set<String> ALWAYS_CACHED = Set.of("zfs", "tmpfs");
@@ -41,18 +39,9 @@ final class DiskBench {
     this.each = each;
   }
 
-  /// A tenth of what is free beyond a twentieth of the disk: clients must not find it full.
-  static long spareBytes(long usable, long total) throws IOException {
-    long spare = Math.min(MOST_BYTES, (usable - total / 20) / 10);
-    if (spare < LEAST_BYTES) {
-      throw new IOException("it has too little free space to be measured");
-    }
-    return spare;
-  }
-
   DiskSpeed run() throws IOException {
     FileStore store = Files.getFileStore(directory);
-    long spare = spareBytes(store.getUsableSpace(), store.getTotalSpace());
+    long spare = SpareSpace.of(store.getUsableSpace(), store.getTotalSpace());
     Path name = directory.resolve(".bench-" + UUID.randomUUID());
     try (Arena arena = Arena.ofConfined();
         FileChannel file = FileChannel.open(name, CREATE_NEW, READ, WRITE)) {
@@ -68,7 +57,7 @@ final class DiskBench {
             CLibrary.dropCached(descriptor, 0, file.size()) == 0
                 && !ALWAYS_CACHED.contains(store.type());
         return new DiskSpeed(
-            writes, isCold ? Optional.of(reads(file, piece)) : Optional.empty(), syncs, spare);
+            writes, isCold ? Optional.of(reads(file, piece)) : Optional.empty(), syncs);
       } finally {
         CLibrary.close(descriptor);
       }

@@ -6,9 +6,5 @@ import java.util.Optional;
 ///
 /// @param readBytesPerSecond empty if the file system would answer from memory
 /// @param syncsPerSecond of appends of 4 KiB, one after the other
-/// @param spareBytes what a benchmark may write to it
 public record DiskSpeed(
-    long writeBytesPerSecond,
-    Optional<Long> readBytesPerSecond,
-    long syncsPerSecond,
-    long spareBytes) {}
+    long writeBytesPerSecond, Optional<Long> readBytesPerSecond, long syncsPerSecond) {}
