@@ -97,6 +97,9 @@ final class RestCheck {
     nextTry = now + Math.min((now - firstTry) / 2, pace.retry().toNanos());
     Poll poll = new Poll(ring);
     holdUp = Optional.empty();
+    if (rings.hasRested() && !poll.haveAllCompared()) {
+      return;
+    }
     if (poll.isAtRest(rings.awaited())) {
       rings.rested(ring, poll.isComplete);
     } else if (!rings.hasRested() && now - firstTry > pace.patience().toNanos()) {
@@ -141,6 +144,27 @@ final class RestCheck {
       this.ring = ring;
     }
 
+    /// After the rest, nothing changes before that. It takes days, and every server waits for it,
+    // so
+    /// this stays with the first server that is not done.
+    boolean haveAllCompared() {
+      return ring.devices().stream()
+          .map(device -> new Endpoint(device.replicationIp(), device.replicationPort()))
+          .allMatch(this::hasCompared);
+    }
+
+    private boolean hasCompared(Endpoint server) {
+      if (!complete.contains(server) && current(server).filter(Report::isComplete).isPresent()) {
+        complete.add(server);
+        noteDepartures(server);
+      }
+      return complete.contains(server);
+    }
+
+    private void noteDepartures(Endpoint server) {
+      current(server).ifPresent(said -> told.put(server, said.departed()));
+    }
+
     boolean isAtRest(List<Departure> departures) {
       return departures.stream().allMatch(this::allows)
           && ring.devices().stream()
@@ -154,8 +178,7 @@ final class RestCheck {
     /// The other departures that servers of the ring know, each once.
     private List<Departure> toldBeside(List<Departure> own) {
       for (RingDevice device : ring.devices()) {
-        Endpoint server = new Endpoint(device.replicationIp(), device.replicationPort());
-        current(server).ifPresent(said -> told.put(server, said.departed()));
+        noteDepartures(new Endpoint(device.replicationIp(), device.replicationPort()));
       }
       List<Departure> all = new ArrayList<>(own);
       for (Departure left : Iterables.concat(told.values())) {
@@ -185,10 +208,7 @@ final class RestCheck {
           devices.stream()
               .filter(device -> !isDone(server, device.device()))
               .collect(Collectors.toSet());
-      if (!complete.contains(server) && current(server).filter(Report::isComplete).isPresent()) {
-        complete.add(server);
-      }
-      isComplete &= open.isEmpty() && complete.contains(server);
+      isComplete &= hasCompared(server) && open.isEmpty();
       noteIfSilent(server, open.stream().map(RingDevice::device).toList());
       // Of a server that runs, each device counts: an earlier ring may have given it several.
       return open.isEmpty()
