@@ -49,7 +49,8 @@ final class PartsSurvey {
 
   /// @param open the bytes of open uploads
   /// @param unneeded the bytes that nothing refers to, at least
-  record Bytes(long open, long unneeded) {}
+  /// @param unneededAtMost more than that only if an account has too many objects
+  record Bytes(long open, long unneeded, long unneededAtMost) {}
 
   /// All accounts by their names; empty if the listings do not tell in time.
   Optional<Map<String, AccountSurvey.Account>> accounts() {
@@ -65,6 +66,7 @@ final class PartsSurvey {
   Optional<Bytes> take(Map<String, AccountSurvey.Account> accounts) {
     long open = 0;
     long unneeded = 0;
+    long atMost = 0;
     try {
       for (String account : accounts.keySet()) {
         Optional<String> name = UploadNames.ownerOf(account);
@@ -77,9 +79,11 @@ final class PartsSurvey {
           AccountSurvey.Account owner = accounts.get(name.get());
           long ofObjects = parts <= ofUploads || owner == null ? 0 : ofObjects(owner);
           unneeded += Math.max(0, parts - ofUploads - ofObjects);
+          long certain = owner == null || isTooLarge(owner) ? 0 : ofObjects;
+          atMost += Math.max(0, parts - ofUploads - certain);
         }
       }
-      return Optional.of(new Bytes(open, unneeded));
+      return Optional.of(new Bytes(open, unneeded, atMost));
     } catch (Failure | IllegalArgumentException unknown) {
       return Optional.empty();
     } catch (InterruptedException e) {
@@ -112,9 +116,13 @@ final class PartsSurvey {
     return bytes;
   }
 
+  private static boolean isTooLarge(AccountSurvey.Account owner) {
+    return owner.objects() + owner.containers() * (PAGE / 10) > MAX_LISTED;
+  }
+
   /// The bytes of an account's multipart objects, at most.
   private long ofObjects(AccountSurvey.Account owner) {
-    if (owner.objects() + owner.containers() * (PAGE / 10) > MAX_LISTED) {
+    if (isTooLarge(owner)) {
       return owner.bytes();
     }
     long bytes = 0;

@@ -44,7 +44,8 @@ public record UsedSpace(
   /// Devices do not know what a body is for. So parts count with the average overhead.
   ///
   /// @param listed what the listings say about parts
-  /// @param released the bytes of the parts that the removers are about to remove
+  /// @param released the bytes of the parts that the removers are about to remove. Two machines
+  ///     count an object that was deleted before the note of its completion had its turn
   static UsedSpace of(
       ClusterStatus.Capacity capacity,
       OnDevices devices,
@@ -53,7 +54,10 @@ public record UsedSpace(
     long stored =
         capacity.policies().stream().mapToLong(ClusterStatus.PolicyCapacity::storedBytes).sum();
     double overhead = stored == 0 ? 0 : (double) devices.bodies / stored;
-    long unneeded = Math.max(released, listed.map(PartsSurvey.Bytes::unneeded).orElse(0L));
+    long unneeded =
+        listed
+            .map(parts -> Math.max(parts.unneeded(), Math.min(released, parts.unneededAtMost())))
+            .orElse(released);
     long waiting = Math.min(devices.bodies, Math.round(unneeded * overhead));
     Optional<Long> open =
         listed.map(

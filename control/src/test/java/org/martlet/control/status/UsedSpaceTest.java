@@ -44,7 +44,22 @@ class UsedSpaceTest {
 
   @Test
   void theFiguresAddUpToTheUsedSpace() {
-    assertThat(UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(100, 400)), 50))
+    assertThat(
+            UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(100, 400, 400)), 50))
+        .isEqualTo(new UsedSpace(1_500, 300L, 1_200, 200, 300));
+  }
+
+  @Test
+  void partsThatTwoRemoversWaitForCountOnce() {
+    assertThat(
+            UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(100, 400, 400)), 800))
+        .isEqualTo(new UsedSpace(1_500, 300L, 1_200, 200, 300));
+  }
+
+  @Test
+  void removersKnowMoreThanTheListingsOfALargeAccount() {
+    assertThat(
+            UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(100, 0, 900)), 400))
         .isEqualTo(new UsedSpace(1_500, 300L, 1_200, 200, 300));
   }
 
@@ -80,7 +95,8 @@ class UsedSpaceTest {
 
   @Test
   void listingsThatAreBehindMakeNoFigureNegative() {
-    assertThat(UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(900, 900)), 0))
+    assertThat(
+            UsedSpace.of(CAPACITY, DEVICES, Optional.of(new PartsSurvey.Bytes(900, 900, 900)), 0))
         .isEqualTo(new UsedSpace(0, 300L, 2_700, 200, 300));
   }
 }
