@@ -144,9 +144,8 @@ final class RestCheck {
       this.ring = ring;
     }
 
-    /// After the rest, nothing changes before that. It takes days, and every server waits for it,
-    // so
-    /// this stays with the first server that is not done.
+    /// After the rest, nothing changes before that. It takes days, and every server waits for it.
+    /// So this stays with the first server that is not done.
     boolean haveAllCompared() {
       return ring.devices().stream()
           .map(device -> new Endpoint(device.replicationIp(), device.replicationPort()))
