@@ -38,6 +38,7 @@ import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ObjectNode.Answer;
+import org.martlet.objectserver.store.DeviceStoreConfig;
 
 class FaultsIT {
   private static final Timeouts TIMEOUTS = RequestTimeouts.LONG;
@@ -323,6 +324,9 @@ class FaultsIT {
 
   @Test
   void refusesNewRequestsForADeviceThatHangs() throws Exception {
+    node.stop();
+    node.syncLimit = DeviceStoreConfig.QueueLimits.DEFAULT.syncLimit();
+    node.start();
     put("/a/c/before", bytes(10));
     DiskInjection hang = node.faults.inject(DiskOperation.FORCE, Fault.HANG);
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {

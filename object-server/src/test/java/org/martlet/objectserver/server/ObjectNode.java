@@ -118,6 +118,9 @@ public final class ObjectNode implements AutoCloseable {
   /// Of the device, from its next start on.
   int inlineLimit = INLINE;
 
+  /// A device tidies up after it has answered. A leap of the clock must not make that a hang.
+  Duration syncLimit = Duration.ofDays(10_000);
+
   DiskKind kind = DiskKind.SSD;
 
   private DeviceStore store;
@@ -144,13 +147,15 @@ public final class ObjectNode implements AutoCloseable {
       DeviceIdentity.create(faults, device, "c1", UUID.randomUUID());
     }
     DeviceStoreConfig usual = DeviceStoreConfig.of(device);
+    DeviceStoreConfig.QueueLimits queue = usual.queue();
     DeviceStoreConfig config =
         new DeviceStoreConfig(
             device,
             new ByteSize(inlineLimit),
             usual.volumeLimit(),
             new SpaceMarks(0, 0),
-            usual.queue(),
+            new DeviceStoreConfig.QueueLimits(
+                queue.mutations(), queue.bytes(), queue.queueWait(), syncLimit),
             usual.background(),
             usual.leafBits(),
             kind);
