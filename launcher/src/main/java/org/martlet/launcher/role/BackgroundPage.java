@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
@@ -14,9 +15,11 @@ import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.RingPage;
 import org.martlet.control.jobs.JobsPage;
+import org.martlet.replicator.sweep.HandoverCollector;
 
 /// The state and the control of a process's background work, in front of its services:
-/// `GET /recon/martlet/replication`, unsigned, and `POST /replication/{pause,resume,pass}`, signed.
+/// `GET /recon/martlet/{replication,handovers}`, unsigned, and
+/// `POST /replication/{pause,resume,pass}`, signed.
 ///
 /// - Threads: any.
 final class BackgroundPage {
@@ -58,7 +61,7 @@ final class BackgroundPage {
       boolean mine =
           request.method().equals("POST")
               ? path.startsWith(STEERING)
-              : path.equals(ReplicationReport.PATH);
+              : path.equals(ReplicationReport.PATH) || path.equals(HandoverCollector.PATH);
       if (!mine) {
         return behind.handle(server);
       }
@@ -75,12 +78,27 @@ final class BackgroundPage {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET, HEAD"));
     }
+    if (request.rawPath().equals(HandoverCollector.PATH)) {
+      return handovers(request);
+    }
     return Response.json(
         switch (request.target()) {
           case ReplicationReport.ONLY_RINGS -> BackgroundJson.ofRings(running());
           case ReplicationReport.ONLY_NOTABLE -> BackgroundJson.of(running()).notable();
           default -> BackgroundJson.of(running());
         });
+  }
+
+  private Response handovers(Request request) {
+    String policy = QueryString.parse(request.rawQuery()).getOr("policy", "");
+    if (!policy.matches("[0-9]{1,9}")) {
+      throw new Refused(400, "The query's policy must be the index of a storage policy");
+    }
+    return Response.json(
+        running()
+            .handovers(Integer.parseInt(policy))
+            .orElseThrow(
+                () -> new Refused(404, "This server has no objects of that storage policy")));
   }
 
   /// The background work in the form for Swift's tools.

@@ -73,6 +73,7 @@ import org.martlet.replicator.run.Space;
 import org.martlet.replicator.run.SpaceExchange;
 import org.martlet.replicator.run.http.HttpObjectReplica;
 import org.martlet.replicator.run.http.HttpRootServers;
+import org.martlet.replicator.sweep.HandoverSummary;
 import org.martlet.storageservice.scope.EncryptionConfig;
 
 /// The background work of a storage process, for the services that run in it: all of a node's, or
@@ -471,6 +472,13 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// See [PartRemover#waiting].
   long waitingPartBytes() {
     return services.find(PartRemover.class).map(PartRemover::waiting).orElse(0L);
+  }
+
+  /// Empty without an object server, or without that policy.
+  Optional<HandoverSummary> handovers(int policy) {
+    return services
+        .find(SweepService.class)
+        .flatMap(sweeper -> sweeper.handovers().summary(policy));
   }
 
   void passNow() {

@@ -27,6 +27,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.device.DeviceWork;
+import org.martlet.replicator.sweep.HandoverCollector;
 import org.martlet.replicator.sweep.HttpHandoverReports;
 import org.martlet.replicator.sweep.OrphanCheck;
 import org.martlet.replicator.sweep.ScanNotes;
@@ -41,6 +42,7 @@ final class SweepService implements Service {
   private final StoragePolicies policies;
   private final InstantSource clock;
   private final Sweeper sweeper;
+  private final HandoverCollector handovers;
   private final Gate gate = new Gate();
   private Duration untilNext = Duration.ZERO;
   private volatile ServiceStatus status =
@@ -50,9 +52,11 @@ final class SweepService implements Service {
   SweepService(Cluster cluster, CallEnvironment wire, Duration reclaimAge, InstantSource clock) {
     this.policies = cluster.policies();
     this.clock = clock;
+    SweptCluster swept = swept(cluster, wire, SweepService::batching, reclaimAge);
+    this.handovers = new HandoverCollector(swept, System::nanoTime, Thread::startVirtualThread);
     this.sweeper =
         new Sweeper(
-            swept(cluster, wire, SweepService::batching, reclaimAge),
+            swept,
             clock,
             System::nanoTime,
             new Random(),
@@ -115,6 +119,10 @@ final class SweepService implements Service {
   /// An order to drop must not wait in the budget while its denials get old.
   private static DeviceFragments fragments(DeviceCalls device) {
     return new HttpDeviceFragments(device.unpaced());
+  }
+
+  HandoverCollector handovers() {
+    return handovers;
   }
 
   /// Adds sweeping to the work on local devices.

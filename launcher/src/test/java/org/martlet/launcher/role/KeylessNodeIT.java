@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,11 +17,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
 import org.martlet.cli.where.WhereCommand;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
@@ -33,6 +38,8 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.replicator.sweep.HandoverCollector;
+import org.martlet.replicator.sweep.HttpHandoverReports;
 import picocli.CommandLine;
 
 /// The storage node has no key.
@@ -242,5 +249,27 @@ class KeylessNodeIT extends NodeCase {
                 .body()
                 .contains("must be encrypted"));
     assertThat(get("/AUTH_reported/c")).isEqualTo("o\n");
+  }
+
+  @Test
+  void itSumsUpHandoversForOtherServers() throws Exception {
+    RingDevice own = devices.place(ObjectPath.object("a", "c", "o"), 0).primaries().getFirst();
+    Endpoint server = new Endpoint(own.replicationIp(), own.replicationPort());
+    Duration patience = Duration.ofMinutes(1);
+    HttpHandoverReports reports =
+        new HttpHandoverReports(
+            new CallEnvironment(
+                runtime.client(),
+                cluster.signature(runtime.clock()),
+                new Timeouts(patience, patience, patience),
+                Budget.unlimited()));
+    Waiting.await("a complete pass", () -> reports.of(server, 0).isComplete());
+
+    assertThat(reports.summary(server, 0).servers()).isEmpty();
+    Waiting.await("the lap", () -> reports.summary(server, 0).servers().equals("c"));
+    assertThat(devices.askServer(own, HandoverCollector.PATH + "?policy=9").status())
+        .isEqualTo(404);
+    assertThat(devices.askServer(own, HandoverCollector.PATH + "?policy=x").status())
+        .isEqualTo(400);
   }
 }

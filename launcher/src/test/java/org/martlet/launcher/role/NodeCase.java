@@ -129,6 +129,7 @@ abstract class NodeCase {
   final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   Path root;
   Cluster cluster;
+  SharedRuntime runtime;
   Backends devices;
   private String url;
   private String token = "";
@@ -161,7 +162,7 @@ abstract class NodeCase {
     cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
     running = new Running();
     KeyValueConfig memory = new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
-    SharedRuntime runtime =
+    runtime =
         running.add(
             "runtime",
             new SharedRuntime(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -71,9 +72,11 @@ final class HandoverProof {
     if (lastTry.filter(last -> nanos.getAsLong() - last < retry.toNanos()).isPresent()) {
       return false;
     }
+    Optional<HandoverReports> source =
+        new SharedReports(reports, ring, policy).since(age(), List.of());
     while (!awaited.isEmpty()) {
       Endpoint server = awaited.keySet().iterator().next();
-      if (!isDone(server, nanos.getAsLong())) {
+      if (source.isEmpty() || !isDone(source.get(), server, nanos.getAsLong())) {
         lastTry = Optional.of(nanos.getAsLong());
         return false;
       }
@@ -83,8 +86,8 @@ final class HandoverProof {
     return true;
   }
 
-  private boolean isDone(Endpoint server, long now) {
-    Optional<Report> said = report(server, now);
+  private boolean isDone(HandoverReports source, Endpoint server, long now) {
+    Optional<Report> said = report(source, server, now);
     if (said.isEmpty()) {
       return now - former.getOrDefault(server, now) >= GIVEN_UP.toNanos();
     }
@@ -98,9 +101,9 @@ final class HandoverProof {
         && said.get().settled().containsAll(awaited.getOrDefault(server, Set.of()));
   }
 
-  private Optional<Report> report(Endpoint server, long now) {
+  private Optional<Report> report(HandoverReports source, Endpoint server, long now) {
     try {
-      return Optional.of(reports.of(server, policy))
+      return Optional.of(source.of(server, policy))
           .filter(said -> said.version() == ring.version());
     } catch (ReplicaFault e) {
       if (e.kind() == ReplicaFault.Kind.PROTOCOL) {

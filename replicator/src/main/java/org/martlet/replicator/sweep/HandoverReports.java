@@ -40,4 +40,9 @@ public interface HandoverReports {
 
   /// @param server by its address for replication
   Report of(Endpoint server, int policy) throws ReplicaFault;
+
+  /// What a server has heard from all others. Earlier releases do not tell.
+  default HandoverSummary summary(Endpoint collector, int policy) throws ReplicaFault {
+    throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, collector + " has no summaries");
+  }
 }

@@ -24,6 +24,15 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
             answer -> read(answer.body(), Space.objects(policy).toString()));
   }
 
+  @Override
+  public HandoverSummary summary(Endpoint collector, int policy) throws ReplicaFault {
+    return new DeviceCalls(wire, collector, "recon")
+        .get(
+            "/martlet/handovers?policy=" + policy,
+            MAX_ANSWER,
+            answer -> answer.json(HandoverSummary.class));
+  }
+
   static Report read(byte[] json, String ring) {
     try {
       ReplicationReport report = Json.read(json, ReplicationReport.class);

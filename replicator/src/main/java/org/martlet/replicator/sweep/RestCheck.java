@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,7 +96,13 @@ final class RestCheck {
     }
     // A move takes seconds or days.
     nextTry = now + Math.min((now - firstTry) / 2, pace.retry().toNanos());
-    Poll poll = new Poll(ring);
+    Optional<HandoverReports> source =
+        new SharedReports(cluster.handovers(), ring, policy)
+            .since(Duration.ofNanos(now - firstTry), rings.awaited());
+    if (source.isEmpty()) {
+      return;
+    }
+    Poll poll = new Poll(ring, source.get());
     holdUp = Optional.empty();
     if (rings.hasRested() && !poll.haveAllCompared()) {
       return;
@@ -128,6 +135,7 @@ final class RestCheck {
   /// Asks each server at most once, and none after the result is clear.
   private final class Poll {
     private final Ring ring;
+    private final HandoverReports source;
     private final Map<Endpoint, Optional<Report>> reports = new HashMap<>();
     private final List<Endpoint> behind = new ArrayList<>();
     private final Set<Endpoint> silent = new LinkedHashSet<>();
@@ -140,7 +148,8 @@ final class RestCheck {
     /// No less than the part of any partition's replicas that devices have which are not done.
     private double share;
 
-    Poll(Ring ring) {
+    Poll(Ring ring, HandoverReports source) {
+      this.source = source;
       this.ring = ring;
     }
 
@@ -258,7 +267,7 @@ final class RestCheck {
 
     private Optional<Report> ask(Endpoint server) {
       try {
-        return Optional.of(cluster.handovers().of(server, policy));
+        return Optional.of(source.of(server, policy));
       } catch (ReplicaFault e) {
         if (e.kind() == ReplicaFault.Kind.PROTOCOL) {
           unreadable.add(server);

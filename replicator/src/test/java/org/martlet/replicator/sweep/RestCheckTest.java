@@ -25,7 +25,7 @@ class RestCheckTest {
   private int requests;
   private boolean isRebuilt;
 
-  private static Ring ring(int machines) {
+  static Ring ring(int machines) {
     List<RingDevice> devices =
         IntStream.range(0, machines)
             .mapToObj(i -> RingDevice.of(new DeviceId(i), 1, i, "m" + i, 6200, "d1", 1))
