@@ -141,6 +141,10 @@ public interface DeviceStore extends AutoCloseable {
   /// only the read finds damage in its file.
   Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault;
 
+  /// Only the body. For a blob, that saves a hard disk the seek to the record; its checksum is then
+  /// known from the first read on.
+  Optional<OpenBody> openBody(ObjectKey key) throws StoreFault;
+
   /// Queues a mutation for the next group commit.
   ///
   /// The future completes on the committer's thread: continuations must be short, or be moved

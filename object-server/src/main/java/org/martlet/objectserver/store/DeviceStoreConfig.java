@@ -60,7 +60,7 @@ public record DeviceStoreConfig(
 
   public DeviceStoreConfig on(DiskKind other) {
     return new DeviceStoreConfig(
-        root, inlineLimit, volumeLimit, space, queue, background, leafBits, other);
+        root, inlineLimit, volumeLimit, space, queue.on(other), background, leafBits, other);
   }
 
   /// See [DeviceStore#longInlineLimit]. A limit that an operator has changed holds for all bodies.
@@ -102,6 +102,15 @@ public record DeviceStoreConfig(
   public record QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
     public static final QueueLimits DEFAULT =
         new QueueLimits(4096, ByteSize.ofMiB(96), Duration.ofSeconds(2), Duration.ofSeconds(10));
+
+    /// A healthy hard disk stalls for seconds when it spins up, or empties its cache. A refusal
+    /// would waste whole uploads. This is still less than proxies wait.
+    private static final QueueLimits OF_HDD =
+        new QueueLimits(DEFAULT.mutations, DEFAULT.bytes, Duration.ofSeconds(8), DEFAULT.syncLimit);
+
+    private QueueLimits on(DiskKind kind) {
+      return kind == DiskKind.HDD && equals(DEFAULT) ? OF_HDD : this;
+    }
   }
 
   /// The background work of a device.

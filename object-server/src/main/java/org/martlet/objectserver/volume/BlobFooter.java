@@ -2,6 +2,7 @@ package org.martlet.objectserver.volume;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
@@ -32,6 +33,7 @@ final class BlobFooter {
   private final int window;
   private ByteBuffer entries = ByteBuffer.allocate(0);
   private int first;
+  private int bodyCrc;
 
   private BlobFooter(DiskFile file, long size, int window) {
     this.file = file;
@@ -69,7 +71,7 @@ final class BlobFooter {
   /// Reads the footer of a file that must have a body of this size and checksum.
   ///
   /// @param window how many entries of the table to keep in memory
-  static BlobFooter open(DiskFile file, long id, long size, int crc32c, int window)
+  static BlobFooter open(DiskFile file, long id, long size, OptionalInt crc32c, int window)
       throws DiskFault, MalformedRecord {
     BlobFooter footer = new BlobFooter(file, size, window);
     int table = tableBytes(size);
@@ -84,14 +86,19 @@ final class BlobFooter {
       footer.entries = bytes.slice(0, table).order(ByteOrder.LITTLE_ENDIAN);
     }
     int trailer = table - skipped;
+    footer.bodyCrc = bytes.getInt(trailer + 32);
     if (bytes.getLong(trailer) != MAGIC
         || bytes.getInt(trailer + 8) != VERSION
         || bytes.getLong(trailer + 16) != id
         || bytes.getLong(trailer + 24) != size
-        || bytes.getInt(trailer + 32) != crc32c) {
+        || footer.bodyCrc != crc32c.orElse(footer.bodyCrc)) {
       throw footer.damaged();
     }
     return footer;
+  }
+
+  int bodyCrc() {
+    return bodyCrc;
   }
 
   private ByteBuffer read(long position, int length) throws DiskFault, MalformedRecord {

@@ -3,6 +3,7 @@ package org.martlet.objectserver.volume;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
@@ -16,11 +17,11 @@ public final class BlobReader implements BlockReader {
   private final DiskFile file;
   private final long id;
   private final long size;
-  private final int crc32c;
+  private final OptionalInt crc32c;
   private @Nullable BlobFooter footer;
   private @Nullable ReadAhead ahead;
 
-  private BlobReader(DiskFile file, long id, long size, int crc32c) {
+  private BlobReader(DiskFile file, long id, long size, OptionalInt crc32c) {
     this.file = file;
     this.id = id;
     this.size = size;
@@ -40,7 +41,7 @@ public final class BlobReader implements BlockReader {
       throws DiskFault, NoSuchFileException, MalformedRecord {
     BlobReader reader = openAtFront(files, id, size, crc32c);
     try {
-      reader.footer = BlobFooter.open(reader.file, id, size, crc32c, window);
+      reader.footer = BlobFooter.open(reader.file, id, size, reader.crc32c, window);
       return reader;
     } catch (DiskFault | MalformedRecord | RuntimeException e) {
       reader.close();
@@ -51,7 +52,23 @@ public final class BlobReader implements BlockReader {
   /// Like [#open], but it reads and checks the footer only after the first blocks.
   public static BlobReader openAtFront(BlobFiles files, long id, long size, int crc32c)
       throws DiskFault, NoSuchFileException {
-    return new BlobReader(files.openForRead(id), id, size, crc32c);
+    return new BlobReader(files.openForRead(id), id, size, OptionalInt.of(crc32c));
+  }
+
+  /// Whether the footer of such a body is verified as a whole, so that [#openAlone] may believe it.
+  public static boolean vouchesForItself(long size) {
+    return size > 0 && BlockChecksums.count(size) <= BlobFooter.WINDOW;
+  }
+
+  /// Like [#openAtFront], without the record. The first read finds the checksum.
+  public static BlobReader openAlone(BlobFiles files, long id, long size)
+      throws DiskFault, NoSuchFileException {
+    return new BlobReader(files.openForRead(id), id, size, OptionalInt.empty());
+  }
+
+  @Override
+  public int crc32c() {
+    return footer == null ? crc32c.orElseThrow() : footer.bodyCrc();
   }
 
   /// Lets it read far ahead in what it is told to [#expect].

@@ -10,6 +10,9 @@ public interface BlockReader extends AutoCloseable {
   /// The size of one block: 64 KiB, except for the last one.
   int blockLength(int block);
 
+  /// Of the whole body.
+  int crc32c();
+
   /// A hint: these bytes of the body will be read next, in order.
   default void expect(long from, long to) {}
 

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -196,7 +197,8 @@ public final class Probe {
   private static @Nullable BlobFooter footer(
       DiskFile file, long id, long size, int crc32c, List<Check> checks) throws DiskFault {
     try {
-      BlobFooter footer = BlobFooter.open(file, id, size, crc32c, BlobFooter.WINDOW);
+      BlobFooter footer =
+          BlobFooter.open(file, id, size, OptionalInt.of(crc32c), BlobFooter.WINDOW);
       checks.add(new Check("blob footer", true, ""));
       return footer;
     } catch (MalformedRecord e) {

@@ -36,6 +36,11 @@ public final class RecordBlocks implements BlockReader {
   }
 
   @Override
+  public int crc32c() {
+    return envelope.bodyCrc();
+  }
+
+  @Override
   public int blockLength(int block) {
     return Math.min(BLOCK, header.bodyLength() - block * BLOCK);
   }

@@ -12,7 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Refused;
 import org.martlet.common.runtime.DeviceLane;
-import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.StoreFault;
 
 /// The body of an answer. It is read from a device while the transport pulls it, one chunk ahead.
@@ -36,7 +36,7 @@ public final class StoredBody implements Body {
   private static final int MAX_WHOLE = 1 << 20;
   private static final long RETRY_MILLIS = 20;
 
-  private final OpenObject object;
+  private final OpenBody object;
   private final BodyLayout layout;
   private final DeviceLane lane;
   private final ReadBuffers buffers;
@@ -65,14 +65,14 @@ public final class StoredBody implements Body {
   /// @throws StoreFault if it cannot be read; the object is then closed
   /// @throws Refused 503 if there is no buffer to read into
   public StoredBody(
-      OpenObject object, BodyLayout layout, DeviceLane lane, ReadBuffers buffers, int chunkBytes)
+      OpenBody object, BodyLayout layout, DeviceLane lane, ReadBuffers buffers, int chunkBytes)
       throws StoreFault {
     this(object, layout, lane, buffers, chunkBytes, Optional.empty());
   }
 
   /// The same, but after the first chunk it takes what it can get from a shortcut.
   public StoredBody(
-      OpenObject object,
+      OpenBody object,
       BodyLayout layout,
       DeviceLane lane,
       ReadBuffers buffers,

@@ -12,6 +12,7 @@ import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.FragmentsHere;
 import org.martlet.common.fragment.ListedFragment;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeSelection;
@@ -26,7 +27,7 @@ import org.martlet.objectserver.server.object.ResponseBodies;
 import org.martlet.objectserver.server.peer.PeerAnswers;
 import org.martlet.objectserver.server.peer.ReplicationQuery;
 import org.martlet.objectserver.state.FragmentRecords;
-import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
 
@@ -38,12 +39,12 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
 
   Response get(FragmentCall call) throws StoreFault {
     FragmentName name = call.query().parsed("name", FragmentName::parse);
-    OpenObject open =
+    OpenBody open =
         call.store()
-            .open(call.key(name))
+            .openBody(call.key(name))
             .orElseThrow(() -> new Refused(404, "The device has no such fragment"));
     long size = open.size();
-    Headers headers = Headers.of(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(open.crc32c()));
+    Headers headers = new Headers();
     RangeSelection selection =
         RangeSelection.of(call.server().request().headers().get("Range"), size);
     boolean isWhole = selection instanceof RangeSelection.Whole;
@@ -56,14 +57,17 @@ record FragmentReads(FragmentHomes homes, ResponseBodies bodies) {
     } else {
       open.close();
       return isWhole
-          ? Response.empty(200, headers)
+          ? Response.empty(200, withChecksum(headers, open))
           : Response.text(416, "Ask for one range of " + size + " bytes\n");
     }
-    OpenObject read = new OpenFragment(open, call.holds(), name);
-    return new Response(
-        isWhole ? 200 : 206,
-        headers,
-        bodies.withChecksums(call.server(), call.device(), read, BodyLayout.of(range), headers));
+    OpenBody read = new OpenFragment(open, call.holds(), name);
+    Body body =
+        bodies.withChecksums(call.server(), call.device(), read, BodyLayout.of(range), headers);
+    return new Response(isWhole ? 200 : 206, withChecksum(headers, open), body);
+  }
+
+  private static Headers withChecksum(Headers headers, OpenBody begun) {
+    return headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(begun.crc32c()));
   }
 
   Response look(FragmentCall call) throws StoreFault {

@@ -5,27 +5,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.objectserver.server.device.BodyHolds;
-import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.store.StoredObject;
 
 /// A fragment that counts as being read until it is closed.
-final class OpenFragment implements OpenObject {
-  private final OpenObject open;
+final class OpenFragment implements OpenBody {
+  private final OpenBody open;
   private final BodyHolds holds;
   private final FragmentName name;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  OpenFragment(OpenObject open, BodyHolds holds, FragmentName name) {
+  OpenFragment(OpenBody open, BodyHolds holds, FragmentName name) {
     this.open = open;
     this.holds = holds;
     this.name = name;
     holds.beginRead(name);
-  }
-
-  @Override
-  public StoredObject object() {
-    return open.object();
   }
 
   @Override
@@ -54,7 +48,7 @@ final class OpenFragment implements OpenObject {
   }
 
   @Override
-  public Optional<OpenObject.Unverified> unverified(int firstBlock, int blocks) {
+  public Optional<OpenBody.Unverified> unverified(int firstBlock, int blocks) {
     return open.unverified(firstBlock, blocks);
   }
 

@@ -14,7 +14,7 @@ import org.martlet.objectserver.server.device.BodyLayout;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.server.device.StoredBody;
-import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.StoreFault;
 
 /// Makes the bodies of responses to GET. If the reader verifies them, whole blocks of a file go
@@ -31,10 +31,10 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
   ///
   /// @param headers of the response; they get the checksums that the reader needs
   public Body of(
-      ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
+      ServerRequest server, Device device, OpenBody object, BodyLayout layout, Headers headers)
       throws StoreFault {
     announce(server, object, layout);
-    Optional<OpenObject.Unverified> unverified =
+    Optional<OpenBody.Unverified> unverified =
         server.takesPipes()
                 && server.request().headers().contains(BackendHeaders.VERIFIES)
                 && haveRoom(headers)
@@ -53,7 +53,7 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
 
   /// The same for a reader that wants the checksums also if the device verifies the blocks.
   public Body withChecksums(
-      ServerRequest server, Device device, OpenObject object, BodyLayout layout, Headers headers)
+      ServerRequest server, Device device, OpenBody object, BodyLayout layout, Headers headers)
       throws StoreFault {
     if (!server.takesPipes()) {
       announce(server, object, layout);
@@ -66,21 +66,21 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
   }
 
   /// Comes before anything is read, also checksums.
-  private static void announce(ServerRequest server, OpenObject object, BodyLayout layout) {
+  private static void announce(ServerRequest server, OpenBody object, BodyLayout layout) {
     if (!object.isInMemory() && layout.parts().getFirst() instanceof BodyLayout.Stored only) {
       announce(server, object, only.range().start(), only.range().end());
     }
   }
 
   /// Background work reads only in its turns, and so not ahead.
-  private static void announce(ServerRequest server, OpenObject object, long from, long to) {
+  private static void announce(ServerRequest server, OpenBody object, long from, long to) {
     if (Priority.of(server.request()) == Priority.CLIENT) {
       object.expect(from, to);
     }
   }
 
   private StoredBody.Shortcut throughPipes(
-      ServerRequest server, OpenObject object, OpenObject.Unverified blocks) {
+      ServerRequest server, OpenBody object, OpenBody.Unverified blocks) {
     return (position, left) -> {
       announce(server, object, position, position + left);
       return pipes
@@ -99,7 +99,7 @@ public record ResponseBodies(ReadBuffers buffers, Pipes pipes, int chunkBytes) {
         && headers.size() <= MessageLimits.DEFAULT.fieldCount() / 2;
   }
 
-  private Optional<OpenObject.Unverified> unverified(OpenObject object, BodyLayout layout) {
+  private Optional<OpenBody.Unverified> unverified(OpenBody object, BodyLayout layout) {
     long length = layout.length();
     if (length <= StoredBody.SHORT_READ
         || length > BlockSums.MAX_BODY

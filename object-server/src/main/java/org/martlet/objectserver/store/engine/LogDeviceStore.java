@@ -60,6 +60,7 @@ import org.martlet.objectserver.store.LeafDigest;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NamedBodies;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.PolicyStatistics;
@@ -384,6 +385,11 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault {
     return reads.openWhole(key);
+  }
+
+  @Override
+  public Optional<OpenBody> openBody(ObjectKey key) throws StoreFault {
+    return reads.openBody(key);
   }
 
   @Override

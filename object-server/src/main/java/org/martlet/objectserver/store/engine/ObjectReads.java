@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
@@ -12,6 +13,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
@@ -126,12 +128,32 @@ final class ObjectReads {
   }
 
   Optional<OpenObject> open(ObjectKey key) throws StoreFault {
-    BlobOpener blobs = sweeps.isPresent() ? BlobReader::openAtFront : BlobReader::open;
-    return attempt(key, (k, entry) -> open(k, entry, blobs));
+    return attempt(key, (k, entry) -> open(k, entry, usualOpener()));
   }
 
   Optional<OpenObject> openWhole(ObjectKey key) throws StoreFault {
     return attempt(key, (k, entry) -> open(k, entry, BlobReader::openAtFront));
+  }
+
+  Optional<OpenBody> openBody(ObjectKey key) throws StoreFault {
+    return attempt(key, this::openBody);
+  }
+
+  private OpenBody openBody(ObjectKey key, IndexEntry entry)
+      throws DiskFault, MalformedRecord, NoSuchFileException {
+    long size = Objects.requireNonNull(entry.clocks()).size();
+    if (sweeps.isPresent()
+        && entry.body() instanceof BodyLocation.InBlob blob
+        && BlobReader.vouchesForItself(size)) {
+      BlobReader reader = BlobReader.openAlone(parts.blobs(), blob.id(), size);
+      reader.readAheadIn(sweeps.get());
+      return new BlockwiseBody(size, reader, buffers, reason -> damage.report(key, entry, reason));
+    }
+    return open(key, entry, usualOpener());
+  }
+
+  private BlobOpener usualOpener() {
+    return sweeps.isPresent() ? BlobReader::openAtFront : BlobReader::open;
   }
 
   private <T> Optional<T> attempt(ObjectKey key, Reader<T> reader) throws StoreFault {
@@ -206,7 +228,6 @@ final class ObjectReads {
     Envelope newest = later == null ? reader.envelope() : later;
     return new BlockwiseOpenObject(
         new StoredObject(newest.record(), entry.sequence()),
-        reader.envelope().bodyCrc(),
         reader,
         buffers,
         reason -> damage.report(key, entry, reason));
@@ -221,6 +242,6 @@ final class ObjectReads {
     BlobReader reader = blobs.open(parts.blobs(), id, size, crc32c);
     sweeps.ifPresent(reader::readAheadIn);
     return new BlockwiseOpenObject(
-        object, crc32c, reader, buffers, reason -> damage.report(key, entry, reason));
+        object, reader, buffers, reason -> damage.report(key, entry, reason));
   }
 }

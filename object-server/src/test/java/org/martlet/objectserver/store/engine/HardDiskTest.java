@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,14 +16,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskKind;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.PowerLoss;
 import org.martlet.common.disk.ReadCounts;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -79,6 +85,38 @@ class HardDiskTest {
   }
 
   @Test
+  void aBlobWithoutItsRecordCostsOneSeek() throws IOException {
+    byte[] body = Samples.body(1, 2 * MIB);
+    try (DeviceStore store = machine.open(CONFIG)) {
+      Samples.putBlob(store, 1, 10, body);
+      reads.clear();
+      try (OpenBody open = store.openBody(Samples.key(1)).orElseThrow()) {
+        ByteBuffer all = ByteBuffer.allocate((int) open.size());
+        open.expect(0, open.size());
+        open.read(0, all);
+        assertThat(all.array()).isEqualTo(body);
+        assertThat(open.crc32c()).isEqualTo(Hashing.crc32c().hashBytes(body).asInt());
+      }
+      assertThat(reads.seeks()).isOne();
+    }
+  }
+
+  /// In the body, its checksums, and the footer's id, size and checksum of the whole.
+  @ParameterizedTest
+  @ValueSource(ints = {0, MIB, MIB + 64 + 16, MIB + 64 + 24, MIB + 64 + 32})
+  void damageIsFoundWithoutTheRecord(int at) throws IOException {
+    try (DeviceStore store = machine.open(CONFIG)) {
+      Samples.putBlob(store, 1, 10, Samples.body(1, MIB));
+      machine.flip(machine.files(path -> path.toString().contains("/blobs/")).getFirst(), at);
+      try (OpenBody open = store.openBody(Samples.key(1)).orElseThrow()) {
+        assertThatThrownBy(() -> open.read(0, ByteBuffer.allocate(10)))
+            .isInstanceOf(StoreFault.Damaged.class);
+      }
+      assertThat(store.openBody(Samples.key(1))).isEmpty();
+    }
+  }
+
+  @Test
   void nothingIsReadAheadPastARangeAndADamagedFooterIsStillFound() throws IOException {
     try (DeviceStore store = machine.open(CONFIG)) {
       Samples.putBlob(store, 1, 10, Samples.body(1, 5 * MIB));
@@ -107,6 +145,25 @@ class HardDiskTest {
         }
       }
       assertThat(seen).hasSize(sizes);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HDD, 7, true", "HDD, 9, false", "SSD, 3, false"})
+  void changesOutlastAStallOfAHardDisk(DiskKind kind, int seconds, boolean isStored)
+      throws Exception {
+    try (DeviceStore store = machine.open(Machine.config().on(kind))) {
+      store.submit(Samples.put(0, 10, new byte[1])).join();
+      DiskInjection stall =
+          machine.faults.inject(
+              DiskOperation.FORCE, path -> path.toString().endsWith(".vol"), Fault.HANG);
+      var first = store.submit(Samples.put(1, 10, new byte[1]));
+      assertThat(stall.awaitHang()).isTrue();
+      var waiting = store.submit(Samples.put(2, 10, new byte[MIB]));
+      machine.millis.addAndGet(1000L * seconds);
+      stall.release();
+      assertThat(first.join()).isInstanceOf(MutationOutcome.Stored.class);
+      assertThat(waiting.join() instanceof MutationOutcome.Stored).isEqualTo(isStored);
     }
   }
 
