@@ -32,8 +32,7 @@ public final class HandoverCollector {
     this.threads = threads;
   }
 
-  /// The result of the last lap; empty if there is no such policy. Begins the next lap if it is
-  // due.
+  /// The result of the last lap; empty if there is no such policy. Begins a lap that is due.
   public Optional<HandoverSummary> summary(int policy) {
     return cluster.recordRings().apply(policy).map(rings -> summary(policy, rings.current()));
   }
