@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
@@ -53,16 +52,19 @@ public final class Backends {
   private final Transport transport;
   private final StorageCluster cluster;
   private final Budget budget;
-  private final IntUnaryOperator callers;
+  private final Optional<BatchingClient> batches;
 
   /// @param budget pays for the requests of the cluster; the transport pays for its own
   public Backends(Transport transport, StorageCluster cluster, Budget budget) {
-    this(transport, cluster, budget, wanted -> wanted);
+    this(transport, cluster, budget, Optional.empty());
   }
 
   private Backends(
-      Transport transport, StorageCluster cluster, Budget budget, IntUnaryOperator callers) {
-    this.callers = callers;
+      Transport transport,
+      StorageCluster cluster,
+      Budget budget,
+      Optional<BatchingClient> batches) {
+    this.batches = batches;
     this.transport = transport;
     this.cluster = cluster;
     this.budget = budget;
@@ -70,7 +72,11 @@ public final class Backends {
 
   /// The servers over HTTP. Replication finds the replicas that a change has missed.
   public static Backends over(ClusterView view, CallEnvironment wire, InstantSource clock) {
-    BackendConfig config = BackendConfig.defaults().with(wire.timeouts());
+    return over(view, wire, BackendConfig.defaults().with(wire.timeouts()), clock);
+  }
+
+  private static Backends over(
+      ClusterView view, CallEnvironment wire, BackendConfig config, InstantSource clock) {
     ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
     MissedCopies ignored = (witness, policy, hash) -> {};
     return new Backends(
@@ -84,13 +90,22 @@ public final class Backends {
   public static Backends batching(ClusterView view, CallEnvironment wire, InstantSource clock) {
     BatchingClient client =
         new BatchingClient(wire, Duration.ofHours(1), System::nanoTime, Thread::sleep);
-    Backends through = over(view, client.environment(), clock);
-    return new Backends(through.transport, through.cluster, through.budget, client::callers);
+    // Replicas get a change with different batches, and the last one must not count as late.
+    BackendConfig config =
+        BackendConfig.defaults().with(wire.timeouts()).withGrace(wire.timeouts().response());
+    Backends through = over(view, client.environment(), config, clock);
+    return new Backends(through.transport, through.cluster, through.budget, Optional.of(client));
   }
 
   /// Workers for so many objects at once, or for fewer while a server takes no batches.
   public Workers workers(int wanted) {
-    return new Workers(callers.applyAsInt(wanted));
+    return new Workers(batches.map(client -> client.callers(wanted)).orElse(wanted));
+  }
+
+  /// Workers for the replicas of one object. With batches, each step after another costs a request
+  /// to every server.
+  Workers forReplicas(int replicas) {
+    return new Workers(batches.isPresent() ? replicas : 1);
   }
 
   /// The indexes of all storage policies.

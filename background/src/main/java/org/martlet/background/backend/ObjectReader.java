@@ -1,8 +1,10 @@
 package org.martlet.background.backend;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.RingDevice;
 
@@ -42,9 +44,11 @@ public final class ObjectReader {
   public Reading readAll(Place place, List<ReplicaState> states, int from) throws ReplicaFault {
     List<ReplicaState> all = new ArrayList<>(states);
     int replicas = place.primaries().size();
-    for (RingDevice device : place.primaries().subList(from, replicas)) {
-      tell(device, place, all);
-    }
+    List<RingDevice> unread = place.primaries().subList(from, replicas);
+    List<ReplicaState> told = new CopyOnWriteArrayList<>();
+    backends.forReplicas(replicas).eachOrFault(unread, device -> tell(device, place, told));
+    told.sort(Comparator.comparingInt(state -> unread.indexOf(state.device())));
+    all.addAll(told);
     int unreachable = replicas - all.size();
     int wanted = replicas - new ObjectView(all).known();
     Iterator<RingDevice> handoffs = place.handoffs().iterator();

@@ -24,8 +24,7 @@ public final class LifecycleTransitions extends RuleService {
       InstantSource clock) {
     super(
         "transitions",
-        new LifecycleConfig(
-            config.interval(), Math.min(DueMoves.MAX_AT_ONCE, config.concurrency())),
+        new LifecycleConfig(config.interval(), Math.min(DueMoves.MAX_AT_ONCE, config.atOnce(1))),
         backends,
         devices,
         clock);

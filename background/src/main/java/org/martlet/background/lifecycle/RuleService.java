@@ -47,7 +47,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
   private static final int MAX_CONTAINERS = 100_000;
 
   final Backends backends;
-  private final int concurrency;
+  private final LifecycleConfig config;
 
   /// The completed work, by device and container.
   private final Map<Task, Done> completed = new HashMap<>();
@@ -96,7 +96,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
       InstantSource clock) {
     super(name, config.interval(), devices, clock);
     this.backends = backends;
-    this.concurrency = config.concurrency();
+    this.config = config;
   }
 
   /// Does the work that is due in one device's share of a container.
@@ -192,6 +192,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
     private final AgedSource source;
     private final Round round;
     private final boolean isKnown;
+    private final int concurrency;
     private volatile boolean isDone = true;
     private boolean leftToOthers;
 
@@ -202,6 +203,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
       this.rules = container.parsedRules();
       this.round = round;
       this.isKnown = isKnown;
+      this.concurrency = config.atOnce(backends.cluster().servers(container.policy()));
     }
 
     RuleQueries queries(Rule rule) {

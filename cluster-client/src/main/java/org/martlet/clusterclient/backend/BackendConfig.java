@@ -13,6 +13,7 @@ import org.martlet.common.http.Timeouts;
 /// @param errorInterval errors are forgotten after this time without a new one
 /// @param writeQuorum how many copies a change needs
 /// @param nodesPerReplica the most devices to ask, for each replica
+/// @param leastGrace see [#grace]
 public record BackendConfig(
     Duration connectTimeout,
     Duration nodeTimeout,
@@ -20,7 +21,28 @@ public record BackendConfig(
     int errorLimit,
     Duration errorInterval,
     WriteQuorum writeQuorum,
-    int nodesPerReplica) {
+    int nodesPerReplica,
+    Duration leastGrace) {
+
+  public BackendConfig(
+      Duration connectTimeout,
+      Duration nodeTimeout,
+      Duration postQuorumTimeout,
+      int errorLimit,
+      Duration errorInterval,
+      WriteQuorum writeQuorum,
+      int nodesPerReplica) {
+    this(
+        connectTimeout,
+        nodeTimeout,
+        postQuorumTimeout,
+        errorLimit,
+        errorInterval,
+        writeQuorum,
+        nodesPerReplica,
+        postQuorumTimeout.dividedBy(16));
+  }
+
   public BackendConfig {
     if (!connectTimeout.isPositive()
         || !nodeTimeout.isPositive()
@@ -45,7 +67,7 @@ public record BackendConfig(
   /// little.
   public Duration grace(Duration taken) {
     long most = postQuorumTimeout.toNanos();
-    return Duration.ofNanos(Math.clamp(taken.toNanos(), most / 16, most));
+    return Duration.ofNanos(Math.max(leastGrace.toNanos(), Math.min(taken.toNanos(), most)));
   }
 
   /// The same with the timeouts of another kind of work.
@@ -57,7 +79,20 @@ public record BackendConfig(
         errorLimit,
         errorInterval,
         writeQuorum,
-        nodesPerReplica);
+        nodesPerReplica,
+        leastGrace);
+  }
+
+  public BackendConfig withGrace(Duration least) {
+    return new BackendConfig(
+        connectTimeout,
+        nodeTimeout,
+        postQuorumTimeout,
+        errorLimit,
+        errorInterval,
+        writeQuorum,
+        nodesPerReplica,
+        least);
   }
 
   public static BackendConfig defaults() {

@@ -135,6 +135,16 @@ public final class StorageCluster {
     return Placement.of(holder, hasher.hash(object));
   }
 
+  /// How many servers have the records of a policy; 0 if there is no such policy.
+  public int servers(int policy) {
+    return (int)
+        rings.object(policy).stream()
+            .flatMap(holder -> holder.current().devices().stream())
+            .map(RingDevice::address)
+            .distinct()
+            .count();
+  }
+
   /// Whether a ring is still that of a policy.
   boolean isInForce(Ring ring, int policy) {
     return rings.object(policy).map(RingHolder::current).orElse(ring) == ring;

@@ -1,5 +1,6 @@
 package org.martlet.common.peer;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.BlockingHandlers;
@@ -56,6 +58,13 @@ public final class BatchingClient implements HttpClient {
 
   private static final int PAUSES = 20;
 
+  /// The more servers share the callers, the rarer are the requests for one. So a batch with fewer
+  /// than [#WORTHWHILE] pauses this long for each other busy server, as long as it grows.
+  private static final Duration LINGER = Duration.ofMillis(2);
+
+  private static final Duration MAX_LINGER = Duration.ofSeconds(2);
+  private static final int WORTHWHILE = 32;
+
   /// How long it counts that a server takes batches, or does not.
   private static final Duration KNOWN = Duration.ofMinutes(10);
 
@@ -64,6 +73,7 @@ public final class BatchingClient implements HttpClient {
   private final LongSupplier nanos;
   private final Sleeper sleeper;
   private final Map<Endpoint, Server> servers = new ConcurrentHashMap<>();
+  private final AtomicInteger busyServers = new AtomicInteger();
   private final BackgroundIds ids = new BackgroundIds("batch", System.nanoTime());
 
   /// @param longestWait after which a request fails instead of being sent
@@ -173,6 +183,7 @@ public final class BatchingClient implements HttpClient {
       waiting.add(call);
       if (!isSending) {
         isSending = true;
+        busyServers.incrementAndGet();
         Thread.ofVirtual().name("batches").start(this::run);
       }
     }
@@ -183,6 +194,9 @@ public final class BatchingClient implements HttpClient {
 
     private synchronized boolean goesOn() {
       isSending = !waiting.isEmpty();
+      if (!isSending) {
+        busyServers.decrementAndGet();
+      }
       return isSending;
     }
 
@@ -208,6 +222,21 @@ public final class BatchingClient implements HttpClient {
       for (int i = 0; i < PAUSES && size() > before && !isKnownAs(false); i++) {
         before = size();
         sleeper.sleep(QUIET);
+      }
+      linger();
+    }
+
+    private void linger() throws InterruptedException {
+      Duration left = MAX_LINGER;
+      int before = 0;
+      while (size() > before && size() < WORTHWHILE && !isKnownAs(false)) {
+        Duration pause = Comparators.min(left, LINGER.multipliedBy(busyServers.get() - 1L));
+        if (pause.isZero()) {
+          return;
+        }
+        before = size();
+        sleeper.sleep(pause);
+        left = left.minus(pause);
       }
     }
 
