@@ -45,7 +45,7 @@ COPY control/src control/src
 COPY cli/src cli/src
 RUN mvn $MAVEN_FLAGS package
 
-FROM eclipse-temurin:25-jre
+FROM eclipse-temurin:25-jre AS runtime
 # The id is fixed, so that later images can use the files in existing volumes.
 ARG ID=10001
 RUN groupadd --system --gid $ID martlet \
@@ -78,3 +78,19 @@ HEALTHCHECK --interval=5s --timeout=5s --start-period=300s --retries=3 CMD ["/op
 # The script executes the JVM in its place: so the JVM is process 1 and gets the signals.
 ENTRYPOINT ["/opt/martlet/martlet"]
 CMD ["serve", "/data"]
+
+# For set-ups that were written for MinIO: docker build -f docker/Dockerfile --target for-minio -t martlet:for-minio .
+# They expect root, and mount directories that belong to it.
+FROM runtime AS for-minio
+USER root
+RUN { command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }; } \
+    && ln -s /opt/martlet/docker/minio /opt/martlet/docker/mc /usr/bin/ \
+    && ln -s /opt/martlet/docker/minio /usr/bin/docker-entrypoint.sh
+# Process 1 is often a shell, whose arguments do not tell the role.
+ENV MARTLET_HEALTH_PORTS=6203
+EXPOSE 9000 9001
+ENTRYPOINT ["/usr/bin/minio"]
+CMD ["server", "/data"]
+
+# The last stage is the default.
+FROM runtime

@@ -13,6 +13,7 @@ final class MachineServices {
 
   static MachineServer server() {
     return new MachineServer(
-        List.of(new Admission(), new ProxyEntry(), new MemberHealth(), new DeadDiskWatch()));
+        List.of(new Admission(), new ProxyEntry(), new MemberHealth(), new DeadDiskWatch()),
+        System.getenv());
   }
 }

@@ -45,6 +45,7 @@ import org.martlet.launcher.role.KeepPortsCommand;
 import org.martlet.launcher.role.NodeCommand;
 import org.martlet.launcher.role.ObjectServerCommand;
 import org.martlet.launcher.role.ProxyServerCommand;
+import org.martlet.launcher.serve.MinioServerCommand;
 import org.martlet.launcher.serve.ServeCommand;
 import org.martlet.launcher.up.UpCommand;
 import org.martlet.ringbuilder.cli.GetNodesCommand;
@@ -140,6 +141,7 @@ public final class Martlet implements Runnable {
             "Start",
             new UpCommand(),
             new ServeCommand(MachineServices.server()),
+            new MinioServerCommand(MachineServices.server(), System.getenv()),
             new PlanCommand()),
         CommandGroup.of("Grow and repair", new ClusterCommands(), new DiskCommands()),
         CommandGroup.of(

@@ -80,7 +80,8 @@ public record DeviceIdentity(
     return OF_VOLUME.matcher(name).matches();
   }
 
-  private static boolean isNothing(String name) {
+  /// Whether a directory with an entry of this name still counts as empty.
+  public static boolean isNothing(String name) {
     return NOTHING.contains(name) || isOfVolume(name);
   }
 

@@ -152,7 +152,8 @@ public final class Home {
     return root.resolve("starts");
   }
 
-  /// Exists from the set-up by `serve` until the first key has been shown.
+  /// Exists from the set-up by `serve` until the first key has been shown. Its lines are further
+  /// buckets to create.
   public Path firstKeyDue() {
     return root.resolve("first-key-due");
   }

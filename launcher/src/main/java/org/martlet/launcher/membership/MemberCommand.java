@@ -59,7 +59,7 @@ abstract class MemberCommand implements Callable<Integer> {
       List<Path> named =
           DiskPatterns.expand(Stream.concat(moreDisks().stream(), disks.stream()).toList());
       if (options.serve()) {
-        MachineServer.checkVariables();
+        requireNonNull(server).get().checkVariables();
       }
       NewMember member = NewMember.of(named, options, out);
       Finish finish = setUp(member, secret);

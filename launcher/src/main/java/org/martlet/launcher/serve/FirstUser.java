@@ -29,6 +29,11 @@ record FirstUser(String login, Optional<KeyPair> key, List<String> buckets) {
         Variables.value(environment, BUCKETS).map(FirstUser::buckets).orElse(List.of()));
   }
 
+  FirstUser withBuckets(List<String> more) {
+    return new FirstUser(
+        login, key, Stream.concat(buckets.stream(), more.stream()).distinct().toList());
+  }
+
   String account() {
     return login.substring(0, login.indexOf(':'));
   }

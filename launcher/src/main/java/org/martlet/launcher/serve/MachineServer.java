@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.server.ServerTls;
@@ -38,9 +39,16 @@ public final class MachineServer {
   private static final Logger LOG = LoggerFactory.getLogger(MachineServer.class);
 
   private final List<MachineService> services;
+  private final Map<String, String> variables;
 
-  public MachineServer(List<MachineService> services) {
+  public MachineServer(List<MachineService> services, Map<String, String> variables) {
     this.services = List.copyOf(services);
+    this.variables = Map.copyOf(variables);
+  }
+
+  /// The same with other variables for the first user. Those for files stay the process's.
+  MachineServer with(Map<String, String> others) {
+    return new MachineServer(services, others);
   }
 
   /// Serves until the process is told to stop. Never returns.
@@ -51,9 +59,10 @@ public final class MachineServer {
   public void run(Home home, VerboseOption verbose, PrintWriter out) {
     Logging.toStandardOutput();
     checkVariables().ifPresent(warning -> LOG.warn("{}", warning));
-    FirstUser user = FirstUser.read(System.getenv());
+    FirstUser user;
     try {
       prepare(home);
+      user = FirstUser.read(variables).withBuckets(BucketFolders.due(home));
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
@@ -68,14 +77,14 @@ public final class MachineServer {
   /// Finds mistakes in the variables; call it before anything is written.
   ///
   /// @return a warning
-  public static Optional<String> checkVariables() {
-    Optional<String> warning = StrayVariables.check(System.getenv());
-    FirstUser.read(System.getenv());
+  public Optional<String> checkVariables() {
+    Optional<String> warning = StrayVariables.check(variables);
+    FirstUser.read(variables);
     return warning;
   }
 
   /// Checks the files of a home, and the variables.
-  static void check(Home home, CommandLine command) {
+  void check(Home home, CommandLine command) {
     checkVariables().ifPresent(warning -> command.getErr().println("warning: " + warning));
     checkSecrets(home);
     process(home).checkOnly(command);

@@ -3,23 +3,12 @@ package org.martlet.launcher.serve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import org.martlet.cli.options.FastOption;
-import org.martlet.cli.options.HomeOption;
 import org.martlet.cli.options.NetworkOptions;
-import org.martlet.cli.terminal.SchemeOption;
-import org.martlet.common.erasure.Scheme;
 import org.martlet.common.runtime.Failures;
-import org.martlet.control.layout.LayoutFile;
-import org.martlet.control.layout.SchemeFit;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.DiskPatterns;
-import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
-import org.martlet.control.machine.Network;
-import org.martlet.control.machine.OldHome;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,17 +43,8 @@ public final class ServeCommand implements Callable<Integer> {
           "A directory for each disk, or a range such as d{1...4}; empty at the first start.")
   private List<Path> disks = List.of();
 
-  @Mixin private FastOption fast = new FastOption();
   @Mixin private NetworkOptions network = new NetworkOptions();
-  @Mixin private HomeOption homes = new HomeOption();
-
-  @Option(
-      names = "--erasure",
-      paramLabel = "K+M",
-      converter = SchemeOption.class,
-      description =
-          "At the first start: erasure coding for large objects, such as 4+2, on K+M disks or more.")
-  private @Nullable Scheme erasure;
+  @Mixin private StartOptions start = new StartOptions();
 
   @Option(
       names = "--check",
@@ -83,52 +63,18 @@ public final class ServeCommand implements Callable<Integer> {
     try {
       if (checkOnly) {
         Logging.quiet();
-        MachineServer.check(homes.existing(DiskPatterns.expand(disks)), spec.commandLine());
+        server.check(start.existingHome(DiskPatterns.expand(disks)), spec.commandLine());
         return 0;
       }
       Logging.toStandardOutput();
       disks = DiskPatterns.expand(disks);
       // Mistakes in variables and options are found before anything is written.
-      MachineServer.checkVariables();
-      Network first = network.applyTo(Network.ALONE);
-      Home home = homes.of(disks);
-      if (erasure != null) {
-        check(erasure, home);
-      }
-      if (!home.exists()) {
-        Disks.checkNew(disks);
-        fast.check(disks);
-        home.makeDirectories();
-      }
-      home.serve();
-      if (home.exists()) {
-        OldHome.catchUp(home, disks);
-        Setup.follow(home, disks, network.applyTo(home.machine().network()));
-      } else {
-        home.write(home.firstKeyDue(), "");
-        Setup.found(home, first, Optional.empty(), disks, Optional.ofNullable(erasure));
-      }
-      fast.applyTo(home);
+      server.checkVariables();
+      Home home = start.open(disks, network::applyTo, BucketFolders.NONE);
       server.run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
-    }
-  }
-
-  private void check(Scheme scheme, Home home) throws IOException {
-    if (!home.exists()) {
-      Optional<String> lack = SchemeFit.lack(scheme, List.of(disks.size()));
-      if (lack.isPresent()) {
-        throw new UserMistake(lack.get());
-      }
-    } else if (new LayoutFile(home.rings())
-        .read()
-        .filter(layout -> layout.schemes().contains(scheme))
-        .isEmpty()) {
-      throw new UserMistake(
-          "--erasure only applies to the first start. Start without it, and then run: martlet cluster apply --erasure %s --default"
-              .formatted(scheme));
     }
   }
 }

@@ -45,7 +45,7 @@ final class ForeignApis {
     }
     return new S3Exception(
         ErrorCode.NOT_IMPLEMENTED,
-        "This path belongs to MinIO's own API (mc admin, mc quota, mc ready, mc ping), which this"
+        "This path belongs to MinIO's own API (mc admin, mc quota), which this"
             + " server does not have. Use the command martlet, and GET /ready.");
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -25,11 +26,21 @@ import org.martlet.common.runtime.Readiness;
 /// operator has created a certain file: then the answer is 503 `DISABLED BY FILE`, as in Swift, and
 /// `/ready` says the same.
 ///
+/// MinIO's paths answer like `/ready`. Its `live` does so only until the process has been ready
+/// once: scripts take it for the end of the start, and platforms for a reason to restart.
+///
 /// - Threads: any; looks for the file on the executor. After [#PATIENCE], the disk counts as hung,
 ///   and the last result is used.
 public final class HealthPage {
   private static final String LIVE = "/healthcheck";
   private static final String READY = "/ready";
+  private static final String MINIO_LIVE = "/minio/health/live";
+
+  /// Without a query: `?maintenance=true` asks whether the machine may stop.
+  private static final Set<String> OF_MINIO =
+      Set.of(
+          MINIO_LIVE, "/minio/health/ready", "/minio/health/cluster", "/minio/health/cluster/read");
+
   private static final String DISABLED = "DISABLED BY FILE";
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -40,6 +51,7 @@ public final class HealthPage {
       new AtomicReference<>(CompletableFuture.completedFuture(false));
   private final Map<String, Check> checks = new ConcurrentHashMap<>();
   private volatile boolean lastSeen;
+  private volatile boolean wasReady;
 
   /// A further condition for a process that is ready.
   @FunctionalInterface
@@ -52,7 +64,8 @@ public final class HealthPage {
   static boolean isAsked(RequestLine line) {
     return line.target().equals(READY)
         || line.target().startsWith(READY + "?")
-        || line.target().equals(LIVE);
+        || line.target().equals(LIVE)
+        || OF_MINIO.contains(line.target());
   }
 
   /// @param disablingFile while it exists, both answers are 503
@@ -74,7 +87,7 @@ public final class HealthPage {
       Request request = server.request();
       String path = request.rawPath();
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-      if (reads && path.equals(READY)) {
+      if (reads && (path.equals(READY) || OF_MINIO.contains(request.target()))) {
         return disabled().thenCompose(disabled -> ready(request, disabled));
       }
       if (reads && path.equals(LIVE) && disablingFile.isPresent()) {
@@ -118,7 +131,11 @@ public final class HealthPage {
     if (disabled) {
       return CompletableFuture.completedFuture(answer(request, 503, DISABLED));
     }
-    List<String> reasons = readiness.whyNot();
+    List<String> reasons =
+        wasReady && request.target().equals(MINIO_LIVE) ? List.of() : readiness.whyNot();
+    if (reasons.isEmpty()) {
+      wasReady = true;
+    }
     Check check = checks.get(request.rawQuery());
     return reasons.isEmpty() && check != null
         ? check.whyNot().thenApply(further -> ready(request, further))

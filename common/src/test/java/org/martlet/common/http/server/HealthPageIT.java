@@ -49,6 +49,21 @@ class HealthPageIT {
   }
 
   @Test
+  void miniosLivenessWaitsOnlyForTheStart() throws Exception {
+    Readiness readiness = new Readiness();
+    try (Loopback loopback = serving(readiness, Optional.empty())) {
+      assertThat(ask(loopback, "GET", "/minio/health/live")).startsWith("503");
+      readiness.started();
+      assertThat(ask(loopback, "HEAD", "/minio/health/cluster")).isEqualTo("200 ");
+      readiness.add(() -> Optional.of("no device is online"));
+      assertThat(ask(loopback, "GET", "/minio/health/live")).isEqualTo("200 ready\n");
+      for (String page : List.of("ready", "cluster", "cluster/read")) {
+        assertThat(ask(loopback, "GET", "/minio/health/" + page)).startsWith("503");
+      }
+    }
+  }
+
+  @Test
   void aQueryNamesAFurtherCheckAndAnUnknownOneIsIgnored() throws Exception {
     Readiness readiness = new Readiness();
     HealthPage page = new HealthPage(readiness, Optional.empty(), Runnable::run);

@@ -1,0 +1,143 @@
+package org.martlet.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `martlet server`, with MinIO's own client.
+class MinioServerIT {
+  private static final String HOST = "127.0.1.126:18126";
+  private static final String SECRET = "the-root-password";
+
+  private static final Path MC =
+      Path.of(System.getProperty("user.home"), ".cache/martlet-clients/programs/bin/mc");
+
+  @TempDir Path work;
+
+  private MartletProcess server(Map<String, String> variables, String... more) {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(MartletProcess.NO_RESERVE);
+    all.putAll(MartletProcess.UNHURRIED);
+    all.putAll(Map.of("MINIO_ROOT_USER", "root", "MINIO_ROOT_PASSWORD", SECRET));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "server",
+                "--address",
+                HOST,
+                work.resolve("data").toString(),
+                "--storage-port=18128"));
+    arguments.addAll(List.of(more));
+    return MartletProcess.start(all, arguments.toArray(String[]::new));
+  }
+
+  private String mc(String... words) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "MC_HOST_here=http://root:" + SECRET + "@" + HOST,
+                MC.toString(),
+                "-C",
+                work.resolve("mc").toString()));
+    command.addAll(List.of(words));
+    MartletProcess.Finished done = MartletProcess.run(command, work);
+    assertThat(done.exitCode()).as(done.output()).isZero();
+    return done.output();
+  }
+
+  private static String ask(String line, String host, String fields) throws IOException {
+    try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.1.126"), 18_126)) {
+      socket
+          .getOutputStream()
+          .write(
+              "%s HTTP/1.1\r\nHost: %s\r\n%sConnection: close\r\n\r\n"
+                  .formatted(line, host, fields)
+                  .getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static String preflight() throws IOException {
+    return ask(
+        "OPTIONS /photos/a",
+        HOST,
+        "Origin: https://app.example\r\nAccess-Control-Request-Method: PUT\r\n");
+  }
+
+  @Test
+  void aScriptForMinioWorksTwice() throws IOException {
+    assumeTrue(
+        Files.isExecutable(MC), "mc is not there (.ci/run installs it): this test is skipped");
+    Path folder = Files.createDirectories(work.resolve("data/photos"));
+    Files.writeString(work.resolve("a"), "miaow");
+    try (MartletProcess first =
+        server(
+            Map.of("MINIO_DOMAIN", "minio", "MINIO_UPDATE", "off", "MINIO_REGION", "north"),
+            "--quiet")) {
+      first.await(Pattern.compile("^  home "));
+      mc("ready", "here");
+      assertThat(mc("ping", "--count", "1", "here")).contains("status=ok");
+      mc("cp", "a", "here/photos/a");
+      mc("anonymous", "set", "download", "here/photos");
+      assertThat(ask("GET /a", "photos.minio", "")).endsWith("miaow");
+      assertThat(ask("GET /photos?location", HOST, "")).contains("north");
+      assertThat(preflight())
+          .containsIgnoringCase("Allow-Origin: *")
+          .doesNotContainIgnoringCase("Credentials");
+
+      mc("mb", "here/minio");
+      mc("cp", "a", "here/minio/health/live");
+      assertThat(mc("cat", "here/minio/health/live")).isEqualTo("miaow");
+      assertThat(ask("GET /minio/health/live", "minio", "")).endsWith("ready\n");
+      assertThat(ask("GET /minio/health/cluster?maintenance=true", HOST, ""))
+          .startsWith("HTTP/1.1 501");
+      assertThat(first.output())
+          .contains("no effect: MINIO_UPDATE.", "--quiet has no effect")
+          .doesNotContain(SECRET);
+      assertThat(first.stop()).isZero();
+    }
+    Files.createDirectories(folder);
+    try (MartletProcess second =
+        server(Map.of("MINIO_API_CORS_ALLOW_ORIGIN", "https://other.example"))) {
+      second.await(Pattern.compile("^  home "));
+      assertThat(mc("cat", "here/photos/a")).isEqualTo("miaow");
+      assertThat(mc("ls", "here").lines()).hasSize(2);
+      assertThat(preflight()).startsWith("HTTP/1.1 403");
+    }
+  }
+
+  @Test
+  void aRefusalChangesNothing() throws IOException {
+    Path folder = Files.createDirectories(work.resolve("data/photos"));
+    Files.createFile(work.resolve("public.crt"));
+    refuses("docs/run/encryption.md", server(Map.of("MINIO_KMS_SECRET_KEY", "k:v")));
+    refuses("martlet cluster join", server(Map.of(), "http://m{1...4}/data"));
+    refuses("TLS__CERTIFICATE=", server(Map.of(), "-S", work.toString()));
+    refuses("CONSOLE__BIND_IP", server(Map.of(), "--console-address", "127.0.0.1:18127"));
+    Path own = Files.createDirectory(work.resolve("data/.minio.sys"));
+    refuses("docs/run/migrate.md", server(Map.of()));
+    assertThat(MoreFiles.listFiles(work.resolve("data"))).containsExactlyInAnyOrder(folder, own);
+  }
+
+  private static void refuses(String remedy, MartletProcess server) {
+    try (server) {
+      server.await(Pattern.compile(Pattern.quote(remedy)));
+      assertThat(server.exitCode()).isOne();
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package org.martlet.launcher.serve;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.control.machine.ManagedToml;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Variables;
+
+/// Reads MinIO's variables. No message has a value.
+record MinioVariables(Map<String, String> environment) {
+  private static final String FILE = "_FILE";
+
+  /// A setting, with its names from the newest to the oldest.
+  enum Setting {
+    ACCESS_KEY("ROOT_USER", "ACCESS_KEY"),
+    SECRET_KEY("ROOT_PASSWORD", "SECRET_KEY"),
+    BUCKETS("DEFAULT_BUCKETS"),
+    VOLUMES("VOLUMES"),
+    ADDRESS("ADDRESS"),
+    CONSOLE_ADDRESS("CONSOLE_ADDRESS"),
+    DOMAINS("DOMAIN"),
+    ORIGINS("API_CORS_ALLOW_ORIGIN"),
+    REGION("SITE_REGION", "REGION", "REGION_NAME");
+
+    private final ImmutableList<String> names;
+
+    Setting(String... names) {
+      this.names = Stream.of(names).map("MINIO_"::concat).collect(ImmutableList.toImmutableList());
+    }
+  }
+
+  private static final Map<Setting, String> OF_FIRST_USER =
+      Map.of(
+          Setting.ACCESS_KEY,
+          FirstUser.ACCESS_KEY,
+          Setting.SECRET_KEY,
+          FirstUser.SECRET_KEY,
+          Setting.BUCKETS,
+          FirstUser.BUCKETS);
+
+  Optional<String> value(Setting setting) {
+    return Variables.value(environment, name(setting));
+  }
+
+  /// The items between commas or blanks.
+  List<String> items(Setting setting) {
+    return Splitter.onPattern("[,\\s]").omitEmptyStrings().splitToList(value(setting).orElse(""));
+  }
+
+  /// The one in use, or else the newest.
+  private String name(Setting setting) {
+    return setting.names.stream()
+        .filter(name -> Variables.value(environment, name).isPresent())
+        .findFirst()
+        .orElse(setting.names.getFirst());
+  }
+
+  /// The variables as `serve` reads them. Those of MinIO that remain have no effect.
+  ///
+  /// @throws UserMistake with MinIO's names, if the first key or a bucket is wrong
+  Map<String, String> translated() {
+    Map<String, String> ours = new HashMap<>(environment);
+    for (Setting setting : Setting.values()) {
+      ours.remove(name(setting));
+      ours.remove(name(setting) + FILE);
+    }
+    Map<String, String> theirNames = new HashMap<>();
+    OF_FIRST_USER.forEach(
+        (setting, own) -> {
+          if (Variables.value(environment, own).isEmpty()) {
+            value(setting).ifPresent(value -> ours.put(own, value));
+            theirNames.put(own, name(setting));
+          } else if (value(setting).isPresent()) {
+            throw new UserMistake(
+                name(setting) + " and " + own + " are both set: remove one of them");
+          }
+        });
+    try {
+      FirstUser.read(ours);
+      return ours;
+    } catch (UserMistake e) {
+      String message = String.valueOf(e.getMessage());
+      for (Map.Entry<String, String> name : theirNames.entrySet()) {
+        message = message.replace(name.getKey(), name.getValue());
+      }
+      throw new UserMistake(message, e);
+    }
+  }
+
+  /// Writes the settings of the proxy. Without a word on origins, MinIO allows all.
+  void applyTo(ManagedToml proxy) {
+    List<String> origins = items(Setting.ORIGINS);
+    proxy
+        .set("client_api", "cors_allow_origin", origins.isEmpty() ? List.of("*") : origins)
+        .set("s3", "domains", items(Setting.DOMAINS));
+    value(Setting.REGION)
+        .ifPresentOrElse(
+            region -> proxy.set("s3", "region", region), () -> proxy.remove("s3", "region"));
+  }
+
+  @Override
+  public String toString() {
+    return "MinioVariables[hidden]";
+  }
+}
