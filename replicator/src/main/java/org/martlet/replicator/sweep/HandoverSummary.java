@@ -44,6 +44,7 @@ public record HandoverSummary(
   private static final char SETTLED = 's';
   private static final char DELIVERED = 'd';
   private static final char MOVING = 'm';
+  private static final char OTHER_RING = 'o';
   private static final char ASK = '?';
 
   /// A ring may rest with a few devices that are not done, so their servers' details matter.
@@ -76,7 +77,7 @@ public record HandoverSummary(
     SetMultimap<Endpoint, String> devices = devices(ring);
     int moving = 0;
     for (Endpoint server : devices.keySet()) {
-      char letter = MOVING;
+      char letter = OTHER_RING;
       try {
         Report said = reports.of(server, policy);
         if (said.version() == ring.version()) {
@@ -92,7 +93,8 @@ public record HandoverSummary(
         // Others may reach it.
         letter = ASK;
       }
-      letters.append(letter == MOVING && ++moving <= MOVING_IN_DETAIL ? ASK : letter);
+      boolean isBehind = letter == MOVING || letter == OTHER_RING;
+      letters.append(isBehind && ++moving <= MOVING_IN_DETAIL ? ASK : letter);
     }
     return new HandoverSummary(
         fingerprint(ring),
@@ -141,6 +143,8 @@ public record HandoverSummary(
         reports.put(
             server,
             new Report(of.version(), all, Set.of(), former, letter == COMPLETE, Set.of(), told));
+      } else if (letter == OTHER_RING) {
+        reports.put(server, new Report(-1, Set.of(), all, Set.of(), false));
       } else if (letter == DELIVERED || letter == MOVING) {
         Set<String> delivered = letter == DELIVERED ? all : Set.of();
         reports.put(

@@ -27,7 +27,10 @@ record SharedReports(HandoverReports direct, Ring ring, int policy) {
   /// The first servers of the ring. The next one stands in for one that does not answer.
   private static final int COLLECTORS = 3;
 
-  /// A collector may be paused, or have another ring.
+  /// A collector may be paused, or have another ring. After this time the next is asked, too.
+  private static final Duration ONE_LAP = Duration.ofMinutes(2);
+
+  /// After this time without a summary, all are asked.
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   /// Empty if the caller should try again later.
@@ -39,6 +42,7 @@ record SharedReports(HandoverReports direct, Ring ring, int policy) {
     if (servers.size() <= FEW) {
       return Optional.of(direct);
     }
+    boolean mayCome = false;
     for (Endpoint collector : Iterables.limit(servers, COLLECTORS)) {
       try {
         HandoverSummary summary = direct.summary(collector, policy);
@@ -46,14 +50,15 @@ record SharedReports(HandoverReports direct, Ring ring, int policy) {
             && summary.ageMillis() <= Comparators.min(age, PATIENCE).toMillis()) {
           return Optional.of(beforeDirect(summary.reports(ring, awaited)));
         }
-        if (age.compareTo(PATIENCE) < 0) {
-          return Optional.empty();
+        mayCome = age.compareTo(PATIENCE) < 0;
+        if (age.compareTo(ONE_LAP) < 0) {
+          break;
         }
       } catch (ReplicaFault | IllegalArgumentException e) {
         // It is away, or of a release without summaries.
       }
     }
-    return Optional.of(direct);
+    return mayCome ? Optional.empty() : Optional.of(direct);
   }
 
   private HandoverReports beforeDirect(Map<Endpoint, Report> known) {

@@ -137,6 +137,24 @@ class SharedReportsTest implements HandoverReports {
   }
 
   @Test
+  void theNextCollectorStandsInForOneThatIsStuck() {
+    collectors.put(
+        new Endpoint("m0", 6200),
+        new HandoverCollector(cluster(new RingHolder(ring), this), () -> nanos, never -> {}));
+    Machine one = new Machine(this);
+    run(5, List.of(one));
+    assertThat(one.findings()).containsOnly(true);
+  }
+
+  @Test
+  void aServerWithAnotherRingSaysNothingAboutThisOne() {
+    usual = new Report(3, Set.of("d1"), Set.of(), Set.of());
+    assertThat(HandoverSummary.collect(ring, 0, this).reports(ring, List.of()).values())
+        .isNotEmpty()
+        .noneMatch(said -> said.version() == ring.version());
+  }
+
+  @Test
   void summariesLeadToTheSameFindingsAsAskingAll() {
     Departure unknown = new Departure("m9", 6200, List.of("dead"), Instant.EPOCH, 0.6);
     List<Report> kinds =
