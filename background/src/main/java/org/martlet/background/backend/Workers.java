@@ -18,6 +18,10 @@ public final class Workers {
     this.concurrency = concurrency;
   }
 
+  public int concurrency() {
+    return concurrency;
+  }
+
   /// Returns when all are done, or throws the first exception then.
   public <T> void each(Collection<T> items, Consumer<T> step) {
     if (concurrency == 1) {

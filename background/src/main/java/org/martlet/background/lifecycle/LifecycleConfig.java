@@ -14,6 +14,9 @@ public record LifecycleConfig(Duration interval, int concurrency) {
   /// about five steps, each of which sends a batch to every server.
   private static final int FOR_A_SERVER = 16;
 
+  /// Far more than the threads of one take, so that all leave most of the heap to others.
+  private static final int HEAP_FOR_ONE = 256 << 10;
+
   private static final int FEWEST = 500;
   private static final int MOST = 5000;
 
@@ -25,7 +28,9 @@ public record LifecycleConfig(Duration interval, int concurrency) {
 
   /// How many objects to handle at once, if they lie on so many servers.
   int atOnce(int servers) {
-    return concurrency > 0 ? concurrency : Math.clamp((long) FOR_A_SERVER * servers, FEWEST, MOST);
+    long wanted =
+        Math.min((long) FOR_A_SERVER * servers, Runtime.getRuntime().maxMemory() / HEAP_FOR_ONE);
+    return concurrency > 0 ? concurrency : Math.clamp(wanted, FEWEST, MOST);
   }
 
   /// Reads the table of the service.

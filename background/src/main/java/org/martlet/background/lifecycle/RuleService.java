@@ -232,7 +232,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
           return false;
         }
         each(listed, Aged::name, step);
-        size = Math.max(FIRST_PAGE, Math.min(GROWTH * size, concurrency * round.shares));
+        int workers = backends.workers(concurrency).concurrency();
+        size = Math.max(FIRST_PAGE, Math.min(GROWTH * size, workers * round.shares));
       } while (from.isPresent());
       return true;
     }
