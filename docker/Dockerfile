@@ -86,8 +86,6 @@ USER root
 RUN { command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }; } \
     && ln -s /opt/martlet/docker/minio /opt/martlet/docker/mc /usr/bin/ \
     && ln -s /opt/martlet/docker/minio /usr/bin/docker-entrypoint.sh
-# Process 1 is often a shell, whose arguments do not tell the role.
-ENV MARTLET_HEALTH_PORTS=6203
 EXPOSE 9000 9001
 ENTRYPOINT ["/usr/bin/minio"]
 CMD ["server", "/data"]

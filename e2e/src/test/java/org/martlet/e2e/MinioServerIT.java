@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `martlet server`, with MinIO's own client.
 class MinioServerIT {
   private static final String HOST = "127.0.1.126:18126";
-  private static final String SECRET = "the-root-password";
+  private static final String SECRET = "minioadmin";
 
   private static final Path MC =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients/programs/bin/mc");
@@ -103,11 +103,11 @@ class MinioServerIT {
       mc("mb", "here/minio");
       mc("cp", "a", "here/minio/health/live");
       assertThat(mc("cat", "here/minio/health/live")).isEqualTo("miaow");
-      assertThat(ask("GET /minio/health/live", "minio", "")).endsWith("ready\n");
+      assertThat(ask("GET /minio/health/live", "node1.minio", "")).endsWith("ready\n");
       assertThat(ask("GET /minio/health/cluster?maintenance=true", HOST, ""))
           .startsWith("HTTP/1.1 501");
       assertThat(first.output())
-          .contains("no effect: MINIO_UPDATE.", "--quiet has no effect")
+          .contains("no effect: MINIO_UPDATE.", "--quiet has no effect", "everybody knows")
           .doesNotContain(SECRET);
       assertThat(first.stop()).isZero();
     }
@@ -129,6 +129,7 @@ class MinioServerIT {
     refuses("martlet cluster join", server(Map.of(), "http://m{1...4}/data"));
     refuses("TLS__CERTIFICATE=", server(Map.of(), "-S", work.toString()));
     refuses("CONSOLE__BIND_IP", server(Map.of(), "--console-address", "127.0.0.1:18127"));
+    refuses("martlet: ", server(Map.of(), "--home", work.resolve("public.crt/home").toString()));
     Path own = Files.createDirectory(work.resolve("data/.minio.sys"));
     refuses("docs/run/migrate.md", server(Map.of()));
     assertThat(MoreFiles.listFiles(work.resolve("data"))).containsExactlyInAnyOrder(folder, own);

@@ -13,6 +13,7 @@ import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.server.HealthPage;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Healthcheck;
@@ -110,7 +111,7 @@ final class Dispatcher implements Filter.Next {
 
   /// Load balancers may know a proxy by a name that looks like a bucket's: `proxy1.s3.example.com`.
   private boolean mayBeProbe(Request request) {
-    return PROBES.contains(request.rawPath())
+    return (PROBES.contains(request.rawPath()) || HealthPage.OF_MINIO.contains(request.target()))
         && !marks.isCertain(request)
         && marks.hasBucketInHost(request);
   }

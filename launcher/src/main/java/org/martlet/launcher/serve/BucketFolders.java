@@ -68,6 +68,12 @@ record BucketFolders(List<Path> paths) {
     }
   }
 
+  void restore() throws IOException {
+    for (Path folder : paths) {
+      Files.createDirectories(folder);
+    }
+  }
+
   private static String name(Path entry) {
     return String.valueOf(entry.getFileName());
   }

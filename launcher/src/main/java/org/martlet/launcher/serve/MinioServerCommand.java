@@ -119,6 +119,10 @@ public final class MinioServerCommand implements Callable<Integer> {
       spec.commandLine().getParseResult().matchedOptions().stream()
           .filter(OptionSpec::hidden)
           .forEach(option -> LOG.warn("the option {} has no effect", option.longestName()));
+      if (variables.value(Setting.SECRET_KEY).equals(Optional.of("minioadmin"))) {
+        LOG.warn(
+            "the root password is MinIO's default, which everybody knows: whoever reaches this port has all rights, also a web page in your browser. Set another MINIO_ROOT_PASSWORD");
+      }
       translated.run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {

@@ -51,8 +51,13 @@ final class StartOptions {
     if (!home.exists()) {
       fast.check(disks);
       folders.remove();
-      Disks.checkNew(disks);
-      home.makeDirectories();
+      try {
+        Disks.checkNew(disks);
+        home.makeDirectories();
+      } catch (IOException | UserMistake e) {
+        folders.restore();
+        throw e;
+      }
     }
     home.serve();
     if (home.exists()) {

@@ -1,12 +1,12 @@
 package org.martlet.common.http.server;
 
+import com.google.common.collect.ImmutableSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -37,8 +37,8 @@ public final class HealthPage {
   private static final String MINIO_LIVE = "/minio/health/live";
 
   /// Without a query: `?maintenance=true` asks whether the machine may stop.
-  private static final Set<String> OF_MINIO =
-      Set.of(
+  public static final ImmutableSet<String> OF_MINIO =
+      ImmutableSet.of(
           MINIO_LIVE, "/minio/health/ready", "/minio/health/cluster", "/minio/health/cluster/read");
 
   private static final String DISABLED = "DISABLED BY FILE";
@@ -64,8 +64,7 @@ public final class HealthPage {
   static boolean isAsked(RequestLine line) {
     return line.target().equals(READY)
         || line.target().startsWith(READY + "?")
-        || line.target().equals(LIVE)
-        || OF_MINIO.contains(line.target());
+        || line.target().equals(LIVE);
   }
 
   /// @param disablingFile while it exists, both answers are 503
