@@ -71,7 +71,7 @@ class HelpTest {
       value = {
         "user | users",
         "policy | policies",
-        "server | serve",
+        "start | serve",
         "STATUS | status",
         "repl | replication",
         "invite | cluster invite",
