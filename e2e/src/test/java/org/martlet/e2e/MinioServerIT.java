@@ -107,7 +107,7 @@ class MinioServerIT {
       assertThat(ask("GET /minio/health/cluster?maintenance=true", HOST, ""))
           .startsWith("HTTP/1.1 501");
       assertThat(first.output())
-          .contains("no effect: MINIO_UPDATE.", "--quiet has no effect", "everybody knows")
+          .contains(" MINIO_UPDATE. See", "--quiet has no effect", "everybody knows")
           .doesNotContain(SECRET);
       assertThat(first.stop()).isZero();
     }

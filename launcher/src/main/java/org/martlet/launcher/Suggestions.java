@@ -19,7 +19,7 @@ final class Suggestions {
           Set.of("remove", "rm", "delete", "del", "revoke"),
           Set.of("list", "ls"),
           Set.of("status", "health", "info", "show"),
-          Set.of("serve", "server", "start", "run"),
+          Set.of("serve", "start", "run"),
           Set.of("policies", "policy"),
           Set.of("keys", "accesskey", "svcacct"));
 
