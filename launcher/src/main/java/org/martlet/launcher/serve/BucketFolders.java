@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
@@ -56,6 +57,11 @@ record BucketFolders(List<Path> paths) {
   /// The names that a first start has noted, until the first key and these buckets are stored.
   static List<String> due(Home home) throws IOException {
     return Files.exists(home.firstKeyDue()) ? Files.readAllLines(home.firstKeyDue()) : List.of();
+  }
+
+  /// An interrupted first start has already removed the folders that it has noted.
+  List<String> namesWithDue(Home home) throws IOException {
+    return Stream.concat(due(home).stream(), names().stream()).distinct().toList();
   }
 
   List<String> names() {

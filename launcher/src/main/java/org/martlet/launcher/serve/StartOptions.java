@@ -64,7 +64,7 @@ final class StartOptions {
       OldHome.catchUp(home, disks);
       Setup.follow(home, disks, network.apply(home.machine().network()));
     } else {
-      home.write(home.firstKeyDue(), String.join("\n", folders.names()));
+      home.write(home.firstKeyDue(), String.join("\n", folders.namesWithDue(home)));
       Setup.found(home, first, Optional.empty(), disks, Optional.ofNullable(erasure));
     }
     fast.applyTo(home);

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.control.machine.Home;
 import org.martlet.control.machine.Network;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import picocli.CommandLine;
 
 class MinioTranslationTest {
   @TempDir Path work;
@@ -52,6 +54,17 @@ class MinioTranslationTest {
             new MinioVariables(Map.of("MINIO_ROOT_USER", "app", name, "hush"))::translated)
         .hasMessageContaining(message)
         .hasMessageNotContaining("hush");
+  }
+
+  @Test
+  void aFirstStartKeepsTheBucketsOfAnInterruptedOne() throws IOException {
+    Home home = new Home(work.resolve("home"));
+    home.makeDirectories();
+    home.write(home.firstKeyDue(), "photos");
+    List<Path> disks = List.of(Files.createDirectories(work.resolve("d1/logs")).getParent());
+    StartOptions start = CommandLine.populateCommand(new StartOptions(), "--home=" + home.root());
+    start.open(disks, known -> known, BucketFolders.in(disks));
+    assertThat(BucketFolders.due(home)).containsExactly("photos", "logs");
   }
 
   private static Network network(String api, String console) {
