@@ -24,6 +24,7 @@
     <module>cluster-client</module>
     <module>identity</module>
     <module>key-manager</module>
+    <module>remote</module>
     <module>storage-service</module>
     <module>ring-builder</module>
     <module>jobs</module>
@@ -169,6 +170,11 @@
       </dependency>
       <dependency>
         <groupId>org.martlet</groupId>
+        <artifactId>martlet-remote</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
         <artifactId>martlet-identity</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
@@ -176,6 +182,12 @@
       <dependency>
         <groupId>org.martlet</groupId>
         <artifactId>martlet-key-manager</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.martlet</groupId>
+        <artifactId>martlet-remote</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

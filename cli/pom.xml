@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
       <artifactId>martlet-ring-builder</artifactId>
     </dependency>
     <dependency>

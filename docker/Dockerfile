@@ -12,6 +12,7 @@ COPY cluster-client/pom.xml cluster-client/
 COPY e2e/pom.xml e2e/
 COPY identity/pom.xml identity/
 COPY key-manager/pom.xml key-manager/
+COPY remote/pom.xml remote/
 COPY launcher/pom.xml launcher/
 COPY manual/pom.xml manual/
 COPY object-server/pom.xml object-server/
@@ -32,6 +33,7 @@ COPY container-server/src container-server/src
 COPY cluster-client/src cluster-client/src
 COPY identity/src identity/src
 COPY key-manager/src key-manager/src
+COPY remote/src remote/src
 COPY launcher/src launcher/src
 COPY object-server/src object-server/src
 COPY proxy-server/src proxy-server/src

@@ -59,6 +59,10 @@
     </dependency>
     <dependency>
       <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
       <artifactId>martlet-background</artifactId>
     </dependency>
     <dependency>
@@ -123,6 +127,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-key-manager</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

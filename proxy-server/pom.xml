@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
       <artifactId>martlet-storage-service</artifactId>
     </dependency>
     <dependency>
@@ -83,6 +87,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-key-manager</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -33,6 +33,10 @@
       <artifactId>martlet-key-manager</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -59,6 +63,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-key-manager</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

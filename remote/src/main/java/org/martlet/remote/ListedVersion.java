@@ -1,0 +1,29 @@
+package org.martlet.remote;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// An object, version or delete marker in a listing.
+///
+/// @param id empty in a listing of current objects
+/// @param modified as exact as the source lists it, which may be more so than its headers
+/// @param etag without quotes; empty for a delete marker
+/// @param size as listed: Swift lists a static large object with the size of its segments
+/// @param storageClass empty if the source names none
+public record ListedVersion(
+    String name,
+    Optional<String> id,
+    boolean latest,
+    boolean deleteMarker,
+    Instant modified,
+    String etag,
+    long size,
+    String storageClass) {
+  /// The id of what was written without versioning.
+  public static final String NULL = "null";
+
+  /// Exactly this version: reading it fails if it has been overwritten.
+  public ObjectRef in(String bucket) {
+    return new ObjectRef(bucket, name, id, Optional.of(etag).filter(tag -> !tag.isEmpty()));
+  }
+}

@@ -1,0 +1,39 @@
+package org.martlet.remote;
+
+import org.jspecify.annotations.Nullable;
+
+/// Why a source did not give what it was asked for. The message is for operators, and has no
+/// secret.
+public final class SourceFault extends Exception {
+  private static final long serialVersionUID = 1;
+
+  public enum Kind {
+    /// The bucket exists, and the name or version does not, or is a delete marker.
+    NO_SUCH_KEY,
+    /// The bucket, or Swift's account, does not exist.
+    NO_SUCH_BUCKET,
+    /// The object is no longer the one that the request was pinned to.
+    CHANGED,
+    /// The object exists, but needs its client's key (SSE-C) or is archived.
+    UNREADABLE,
+    /// The source refuses the credentials or the request. Repeating it does not help.
+    REFUSED,
+    /// The source fails, throttles, or responds with nonsense. Nothing is known; try again later.
+    UNAVAILABLE
+  }
+
+  private final Kind kind;
+
+  public SourceFault(Kind kind, String message) {
+    this(kind, message, null);
+  }
+
+  public SourceFault(Kind kind, String message, @Nullable Throwable cause) {
+    super(message, cause);
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+}
