@@ -45,6 +45,10 @@
       <artifactId>martlet-jobs</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-control</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -99,6 +103,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-storage-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-control</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -21,6 +21,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.server.TrustedProxies;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.control.api.SilentCluster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -16,6 +16,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.control.api.ClusterFacts;
 import org.martlet.storageservice.wiring.ServiceEnvironment;
 
 /// The parts that the process lends to the proxy, and closes after it.
@@ -29,6 +30,7 @@ import org.martlet.storageservice.wiring.ServiceEnvironment;
 /// @param meters receives the proxy's metrics
 /// @param audit receives changes, log-ins and refusals
 /// @param auditSearch finds them again, with those of other processes
+/// @param cluster its state, and changes of it
 /// @param host the name of this machine
 /// @param version of this software, for `/info`
 /// @param backgroundShare gives the share of their rates that jobs may use, from a count of the
@@ -44,6 +46,7 @@ public record ProxyEnvironment(
     MeterRegistry meters,
     AuditLog audit,
     AuditSearch auditSearch,
+    ClusterFacts cluster,
     String host,
     String version,
     Function<LongSupplier, DoubleSupplier> backgroundShare,

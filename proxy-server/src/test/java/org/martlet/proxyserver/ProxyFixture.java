@@ -50,6 +50,7 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.control.api.SilentCluster;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
 import org.martlet.storageservice.wiring.ClusterSettings;
@@ -145,6 +146,7 @@ final class ProxyFixture implements AutoCloseable {
                             Optional.empty(),
                             List.of(),
                             List.of())),
+                new SilentCluster(),
                 "localhost",
                 "test",
                 requests -> () -> 1,

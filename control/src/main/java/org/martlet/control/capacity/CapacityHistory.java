@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
@@ -20,7 +21,7 @@ public final class CapacityHistory {
   private static final Logger LOG = LoggerFactory.getLogger(CapacityHistory.class);
   private static final int MAX_BYTES = 128 << 10;
 
-  private final SmallObjects objects;
+  private final Supplier<SmallObjects> objects;
   private final Map<Integer, Series> known = new ConcurrentHashMap<>();
 
   /// The space of a policy now.
@@ -31,11 +32,16 @@ public final class CapacityHistory {
   public record Trend(String name, List<Sample> samples, @Nullable Forecast forecast) {}
 
   CapacityHistory(SmallObjects objects) {
+    this(() -> objects);
+  }
+
+  private CapacityHistory(Supplier<SmallObjects> objects) {
     this.objects = objects;
   }
 
+  /// @param cluster is first asked when the history is needed
   public static CapacityHistory in(SmallObjects.Account cluster) {
-    return new CapacityHistory(cluster.open("capacity", MAX_BYTES));
+    return new CapacityHistory(() -> cluster.open("capacity", MAX_BYTES));
   }
 
   /// A failure leaves a gap in the history.
@@ -76,6 +82,7 @@ public final class CapacityHistory {
   }
 
   private StoredDocument<Series> history(Reading of) {
-    return new StoredDocument<>(objects, "policy-" + of.policy(), Series::read, Series::write);
+    return new StoredDocument<>(
+        objects.get(), "policy-" + of.policy(), Series::read, Series::write);
   }
 }

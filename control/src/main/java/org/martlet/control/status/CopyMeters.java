@@ -11,7 +11,7 @@ import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.control.status.ClusterStatus.PolicyCopies;
 
-/// The copies that are online, as metrics of the proxy that serves the web console.
+/// The copies that are online, as metrics of a proxy that watches the cluster.
 ///
 /// - Threads: any.
 final class CopyMeters {
@@ -23,10 +23,9 @@ final class CopyMeters {
   CopyMeters(StoragePolicies policies, MeterRegistry registry) {
     this.policies = policies;
     this.registry = registry;
-    registerNew();
   }
 
-  private void registerNew() {
+  void registerNew() {
     policies.all().stream()
         .filter(policy -> registered.add(policy.index()))
         .forEach(this::register);

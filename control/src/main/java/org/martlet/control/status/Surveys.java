@@ -95,6 +95,7 @@ public final class Surveys implements AutoCloseable {
   public synchronized void watch() {
     if (!watching) {
       watching = true;
+      copies.registerNew();
       history.begin(clock.instant());
       traffic.since(List.of());
       minutes.scheduleAtFixedRate(this::minute, 1, 1, TimeUnit.MINUTES);

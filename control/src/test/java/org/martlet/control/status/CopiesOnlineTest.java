@@ -139,6 +139,7 @@ final class CopiesOnlineTest {
   void metricsHaveTheFewestCopiesOfEachPolicy() {
     MeterRegistry registry = new SimpleMeterRegistry();
     CopyMeters meters = new CopyMeters(new StoragePolicies(List.of(GOLD)), registry);
+    meters.registerNew();
     Gauge online = registry.get("martlet.console.copies.online").tag("policy", "0").gauge();
     assertThat(online.value()).isNaN();
     meters.set(of(Map.of(GOLD, ring(THREE, 1, 2, 3, 4)), "d0"));

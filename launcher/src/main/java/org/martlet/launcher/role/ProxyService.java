@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.budget.ServiceClient;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.event.EventReceiver;
@@ -23,8 +22,10 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.runtime.Version;
+import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.audit.ProcessAudit;
 import org.martlet.control.audit.search.ClusterSearch;
+import org.martlet.control.change.Installation;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.jobs.ApplyJob;
@@ -53,40 +54,56 @@ public final class ProxyService {
   /// A proxy that runs.
   ///
   /// @param tls the certificate for clients, if the port uses TLS
-  public record Started(ProxyServerConfig config, ProxyServer proxy, Optional<ServerTls> tls) {}
+  public record Started(
+      ProxyServerConfig config, ProxyServer proxy, Optional<ServerTls> tls, ControlPlane control) {}
 
   /// Starts a proxy and its port for metrics from a file, and follows changes of the file.
   public static Started start(Path path, Cluster cluster, SharedRuntime runtime, Running running)
       throws IOException {
     LiveFiles.LiveFile<ProxyServerConfig> file =
         runtime.configuration().read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read);
-    Started started = start(file.config(), cluster, runtime, running);
+    Started started = start(file.config(), false, cluster, runtime, running);
     file.onChange(ReloadedKeys.PROXY, started.proxy()::change);
     return started;
   }
 
   /// The same from settings that do not change.
+  ///
+  /// @param isTrial whether this is `martlet up`
   public static Started start(
-      ProxyServerConfig config, Cluster cluster, SharedRuntime runtime, Running running)
+      ProxyServerConfig config,
+      boolean isTrial,
+      Cluster cluster,
+      SharedRuntime runtime,
+      Running running)
       throws IOException {
     Optional<ServerTls> tls = runtime.certificates().open(config.tls().server());
     startMetrics(config, tls, runtime, running);
-    ProxyServer proxy = start(config, tls, cluster, runtime, Version.text());
-    return new Started(config, running.addPublic("proxy-server", proxy, proxy.ports()), tls);
+    CompletableFuture<ProxyServer> started = new CompletableFuture<>();
+    ControlPlane control =
+        ControlPlane.of(
+            cluster,
+            runtime,
+            Installation.of(cluster, isTrial, config.console().builders()),
+            new AccountNames(config.tempAuth().accountPrefixes()),
+            (container, maxBytes) -> started.join().ownObjects(container, maxBytes));
+    ProxyServer proxy = serve(config, tls, cluster, runtime, control, started);
+    running.addPublic("proxy-server", proxy, proxy.ports());
+    return new Started(config, proxy, tls, running.add("control plane", control));
   }
 
   /// Starts to serve clients.
   ///
   /// @param tls the certificate for clients, if the port uses TLS
-  /// @param version of this software, for `/info`
-  public static ProxyServer start(
+  /// @param started gets the proxy, for the parts that are made before it
+  private static ProxyServer serve(
       ProxyServerConfig config,
       Optional<ServerTls> tls,
       Cluster cluster,
       SharedRuntime runtime,
-      String version)
+      ClusterFacts control,
+      CompletableFuture<ProxyServer> started)
       throws IOException {
-    AtomicReference<@Nullable ProxyServer> started = new AtomicReference<>();
     ProxyServer proxy =
         ProxyServer.start(
             config,
@@ -101,8 +118,9 @@ public final class ProxyService {
                 runtime.metrics().registry(),
                 runtime.audit(),
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
+                control,
                 ProcessAudit.hostName(),
-                version,
+                Version.text(),
                 requests ->
                     new BackgroundShare(
                         ReplicatorConfig.DEFAULT.shareBesideClients(),
@@ -112,8 +130,8 @@ public final class ProxyService {
                 front(
                     cluster,
                     runtime,
-                    () -> Optional.ofNullable(started.get()).map(ProxyServer::keyReport))));
-    started.set(proxy);
+                    () -> Optional.ofNullable(started.getNow(null)).map(ProxyServer::keyReport))));
+    started.complete(proxy);
     runtime.layout().storedIn(proxy::ownObjects);
     Map<String, StoredJobs> jobs = new HashMap<>(proxy.jobs());
     jobs.put(ApplyJob.NAME, new ApplyJob(cluster.progress(), runtime.clock()));

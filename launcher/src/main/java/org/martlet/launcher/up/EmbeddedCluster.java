@@ -94,7 +94,7 @@ final class EmbeddedCluster {
     List<String> missing = new EmbeddedDevices(directory, cluster.id()).initialise();
     ProxyServerConfig config = proxyConfig(directory, runtime);
     StorageNode.startBesideProxy(directory.etc(), cluster, runtime, running);
-    ProxyService.Started proxy = ProxyService.start(config, cluster, runtime, running);
+    ProxyService.Started proxy = ProxyService.start(config, true, cluster, runtime, running);
     int console =
         listen(config, new ConsoleService(proxy, proxy.tls(), cluster, runtime, running, SAMPLES));
     if (directory.created()) {

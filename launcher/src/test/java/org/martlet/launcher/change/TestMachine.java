@@ -213,8 +213,7 @@ public final class TestMachine implements AutoCloseable {
     SharedRuntime runtime =
         running.add(
             "runtime", new SharedRuntime(MEMORY, cluster, ProcessLog.quiet(), AuditConfig.DEFAULT));
-    return running.add(
-        "proxy", ProxyService.start(config, Optional.empty(), cluster, runtime, "test"));
+    return ProxyService.start(config, false, cluster, runtime, running).proxy();
   }
 
   String address() {

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.container;
 
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -111,11 +112,14 @@ public final class Quotas {
     return objectsLeft > 0 ? bytesLeft : -1;
   }
 
-  /// Ignores a quota with more digits than the size of any disk.
+  /// The limit in a field. Ignores one with more digits than the size of any disk.
+  public static Optional<Long> limit(@Nullable String quota) {
+    return quota == null || !isValid(quota) || quota.length() > 18
+        ? Optional.empty()
+        : Optional.of(Long.valueOf(quota));
+  }
+
   private static long left(@Nullable String quota, LongSupplier used) {
-    if (quota == null || !isValid(quota) || quota.length() > 18) {
-      return UNLIMITED;
-    }
-    return Long.parseLong(quota) - used.getAsLong();
+    return limit(quota).map(most -> most - used.getAsLong()).orElse(UNLIMITED);
   }
 }

@@ -1,12 +1,9 @@
-package org.martlet.console;
+package org.martlet.control.api;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.martlet.control.api.ClusterChanges;
-import org.martlet.control.api.ClusterFacts;
-import org.martlet.control.api.RingPlan;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogLevel;
 import org.martlet.control.log.LogPage;
@@ -16,7 +13,7 @@ import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
 
 /// A cluster without servers, which repeats what it is asked.
-final class SilentCluster implements ClusterFacts {
+public final class SilentCluster implements ClusterFacts {
   @Override
   public ClusterChanges changes() {
     return new ClusterChanges() {
