@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.martlet.cli.user.MinioPolicy;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.policy.IdentityPolicy;

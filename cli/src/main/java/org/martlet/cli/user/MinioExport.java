@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Failures;

@@ -1,4 +1,4 @@
-package org.martlet.cli.user;
+package org.martlet.storageservice.policy.minio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.martlet.cli.user;
+package org.martlet.storageservice.policy.minio;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package org.martlet.cli.user;
+package org.martlet.storageservice.policy.minio;
 
 import static org.martlet.storageservice.policy.Action.GET_OBJECT;
 import static org.martlet.storageservice.policy.Action.GET_OBJECT_TAGGING;

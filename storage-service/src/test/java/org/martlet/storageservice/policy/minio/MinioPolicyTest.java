@@ -1,4 +1,4 @@
-package org.martlet.cli.user;
+package org.martlet.storageservice.policy.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.martlet.cli.user.MinioModel.Request;
-import org.martlet.cli.user.MinioModel.Statement;
+import org.martlet.storageservice.policy.minio.MinioModel.Request;
+import org.martlet.storageservice.policy.minio.MinioModel.Statement;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Seeds;
 import org.martlet.storageservice.policy.Action;
