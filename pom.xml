@@ -59,6 +59,7 @@
     <pickle.version>1.5</pickle.version>
     <hash4j.version>0.31.0</hash4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <unboundid.version>7.0.6</unboundid.version>
     <preact.version>10.28.0</preact.version>
@@ -298,6 +299,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

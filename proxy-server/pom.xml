@@ -58,6 +58,11 @@
       <artifactId>hash4j</artifactId>
     </dependency>
     <dependency>
+      <!-- BLAKE2b, for the Argon2id of mc admin's messages. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <!-- Only its bzip2 decoder, for archives that clients upload. -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.martlet.storageservice.policy.minio.MinioPolicy;
 import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 import tools.jackson.databind.JsonNode;
 
 /// All by which a file ends or limits an access key, in the fields of the key or of its user.
