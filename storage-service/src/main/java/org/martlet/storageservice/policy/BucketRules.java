@@ -20,6 +20,10 @@ public record BucketRules(
   private static final String POLICY_FIELD = FieldName.lower(ListingAttributes.POLICY);
   private static final String BLOCK_FIELD = FieldName.lower(ListingAttributes.PUBLIC_ACCESS_BLOCK);
 
+  /// Begins a stored policy that restricts by account numbers. Releases that do not know them
+  /// cannot read it then, and deny everything instead of missing the restriction.
+  private static final String NUMBERED = "#";
+
   public BucketRules(Optional<BucketPolicy> policy, Optional<PublicAccessBlock> block) {
     this(policy, block, Map.of());
   }
@@ -41,7 +45,8 @@ public record BucketRules(
   /// everything, since it might contain a denial.
   private static BucketPolicy policy(String stored) {
     try {
-      return PolicyReader.stored(PackedText.unpack(stored));
+      return PolicyReader.stored(
+          PackedText.unpack(stored.startsWith(NUMBERED) ? stored.substring(1) : stored));
     } catch (RuntimeException e) {
       return new BucketPolicy("", List.of(Statement.denyingAll("that this server cannot read")));
     }
@@ -69,13 +74,18 @@ public record BucketRules(
 
   /// The fields that set a policy, or remove it.
   public static Headers fields(Optional<BucketPolicy> policy) {
-    String packed = policy.map(BucketPolicy::text).map(PackedText::pack).orElse("");
+    String packed = policy.map(BucketRules::stored).orElse("");
     int half = Math.min(packed.length(), PackedText.PIECE);
     return Headers.of(
         ListingAttributes.POLICY + 0,
         packed.substring(0, half),
         ListingAttributes.POLICY + 1,
         packed.substring(half));
+  }
+
+  private static String stored(BucketPolicy policy) {
+    boolean isNumbered = policy.statements().stream().anyMatch(Statement::restrictsByNumber);
+    return (isNumbered ? NUMBERED : "") + PackedText.pack(policy.text());
   }
 
   /// The field that sets a block, or removes it.

@@ -173,6 +173,11 @@ public record ConditionKey(String name, Type type) {
     return type == Type.CLAIM || SETS.contains(name);
   }
 
+  /// Whether the value names an account.
+  boolean hasAccount() {
+    return name.matches("aws:principal(account|arn)|(aws|s3):resourceaccount");
+  }
+
   /// Whether every check of a request knows the value.
   boolean canBeVariable() {
     return !isOfUpload() && TagSource.of(name).isEmpty();

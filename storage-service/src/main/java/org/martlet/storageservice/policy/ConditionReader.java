@@ -112,7 +112,8 @@ final class ConditionReader {
         how.isNegated,
         how.ifExists,
         how.operator.comparedWithAny(wanted),
-        templates);
+        templates,
+        key.hasAccount() ? AccountNumber.in(Texts.of(values, about)) : Set.of());
   }
 
   /// Whether the conditions restrict a statement to certain users or addresses.

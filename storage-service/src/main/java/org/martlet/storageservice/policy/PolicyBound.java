@@ -52,8 +52,7 @@ public enum PolicyBound {
   }
 
   private boolean counts(Statement statement, PolicyRequest request) {
-    if (!statement.actions().contains(request.action())
-        || !statement.who().include(request.sender())) {
+    if (!statement.actions().contains(request.action()) || !statement.who().include(request)) {
       return false;
     }
     boolean inDoubt = (statement.effect() == PolicyEffect.ALLOW) == (this == MOST);

@@ -1,6 +1,7 @@
 package org.martlet.storageservice.policy;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// A `Condition` of a statement.
@@ -9,6 +10,7 @@ import java.util.function.Predicate;
 /// @param ifExists whether it holds for a request without such a value
 /// @param wanted tells whether a value matches one of the condition's fixed ones
 /// @param templates the condition's values with variables
+/// @param numbers the account numbers in its values
 record PolicyCondition(
     ConditionKey key,
     Quantifier quantifier,
@@ -16,7 +18,8 @@ record PolicyCondition(
     boolean isNegated,
     boolean ifExists,
     Predicate<String> wanted,
-    List<Template> templates) {
+    List<Template> templates,
+    Set<String> numbers) {
   /// The set operator before an operator's name.
   enum Quantifier {
     NONE,
@@ -34,7 +37,7 @@ record PolicyCondition(
     if (request.lacks(key) || !request.canFill(templates)) {
       return effect == PolicyEffect.DENY;
     }
-    List<String> found = request.valuesOf(key);
+    List<String> found = request.valuesOf(key, numbers);
     boolean isMissing = found.isEmpty() || (key.isOfListing() && found.getFirst().isEmpty());
     if (operator == Operator.NULL) {
       return comparisons.isWanted(wanted, Boolean.toString(isMissing));

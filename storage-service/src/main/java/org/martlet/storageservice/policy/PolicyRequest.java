@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.identity.MissingFacts;
@@ -101,11 +103,45 @@ public record PolicyRequest(
       case "aws:principalisawsservice", "aws:viaawsservice" ->
           sender.isPresent() ? List.of("false") : List.of();
       case "aws:principaltype" -> List.of(sender.map(UserFacts::type).orElse("Anonymous"));
-      case "aws:resourceaccount", "s3:resourceaccount" ->
-          List.of(path.account(), path.account().substring(path.account().indexOf('_') + 1));
+      case "aws:resourceaccount", "s3:resourceaccount" -> List.of(path.account(), tenant());
       case ConditionKey.RETENTION_DAYS -> retentionDays();
       default -> sender.map(who -> UserFacts.of(who, key.name())).orElse(List.of());
     };
+  }
+
+  /// The same, also spelled with these account numbers. Other numbers stay out of reach of patterns
+  /// that were written for names.
+  List<String> valuesOf(ConditionKey key, Set<String> numbers) {
+    List<String> values = valuesOf(key);
+    if (numbers.isEmpty() || values.isEmpty()) {
+      return values;
+    }
+    Optional<Principal> who = sender.filter(any -> key.name().startsWith("aws:principal"));
+    String number = AccountNumber.of(who.map(Principal::tenant).orElse(tenant()));
+    if (!numbers.contains(number)) {
+      return values;
+    }
+    String spelled =
+        who.filter(any -> key.type() == ConditionKey.Type.ARN)
+            .map(user -> UserFacts.arn(user, number))
+            .orElse(number);
+    boolean isNamesake = who.isPresent() && isFromOtherAccount() && number.equals(accountNumber());
+    return isNamesake
+        ? values.stream().filter(value -> !value.equals(spelled)).toList()
+        : Stream.concat(values.stream(), Stream.of(spelled)).toList();
+  }
+
+  /// That of the account which the request is about.
+  String accountNumber() {
+    return AccountNumber.of(tenant());
+  }
+
+  boolean isFromOtherAccount() {
+    return sender.filter(who -> !who.isUserOf(path.account())).isPresent();
+  }
+
+  private String tenant() {
+    return path.account().substring(path.account().indexOf('_') + 1);
   }
 
   /// A day that has begun counts.

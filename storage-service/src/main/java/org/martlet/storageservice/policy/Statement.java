@@ -42,6 +42,15 @@ record Statement(
         texts.flatMap(text -> text.variables().stream()));
   }
 
+  /// Whether it could allow more, or deny less, if account numbers were taken for names.
+  boolean restrictsByNumber() {
+    return (who.areBound() && who.hasNumbers())
+        || conditions.stream()
+            .anyMatch(
+                one ->
+                    !one.numbers().isEmpty() && one.isNegated() == (effect == PolicyEffect.ALLOW));
+  }
+
   boolean needsTags() {
     return compares(TagSource.OBJECT);
   }
@@ -51,7 +60,7 @@ record Statement(
   }
 
   boolean isAbout(PolicyRequest request, Comparisons comparisons) {
-    if (!actions.contains(request.action()) || !who.include(request.sender())) {
+    if (!actions.contains(request.action()) || !who.include(request)) {
       return false;
     }
     if (!(request.canFill(resources.patterns()) ? covers(request) : effect == PolicyEffect.DENY)) {

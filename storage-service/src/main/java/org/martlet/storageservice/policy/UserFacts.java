@@ -16,11 +16,7 @@ final class UserFacts {
       case "aws:username" -> isUser ? List.of(who.name()) : List.of();
       case "aws:userid" -> Stream.concat(Stream.of(who.id()), names(who).stream()).toList();
       case "aws:principalaccount" -> accounts(who).toList();
-      case "aws:principalarn" ->
-          accounts(who)
-              .map(
-                  account -> "arn:aws:iam::" + account + (isUser ? ":user/" + who.name() : ":root"))
-              .toList();
+      case "aws:principalarn" -> accounts(who).map(account -> arn(who, account)).toList();
       case "aws:groups" -> List.copyOf(who.groups());
       default -> who.grants().facts().getOrDefault(key, List.of());
     };
@@ -39,6 +35,16 @@ final class UserFacts {
     return accounts(who)
         .map(account -> who.name().isEmpty() ? account : account + ":" + who.name())
         .toList();
+  }
+
+  /// The sender and its account, by the account's number.
+  static List<String> numberedNames(Principal who) {
+    String number = AccountNumber.of(who.tenant());
+    return List.of(number, number + ":" + who.name());
+  }
+
+  static String arn(Principal who, String account) {
+    return "arn:aws:iam::" + account + (who.name().isEmpty() ? ":root" : ":user/" + who.name());
   }
 
   private static Stream<String> accounts(Principal who) {

@@ -1,6 +1,7 @@
 package org.martlet.storageservice.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.storageservice.rights.Senders;
 
 /// Plays `cases.txt`, which says what it has.
@@ -37,6 +40,23 @@ class PolicyCasesTest {
     }
     assertThat(tests).hasSizeGreaterThan(40);
     return tests;
+  }
+
+  /// Earlier releases unpack the field as it is, and deny everything if that fails.
+  @Test
+  void earlierReleasesCannotMissADenialByNumber() {
+    String field = Actions.lower(ListingAttributes.POLICY) + 0;
+    String golden =
+        "#eNqrVgouSSxJzU3NK1GyqlZyTUtLTQaylFxS8yqVdJQCijLzkjMLEnNAko7hwUAZcwNLM2NDUyNzYwtTpVodJcfkksz8PKBEsbGVFlBLUGpxfmlRcipQJLEozyqxvNgKKGNllaSvpVRbCwCfWCHH";
+    BucketPolicy denial = BucketRules.of(Map.of(field, golden)).policy().orElseThrow();
+    play(denial, "other:a | s3:GetObject | a | | denied");
+    play(denial, "test:a | s3:GetObject | a | | silent");
+    assertThatThrownBy(() -> PackedText.unpack(stored(denial).get(field)))
+        .isInstanceOf(IllegalArgumentException.class);
+
+    String grant = denial.text().replace("Deny", "Allow");
+    assertThat(PackedText.unpack(stored(PolicyReader.read(grant, BUCKET)).get(field)))
+        .isEqualTo(grant);
   }
 
   private static Map<String, String> stored(BucketPolicy policy) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
 import org.martlet.identity.keystone.Keystone;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
@@ -16,6 +17,7 @@ import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.InfoCache;
+import org.martlet.storageservice.policy.AccountNumber;
 import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.Principal;
@@ -130,9 +132,12 @@ public final class PolicyWarnings {
   }
 
   /// @param by learns nothing about the users of accounts that it does not manage
-  List<String> ofBucketPolicy(Principal by, BucketPolicy policy, Planned planned) {
+  List<String> ofBucketPolicy(Principal by, String owner, BucketPolicy policy, Planned planned) {
     List<String> warnings = new ArrayList<>(policy.warnings());
-    for (String name : first(policy.deniedNames())) {
+    for (String written : first(policy.deniedNames())) {
+      String name =
+          written.replaceFirst(
+              "^" + AccountNumber.of(owner) + "(?=:|$)", Matcher.quoteReplacement(owner));
       if ((!name.contains(":") || by.readsAllAccounts() || users.owns(by, name))
           && !meansAnybody(name, planned)) {
         warnings.add("A Deny names \"" + name + "\", which is no user, group or account here.");
@@ -148,7 +153,8 @@ public final class PolicyWarnings {
 
   private boolean meansAnybody(String name, Planned planned) {
     String account = OwnUsers.tenantOf(name);
-    if (Keystone.isId(account.substring(account.indexOf('_') + 1))
+    if (AccountNumber.isOne(account)
+        || Keystone.isId(account.substring(account.indexOf('_') + 1))
         || federation.mayMeanAnybody(name)
         || planned.users.keySet().stream()
             .flatMap(login -> identity(login, planned).stream())

@@ -97,7 +97,8 @@ public final class WarningRequests implements Filter.Next {
       if (!logins.isEmpty() || !groups.isEmpty()) {
         throw ApiException.badRequest("A bucket policy is not attached to users or groups.");
       }
-      return warnings.ofBucketPolicy(by, bucketPolicy(text, account, asked.bucket.get()), planned);
+      return warnings.ofBucketPolicy(
+          by, account, bucketPolicy(text, account, asked.bucket.get()), planned);
     }
     IdentityPolicy document = KeyRequests.policy(text);
     List<String> all = new ArrayList<>(warnings.ofDocument(account, document, planned));
