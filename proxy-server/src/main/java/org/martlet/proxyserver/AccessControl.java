@@ -16,6 +16,7 @@ import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.s3.S3Config;
+import org.martlet.proxyserver.s3.query.QueryEndpoint;
 import org.martlet.proxyserver.s3.sign.Credentials;
 import org.martlet.proxyserver.s3.sign.SignatureRules;
 import org.martlet.proxyserver.s3.sign.Signatures;
@@ -112,13 +113,9 @@ record AccessControl(
         Credentials.of(providers), new SignatureRules(Optional.empty(), config.publicHosts()));
   }
 
-  StsApi sts(S3Config config) {
-    return new StsApi(
-        signatures(config),
-        temporary,
-        sessions.federation(),
-        sessions.guesses(),
-        authorizer,
-        users()::countWrongKey);
+  /// Answers the calls of STS and IAM.
+  QueryEndpoint query(S3Config config) {
+    StsApi sts = new StsApi(temporary, sessions.federation(), sessions.guesses(), authorizer);
+    return new QueryEndpoint(List.of(sts), signatures(config), authorizer, users()::countWrongKey);
   }
 }

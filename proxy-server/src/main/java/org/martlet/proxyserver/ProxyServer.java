@@ -208,7 +208,7 @@ public final class ProxyServer implements AutoCloseable {
     Filter httpsOnly = httpsOnly(config, process);
     return new Dispatcher.Apis(
         Filter.chain(List.of(log, httpsOnly), s3),
-        Filter.chain(List.of(log, httpsOnly, new CatchErrors()), access.sts(config.s3())),
+        Filter.chain(List.of(log, httpsOnly, new CatchErrors()), access.query(config.s3())),
         swift,
         json,
         Filter.chain(List.of(new CatchErrors()), new Healthcheck()));

@@ -45,9 +45,14 @@ final class SignatureV4 {
   }
 
   /// A call of STS, whose signature always covers the body, in any region.
-  Credential verifySts(
-      Request request, QueryString query, SigV4Parameters sigV4, byte[] body, Instant now) {
-    sigV4.scope().checkService("sts", sigV4.fault());
+  Credential verifyCall(
+      String service,
+      Request request,
+      QueryString query,
+      SigV4Parameters sigV4,
+      byte[] body,
+      Instant now) {
+    sigV4.scope().checkService(service, sigV4.fault());
     checkTime(sigV4, now);
     Payload payload = Payload.parse(Hashing.sha256().hashBytes(body).toString());
     return verify(request, query, sigV4, payload, Optional.empty()).who().orElseThrow();

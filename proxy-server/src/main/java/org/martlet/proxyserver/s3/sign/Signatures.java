@@ -78,16 +78,17 @@ public final class Signatures {
     return v4.verify(request, query, sigV4, bucketOfHost, now);
   }
 
-  /// Checks a call of STS, which takes only version 4.
+  /// Checks a call of another service than S3, which takes only version 4.
   ///
   /// @return empty if it has no signature
-  public Optional<Credential> verifySts(Request request, byte[] body, Instant now) {
+  public Optional<Credential> verifyCall(
+      String service, Request request, byte[] body, Instant now) {
     QueryString query = QueryString.parse(request.rawQuery());
     Optional<Credential> signer =
         Optional.ofNullable(request.headers().get("Authorization"))
             .map(field -> SigV4Parameters.ofHeader(request.headers(), field))
             .or(() -> Optional.of(query).filter(SigV4Parameters::isIn).map(SigV4Parameters::ofUrl))
-            .map(sigV4 -> v4.verifySts(request, query, sigV4, body, now));
+            .map(sigV4 -> v4.verifyCall(service, request, query, sigV4, body, now));
     signer.ifPresent(Signatures::noteUse);
     return signer;
   }

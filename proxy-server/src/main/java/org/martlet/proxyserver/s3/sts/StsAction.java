@@ -1,15 +1,18 @@
 package org.martlet.proxyserver.s3.sts;
 
-import com.google.common.collect.ImmutableSet;
-import java.util.Set;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.proxyserver.s3.query.QueryException;
 
 /// The calls of STS, with the parameters that each takes.
 enum StsAction {
+  /// Session tags have no effect: no policy here can see them.
   ASSUME_ROLE(
       "AssumeRole",
-      "DurationSeconds Policy RoleArn RoleSessionName ExternalId Tags TransitiveTagKeys"),
+      "DurationSeconds Policy RoleArn RoleSessionName ExternalId Tags.member.N.Key Tags.member.N.Value TransitiveTagKeys.member.N"),
   WITH_WEB_IDENTITY(
       "AssumeRoleWithWebIdentity",
       "DurationSeconds Policy RoleArn RoleSessionName WebIdentityToken WebIdentityAccessToken WebIdentityRefreshToken"),
@@ -20,11 +23,11 @@ enum StsAction {
   GET_CALLER_IDENTITY("GetCallerIdentity", "");
 
   private final String text;
-  private final ImmutableSet<String> parameters;
+  private final ImmutableList<String> parameters;
 
   StsAction(String text, String parameters) {
     this.text = text;
-    this.parameters = ImmutableSet.copyOf(("Action Version " + parameters).split(" "));
+    this.parameters = ImmutableList.copyOf(Splitter.on(' ').omitEmptyStrings().split(parameters));
   }
 
   static StsAction named(String text) {
@@ -33,10 +36,10 @@ enum StsAction {
         .findFirst()
         .orElseThrow(
             () ->
-                new StsException(
+                new QueryException(
                     501,
                     "NotImplemented",
-                    "Of Amazon's STS and IAM, this server has only the actions "
+                    "Of Amazon's STS, this server has only the actions "
                         + Stream.of(values()).map(StsAction::text).collect(Collectors.joining(", "))
                         + "."));
   }
@@ -45,7 +48,7 @@ enum StsAction {
     return text;
   }
 
-  Set<String> parameters() {
+  List<String> parameters() {
     return parameters;
   }
 }

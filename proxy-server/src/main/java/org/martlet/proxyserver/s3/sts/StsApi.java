@@ -1,16 +1,11 @@
 package org.martlet.proxyserver.s3.sts;
 
-import java.io.IOException;
 import java.util.Optional;
-import org.martlet.common.http.BlockingBody;
-import org.martlet.common.http.Body;
-import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
-import org.martlet.common.http.Response;
 import org.martlet.identity.ExternalUser;
-import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.Verification;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.PasswordGuesses;
@@ -18,16 +13,14 @@ import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.Providers;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.proxyserver.s3.AuditedErrors;
-import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.proxyserver.s3.query.QueryException;
+import org.martlet.proxyserver.s3.query.QueryForm;
+import org.martlet.proxyserver.s3.query.QueryService;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.SessionToken;
-import org.martlet.proxyserver.s3.sign.Signatures;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Authorizer;
 
@@ -35,72 +28,40 @@ import org.martlet.storageservice.rights.Authorizer;
 ///
 /// - Source: Amazon's "AWS Security Token Service API Reference"; MinIO's pages on STS.
 /// - Threads: any; blocks.
-public final class StsApi implements Filter.Next {
-  private static final String NAMESPACE = "https://sts.amazonaws.com/doc/2011-06-15/";
-  private static final int MAX_FORM = 32 << 10;
-
-  private final Signatures signatures;
+public final class StsApi implements QueryService {
   private final TemporaryKeys keys;
   private final Federation federation;
   private final PasswordGuesses guesses;
   private final Authorizer authorizer;
-  private final Runnable wrongKeys;
 
-  /// @param wrongKeys hears of each refused key or password
   public StsApi(
-      Signatures signatures,
-      TemporaryKeys keys,
-      Federation federation,
-      PasswordGuesses guesses,
-      Authorizer authorizer,
-      Runnable wrongKeys) {
-    this.signatures = signatures;
+      TemporaryKeys keys, Federation federation, PasswordGuesses guesses, Authorizer authorizer) {
+
     this.keys = keys;
     this.federation = federation;
     this.guesses = guesses;
     this.authorizer = authorizer;
-    this.wrongKeys = wrongKeys;
   }
 
   @Override
-  public Response handle(RequestContext request) throws IOException {
-    try {
-      return answer(request, form(request));
-    } catch (StsException problem) {
-      return error(request, problem);
-    } catch (S3Exception problem) {
-      AuditedErrors.note(problem, request);
-      return error(request, StsException.of(problem));
-    } catch (ApiException problem) {
-      Response response = error(request, StsException.of(problem));
-      problem.headers().forEach(response.headers()::set);
-      return response;
-    } catch (ProviderUnavailable logged) {
-      return error(
-          request, new StsException(503, "IDPCommunicationError", ProviderUnavailable.FOR_USERS));
-    } catch (Failure failure) {
-      return error(
-          request,
-          new StsException(503, "ServiceUnavailable", "Users cannot be looked up now: try again."));
-    }
+  public String name() {
+    return "sts";
   }
 
-  private static byte[] form(RequestContext request) throws IOException {
-    if (!request.method().matches("GET|POST")) {
-      throw StsException.invalid("STS takes GET and POST.");
-    }
-    try {
-      return new BlockingBody(request.body()).readAll(MAX_FORM);
-    } catch (HttpFault e) {
-      if (e.kind() == HttpFault.Kind.TOO_LARGE) {
-        throw StsException.invalid("The form can have " + MAX_FORM + " bytes.");
-      }
-      throw e;
-    }
+  @Override
+  public String version() {
+    return StsCall.VERSION;
   }
 
-  private Response answer(RequestContext request, byte[] form) {
-    StsCall call = StsCall.parse(request.received().rawQuery(), form);
+  @Override
+  public boolean has(String action) {
+    return Stream.of(StsAction.values()).map(StsAction::text).anyMatch(action::equals);
+  }
+
+  @Override
+  public void answer(
+      RequestContext request, QueryForm form, Supplier<Credential> signer, XmlWriter result) {
+    StsCall call = StsCall.of(form);
     Providers providers = federation.providers();
     TemporaryKeys.Wanted wanted = call.wanted(providers.config().maxKeyLife());
     String action = call.action().text();
@@ -108,17 +69,16 @@ public final class StsApi implements Filter.Next {
       request.audit().logsIn("sts:" + action);
       wanted.policy().ifPresent(request.audit()::document);
     }
-    XmlWriter result = XmlWriter.answer(action + "Response", NAMESPACE).start(action + "Result");
     switch (call.action()) {
       case GET_CALLER_IDENTITY -> {
-        Principal who = signer(request, form).principal();
+        Principal who = signer.get().principal();
         result
             .element("Arn", arn(who))
             .element("UserId", who.id())
             .element("Account", who.tenant());
       }
       case ASSUME_ROLE, GET_SESSION_TOKEN ->
-          show(result, forSigner(request, form, wanted), request);
+          show(result, forSigner(request, signer.get(), wanted), request);
       case WITH_WEB_IDENTITY -> {
         ExternalUser user = byWebIdentity(providers, call, request.audit());
         show(result, forUser(request, user, wanted), request);
@@ -129,27 +89,10 @@ public final class StsApi implements Filter.Next {
       case WITH_LDAP_IDENTITY ->
           show(result, forUser(request, byPassword(providers, call, request), wanted), request);
     }
-    return response(200, result.end().start("ResponseMetadata"), request);
-  }
-
-  private Credential signer(RequestContext request, byte[] form) {
-    Credential signer =
-        signatures
-            .verifySts(request.received(), form, request.start())
-            .orElseThrow(
-                () ->
-                    new StsException(
-                        403,
-                        "MissingAuthenticationToken",
-                        "Sign this call with SigV4, for the service sts."));
-    request.authenticated(signer.principal(), authorizer);
-    request.audit().signedWith(signer.accessKeyId());
-    return signer;
   }
 
   private TemporaryKeys.Issued forSigner(
-      RequestContext request, byte[] form, TemporaryKeys.Wanted wanted) {
-    Credential signer = signer(request, form);
+      RequestContext request, Credential signer, TemporaryKeys.Wanted wanted) {
     Request received = request.received();
     String token = SessionToken.in(received.headers(), QueryString.parse(received.rawQuery()));
     return keys.forSigner(
@@ -178,19 +121,19 @@ public final class StsApi implements Filter.Next {
     }
     return switch (verification) {
       case Verification.Expired expired ->
-          throw new StsException(
+          throw new QueryException(
               400, "ExpiredTokenException", "The web identity token has expired.");
       case Verification.Invalid invalid ->
-          throw new StsException(
+          throw new QueryException(
               400,
               "InvalidIdentityToken",
               "The web identity token is not valid here: martlet identity check tells an operator why.");
-      case Verification.Incomplete incomplete -> throw StsException.denied(incomplete.reason());
+      case Verification.Incomplete incomplete -> throw QueryException.denied(incomplete.reason());
       case Verification.Valid valid -> {
         Optional<ExternalUser> user = providers.map(valid, call.role());
         if (user.isEmpty()) {
           audit.detail("compared", providers.rulesFor(valid.subject()).compared(valid.subject()));
-          throw StsException.denied(
+          throw QueryException.denied(
               "The token is valid, but no rule lets its subject in with this RoleArn.");
         }
         yield user.get();
@@ -210,7 +153,7 @@ public final class StsApi implements Filter.Next {
             () -> providers.map(providers.verify(name, Optional.of(password)), call.role()))
         .orElseThrow(
             () ->
-                StsException.denied(
+                QueryException.denied(
                     "The name or the password is wrong, or no rule lets this user in."));
   }
 
@@ -235,35 +178,14 @@ public final class StsApi implements Filter.Next {
     return "arn:aws:iam::" + who.tenant() + ":user/" + who.name();
   }
 
-  private Response error(RequestContext request, StsException problem) {
-    request
-        .audit()
-        .because(problem.status() == 403 ? String.valueOf(problem.getMessage()) : problem.code());
-    if (problem.status() == 403) {
-      wrongKeys.run();
-    }
-    XmlWriter document =
-        XmlWriter.answer("ErrorResponse", NAMESPACE)
-            .start("Error")
-            .element("Type", problem.status() == 503 ? "Receiver" : "Sender")
-            .element("Code", problem.code())
-            .element("Message", String.valueOf(problem.getMessage()))
-            .end();
-    return response(problem.status(), document, request);
-  }
-
-  private static Response response(int status, XmlWriter document, RequestContext request) {
-    String id = request.transactionId();
-    Headers headers =
-        Headers.of(
-            "Content-Type",
-            "text/xml",
-            "Cache-Control",
-            "no-store",
-            "x-amzn-RequestId",
-            id,
-            "x-amz-request-id",
-            id);
-    return new Response(status, headers, Body.of(document.element("RequestId", id).bytes()));
+  @Override
+  public QueryException translate(ApiException problem) {
+    String code =
+        switch (problem.status()) {
+          case 400 -> "PackedPolicyTooLarge";
+          case 429 -> "Throttling";
+          default -> "AccessDenied";
+        };
+    return new QueryException(problem.status(), code, problem.text());
   }
 }

@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
+import org.martlet.proxyserver.s3.query.QueryException;
+import org.martlet.proxyserver.s3.query.QueryForm;
 
 class StsCallTest {
   private static TemporaryKeys.Wanted wanted(String form) {
-    return StsCall.parse("Action=AssumeRole", form.getBytes(UTF_8)).wanted(Duration.ofHours(12));
+    return StsCall.of(QueryForm.parse("Action=AssumeRole", form.getBytes(UTF_8)))
+        .wanted(Duration.ofHours(12));
   }
 
   @ParameterizedTest
@@ -33,7 +36,7 @@ class StsCallTest {
   })
   void whatIsNotUnderstoodIsRefused(String form, String cause) {
     assertThatThrownBy(() -> wanted(form))
-        .isInstanceOf(StsException.class)
+        .isInstanceOf(QueryException.class)
         .hasMessageContaining(cause);
   }
 
@@ -44,7 +47,9 @@ class StsCallTest {
                 "Tags.member.1.Key=GitHub&Tags.member.1.Value=Actions&TransitiveTagKeys.member.1=GitHub"))
         .isEqualTo(wanted(""));
     assertThat(
-            StsCall.parse("Action=AssumeRoleWithWebIdentity&WebIdentityRefreshToken=a", new byte[0])
+            StsCall.of(
+                    QueryForm.parse(
+                        "Action=AssumeRoleWithWebIdentity&WebIdentityRefreshToken=a", new byte[0]))
                 .action())
         .isEqualTo(StsAction.WITH_WEB_IDENTITY);
   }
@@ -86,7 +91,7 @@ class StsCallTest {
               .collect(Collectors.joining());
       try {
         assertThat(wanted(form).life().toSeconds()).isBetween(900L, 43_200L);
-      } catch (StsException refusal) {
+      } catch (QueryException refusal) {
         assertThat(refusal.getMessage()).doesNotContain("\0", "\uffff");
       }
     }
