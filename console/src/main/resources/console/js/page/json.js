@@ -25,6 +25,7 @@ export async function explained(method, url, options) {
   const response = await ask(method, url, { ...options, expect: EXPLAINED });
   const text = (await response.text()).trim();
   if (response.ok) return text ? JSON.parse(text) : null;
-  const isSentence = text && response.headers.get('content-type')?.startsWith('text/plain');
-  throw new Refusal(response.status, isSentence ? shown(text.replaceAll('\n', ' ')) : inWords(response.status));
+  const type = response.headers.get('content-type') ?? '';
+  const sentence = type.startsWith('application/json') ? JSON.parse(text).message : type.startsWith('text/plain') && text;
+  throw new Refusal(response.status, sentence ? shown(sentence.replaceAll('\n', ' ')) : inWords(response.status));
 }

@@ -108,6 +108,11 @@ record AccessControl(
         || users().mayMeanAnybody(name);
   }
 
+  /// Authenticates requests to the admin API.
+  Filter adminFilter(S3Config config) {
+    return new SignedByKey(signatures(config), filter, authorizer, users()::countWrongKey);
+  }
+
   Signatures signatures(S3Config config) {
     return new Signatures(
         Credentials.of(providers), new SignatureRules(Optional.empty(), config.publicHosts()));

@@ -1,10 +1,8 @@
 package org.martlet.proxyserver;
 
-import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
@@ -14,6 +12,8 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.server.HealthPage;
+import org.martlet.proxyserver.admin.AdminSignature;
+import org.martlet.proxyserver.auth.operator.ClusterSignature;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Healthcheck;
@@ -37,14 +37,8 @@ import org.martlet.proxyserver.swift.rules.DomainRemap;
 /// - Threads: any; blocks.
 final class Dispatcher implements Filter.Next {
   /// The handler of each API, with its filters.
-  ///
-  /// @param json by the path at which each part of this API begins. Its root gets the rest
   record Apis(
-      Filter.Next s3,
-      Filter.Next sts,
-      Filter.Next swift,
-      Map<String, Filter.Next> json,
-      Filter.Next health) {}
+      Filter.Next s3, Filter.Next sts, Filter.Next swift, Filter.Next json, Filter.Next health) {}
 
   /// The APIs that a port serves.
   enum Port {
@@ -54,6 +48,28 @@ final class Dispatcher implements Filter.Next {
 
   /// Single pages of the other APIs. Paths below them can be a bucket's.
   private static final List<String> PAGES = List.of("/info", "/crossdomain.xml", Healthcheck.PATH);
+
+  /// Paths of the admin API that no bucket answers, even to anonymous requests. The list is closed:
+  /// a further entry would hide objects of a public bucket named `api`.
+  private static final List<String> JSON_PARTS =
+      Stream.of(
+              "access",
+              "account-keys",
+              "audit",
+              "buckets",
+              "encrypt-stored",
+              "encryption",
+              "groups",
+              "identity",
+              "keys",
+              "moves",
+              "password",
+              "policies",
+              "policy-warnings",
+              "storage-check",
+              "users")
+          .map(part -> JsonApi.ROOT + "/" + part + "/")
+          .toList();
 
   private static final List<String> PROBES = List.of(Healthcheck.PATH, "/ready");
 
@@ -73,7 +89,6 @@ final class Dispatcher implements Filter.Next {
 
   private final DomainRemap remap;
   private final String authPrefix;
-  private final Map<String, Filter.Next> jsonParts;
 
   /// Beginnings of paths that the other APIs serve.
   private final List<String> reserved;
@@ -87,8 +102,7 @@ final class Dispatcher implements Filter.Next {
     this.authPrefix = config.tempAuth().authPrefix();
     List<String> paths = new ArrayList<>(List.of("/v1/", "/v1.0/"));
     Stream.of("v1/", "v1.0/", "auth/").forEach(login -> paths.add(authPrefix + login));
-    this.jsonParts = Map.copyOf(Maps.filterKeys(apis.json, part -> !JsonApi.ROOT.equals(part)));
-    jsonParts.keySet().forEach(part -> paths.add(part + "/"));
+    paths.addAll(JSON_PARTS);
     if (config.rules().endpoints().enabled()) {
       paths.add(config.rules().endpoints().path());
     }
@@ -132,15 +146,10 @@ final class Dispatcher implements Filter.Next {
     if (port == Port.ONLY_S3) {
       return NOTHING;
     }
-    for (Map.Entry<String, Filter.Next> part : jsonParts.entrySet()) {
-      if ((request.rawPath() + "/").startsWith(part.getKey() + "/")) {
-        audit.cameBy(AuditEntry.Api.JSON);
-        return part.getValue();
-      }
-    }
-    if (isBelowJsonRoot(request.rawPath()) && !remap.takes(request.headers())) {
+    if (JSON_PARTS.stream().anyMatch((request.rawPath() + "/")::startsWith)
+        || (isBelowJsonRoot(request.rawPath()) && !remap.takes(request.headers()))) {
       audit.cameBy(AuditEntry.Api.JSON);
-      return apis.json.getOrDefault(JsonApi.ROOT, NOTHING);
+      return apis.json;
     }
     return apis.swift;
   }
@@ -150,6 +159,9 @@ final class Dispatcher implements Filter.Next {
   }
 
   private boolean isS3(Request request) {
+    if (isBelowJsonRoot(request.rawPath()) && AdminSignature.isIn(request)) {
+      return port == Port.ONLY_S3 || marks.isOfDomain(request);
+    }
     // Swift's paths are longer than /<bucket>, unless the host replaces their beginning.
     boolean hasPaths = port == Port.ONLY_S3 || !remap.takes(request.headers());
     if (isCertainlyS3(request)
@@ -174,6 +186,9 @@ final class Dispatcher implements Filter.Next {
   private boolean isReserved(Request request, String path) {
     return PAGES.contains(path)
         || reserved.stream().anyMatch((path + "/")::startsWith)
+        || (isBelowJsonRoot(path)
+            && (hasSwiftCredentials(request)
+                || request.headers().contains(ClusterSignature.HEADER)))
         || (hasSwiftCredentials(request) && (path + "/").startsWith(authPrefix));
   }
 

@@ -1,11 +1,16 @@
 package org.martlet.proxyserver;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.martlet.jobs.Jobs;
+import org.martlet.proxyserver.admin.AdminErrors;
+import org.martlet.proxyserver.admin.AdminRouter;
+import org.martlet.proxyserver.admin.AdminTable;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
@@ -26,12 +31,10 @@ import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.bucket.StorageCheck;
 import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
-import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.PlainErrors;
 import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
+import org.martlet.proxyserver.s3.S3Config;
 import org.martlet.proxyserver.swift.Gatekeeper;
 import org.martlet.storageservice.keystore.LockedBuckets;
 import org.martlet.storageservice.wiring.StorageService;
@@ -40,19 +43,45 @@ import org.martlet.storageservice.wiring.StorageService;
 final class JsonRoutes {
   private JsonRoutes() {}
 
-  /// By the path at which each part begins.
-  static Map<String, Filter.Next> of(
+  static Filter.Next of(
+      S3Config s3,
       StorageService services,
       Jobs jobs,
       AccessControl access,
       AccessLog log,
       Executor threads,
       ProxyEnvironment process) {
+    List<Route<?, ?, ?>> routes = new ArrayList<>();
+    routes.addAll(new AuditRequests(process.auditSearch()).routes());
+    AdminTable table = new AdminTable(routes);
+    AdminRouter router = new AdminRouter(table, access.adminFilter(s3));
+    Map<String, Filter.Next> parts = parts(services, jobs, access, threads, process);
+    return Filter.chain(
+        List.of(log, new CatchErrors(new AdminErrors(table)::response), new Gatekeeper()),
+        request ->
+            parts.entrySet().stream()
+                .filter(
+                    part ->
+                        (request.rawPath() + "/").startsWith(part.getKey() + "/")
+                            && !router.has(request))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(router)
+                .handle(request));
+  }
+
+  /// What is not in the table, by the path at which each part begins.
+  private static Map<String, Filter.Next> parts(
+      StorageService services,
+      Jobs jobs,
+      AccessControl access,
+      Executor threads,
+      ProxyEnvironment process) {
     StoredIdentities stored = access.stored();
     Sessions sessions = access.sessions();
     ReloadableAuth users = access.users();
     Filter sender = access.filter();
-    List<Filter> front = List.of(log, new PlainErrors(), new CatchErrors(), new Gatekeeper());
+    List<Filter> front = List.of();
     List<Filter> withSender = Stream.concat(front.stream(), Stream.of(sender)).toList();
     Explainer explainer =
         new Explainer(services.cache(), services.layers().acls(), access.authorizer());
@@ -80,12 +109,10 @@ final class JsonRoutes {
                         stored.keys(),
                         sessions.keystone(),
                         sender)),
-                route(AuditRequests.PATH, withSender, new AuditRequests(process.auditSearch())),
                 route(
                     IdentityRequests.PATH,
                     withSender,
                     new IdentityRequests(check, sessions.revocations())),
-                route(JsonApi.ROOT, front, request -> ErrorResponses.of(404)),
                 route(
                     PolicyRequests.PATH,
                     withSender,

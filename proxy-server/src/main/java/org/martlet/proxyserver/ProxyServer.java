@@ -116,7 +116,7 @@ public final class ProxyServer implements AutoCloseable {
         Filter.chain(
             SwiftApi.filters(config, cluster, process, reloadable, access, services, requests),
             SwiftApi.router(config, cluster, services, jobs.moves(), requests));
-    var json = JsonRoutes.of(services, jobs, access, accessLog, requests, process);
+    var json = JsonRoutes.of(config.s3(), services, jobs, access, accessLog, requests, process);
     LongAdder clients = new LongAdder();
     Dispatcher.Apis apis =
         apis(
@@ -204,7 +204,7 @@ public final class ProxyServer implements AutoCloseable {
       AccessControl access,
       Filter.Next s3,
       Filter.Next swift,
-      Map<String, Filter.Next> json) {
+      Filter.Next json) {
     Filter httpsOnly = httpsOnly(config, process);
     return new Dispatcher.Apis(
         Filter.chain(List.of(log, httpsOnly), s3),

@@ -3,6 +3,7 @@ package org.martlet.cli.user;
 import com.google.common.base.Enums;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.admin.ApiError;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
@@ -340,6 +344,30 @@ public final class UserApi implements AutoCloseable {
     return sender.send(proxy, call);
   }
 
+  /// Calls an operation of the admin API.
+  public <P extends Record, B, R> R call(Operation<P, B, R> operation, P parameters, B body)
+      throws Refused {
+    return read(callAsSent(operation, parameters, body), operation.output().type());
+  }
+
+  public <P extends Record, R> R call(Operation<P, None, R> operation, P parameters)
+      throws Refused {
+    return call(operation, parameters, None.NONE);
+  }
+
+  /// For `--json`, which also prints a newer proxy's fields.
+  public <P extends Record, B> JsonNode callAsSent(
+      Operation<P, B, ?> operation, P parameters, B body) throws Refused {
+    String target;
+    try {
+      target = operation.target(parameters);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+    String answer = ask(operation.method(), target, operation.content(body));
+    return json(operation.output().type() == None.class ? "{}" : answer);
+  }
+
   public <T> T get(String target, Class<T> answer) throws Refused {
     return read(json(ask("GET", target, "")), answer);
   }
@@ -359,10 +387,19 @@ public final class UserApi implements AutoCloseable {
     if (status / 100 == 2) {
       return answer.body();
     }
-    boolean isText =
-        answer.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")
-            && !answer.body().isBlank();
-    throw new Refused(status, isText ? answer.body().strip() : "the proxy answers " + status);
+    throw new Refused(status, message(answer).orElse("the proxy answers " + status));
+  }
+
+  private static Optional<String> message(HttpResponse<String> error) {
+    if (error.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")) {
+      return Optional.of(error.body().strip()).filter(text -> !text.isEmpty());
+    }
+    try {
+      return Optional.of(
+          Json.read(error.body().getBytes(StandardCharsets.UTF_8), ApiError.class).message());
+    } catch (JacksonException foreign) {
+      return Optional.empty();
+    }
   }
 
   public JsonNode json(String body) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.base.CaseFormat;
 import com.google.common.primitives.Primitives;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +23,22 @@ public final class Shape {
   /// @param expected primitives are boxed
   public record Misfit(String field, Class<?> expected) {}
 
+  /// A component as JSON has it.
+  ///
+  /// @param type without an `Optional` around it
+  public record Field(String name, JavaType type, boolean isRequired, RecordComponent component) {
+    /// Primitives are boxed.
+    public Class<?> kind() {
+      return Primitives.wrap(type.getRawClass());
+    }
+  }
+
+  public static List<Field> fields(Class<? extends Record> type) {
+    return Stream.of(type.getRecordComponents())
+        .map(one -> new Field(name(one), type(one), RequiredComponents.isRequired(one), one))
+        .toList();
+  }
+
   public static Set<String> names(Class<? extends Record> type) {
     return Stream.of(type.getRecordComponents()).map(Shape::name).collect(Collectors.toSet());
   }
@@ -34,8 +51,7 @@ public final class Shape {
   }
 
   private static Stream<Misfit> misfits(JsonNode value, RecordComponent component) {
-    JavaType declared = Json.MAPPER.constructType(component.getGenericType());
-    JavaType type = declared.hasRawClass(Optional.class) ? declared.containedType(0) : declared;
+    JavaType type = type(component);
     boolean isAbsent = value.isMissingNode() || (value.isNull() && type.hasRawClass(String.class));
     return isAbsent && !RequiredComponents.isRequired(component)
         ? Stream.empty()
@@ -61,6 +77,11 @@ public final class Shape {
       return value.isBoolean();
     }
     return type.hasRawClass(String.class) ? value.isString() : !type.isMapLikeType();
+  }
+
+  private static JavaType type(RecordComponent component) {
+    JavaType declared = Json.MAPPER.constructType(component.getGenericType());
+    return declared.hasRawClass(Optional.class) ? declared.containedType(0) : declared;
   }
 
   private static String name(RecordComponent component) {

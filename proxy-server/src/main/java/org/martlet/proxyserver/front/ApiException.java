@@ -11,6 +11,7 @@ public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int status;
+  private final ApiCode code;
   private final @Nullable String text;
   private final transient Headers headers;
 
@@ -27,14 +28,32 @@ public final class ApiException extends RuntimeException {
   /// @param text short, for the client; null for the standard text of that status
   /// @param headers further fields of the answer; a content type in them describes the text
   public ApiException(int status, @Nullable String text, Headers headers) {
+    this(status, ApiCode.of(status), text, headers);
+  }
+
+  public ApiException(ApiCode code, String text) {
+    this(code.status(), code, text, new Headers());
+  }
+
+  private ApiException(int status, ApiCode code, @Nullable String text, Headers headers) {
     super(text == null ? Integer.toString(status) : status + " " + text, null, false, false);
     this.status = status;
+    this.code = code;
     this.text = text;
     this.headers = headers;
   }
 
   public static ApiException badRequest(String text) {
     return new ApiException(400, text);
+  }
+
+  /// The same status and text with a more exact code.
+  public ApiException as(ApiCode exact) {
+    return new ApiException(status, exact, text, headers);
+  }
+
+  public ApiCode code() {
+    return code;
   }
 
   public int status() {

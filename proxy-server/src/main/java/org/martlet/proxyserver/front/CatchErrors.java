@@ -2,6 +2,7 @@ package org.martlet.proxyserver.front;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.LoggedTarget;
@@ -19,6 +20,17 @@ import org.slf4j.LoggerFactory;
 public final class CatchErrors implements Filter {
   private static final Logger LOG = LoggerFactory.getLogger(CatchErrors.class);
 
+  private final BiFunction<RequestContext, ApiException, Response> responses;
+
+  /// Answers in Swift's words.
+  public CatchErrors() {
+    this((request, problem) -> ErrorResponses.of(problem));
+  }
+
+  public CatchErrors(BiFunction<RequestContext, ApiException, Response> responses) {
+    this.responses = responses;
+  }
+
   @Override
   public Response handle(RequestContext request, Next next) {
     Response response = withoutBodyForHead(request, answer(request, next));
@@ -27,23 +39,23 @@ public final class CatchErrors implements Filter {
     return response;
   }
 
-  private static Response answer(RequestContext request, Next next) {
+  private Response answer(RequestContext request, Next next) {
     try {
       return next.handle(request);
     } catch (ApiException problem) {
       request.audit().because(problem);
-      return ErrorResponses.of(problem);
+      return responses.apply(request, problem);
     } catch (ProviderUnavailable logged) {
-      return ErrorResponses.of(new ApiException(503, ProviderUnavailable.FOR_USERS));
+      return responses.apply(request, new ApiException(503, ProviderUnavailable.FOR_USERS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return ErrorResponses.of(503);
+      return responses.apply(request, new ApiException(503));
     } catch (IOException | RuntimeException e) {
-      return unexpected(request, e);
+      return responses.apply(request, unexpected(request, e));
     }
   }
 
-  private static Response unexpected(RequestContext request, Exception problem) {
+  private static ApiException unexpected(RequestContext request, Exception problem) {
     Optional<HttpFault.Kind> fault = request.clientFault();
     if (fault.isEmpty()) {
       LOG.error(
@@ -52,9 +64,9 @@ public final class CatchErrors implements Filter {
           LoggedTarget.of(request.target()),
           new LoggedTransaction(request.transactionId()),
           problem);
-      return ErrorResponses.of(500);
+      return new ApiException(500);
     }
-    return ErrorResponses.of(
+    return new ApiException(
         switch (fault.get()) {
           case TIMEOUT -> 408;
           case PROTOCOL -> 400;

@@ -108,7 +108,10 @@ public final class JsonApi {
   public static Response answer(int status, Object answer) {
     Headers headers =
         Headers.of("Content-Type", "application/json; charset=utf-8", "Cache-Control", "no-store");
-    byte[] body = (Json.text(answer) + "\n").getBytes(StandardCharsets.UTF_8);
+    byte[] body =
+        answer instanceof byte[] encoded
+            ? encoded
+            : (Json.text(answer) + "\n").getBytes(StandardCharsets.UTF_8);
     return new Response(status, headers, Body.of(body));
   }
 

@@ -48,6 +48,7 @@ public final class RequestAudit {
 
   private @Nullable Deed deed;
   private @Nullable Denial denial;
+  private String operation = "";
   private String document = "";
   private String resource = "";
   private String claimed = "";
@@ -85,6 +86,11 @@ public final class RequestAudit {
   /// The id of the key pair whose signature is valid.
   public void signedWith(String keyId) {
     key = keyId;
+  }
+
+  /// The action that an entry has unless the handler names one.
+  public synchronized void calls(String action) {
+    operation = action;
   }
 
   /// The request is about to change something.
@@ -269,6 +275,9 @@ public final class RequestAudit {
   private AuditEntry entry(Deed done) {
     AuditEntry entry = entry(done.kind).set(Field.RESOURCE, resource);
     done.actions.forEach(entry::action);
+    if (done.actions.isEmpty() && !operation.isEmpty()) {
+      entry.action(operation);
+    }
     done.details.forEach(entry::detail);
     return entry;
   }

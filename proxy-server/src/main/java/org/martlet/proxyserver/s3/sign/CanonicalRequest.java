@@ -27,16 +27,35 @@ final class CanonicalRequest {
   /// @param payload the text that represents the body
   CanonicalRequest(
       Request request, SortedSet<String> signedHeaders, boolean inUrl, String payload) {
+    this(
+        request, signedHeaders, payload, path(request.rawPath()), query(request.rawQuery(), inUrl));
+  }
+
+  private CanonicalRequest(
+      Request request, SortedSet<String> signedHeaders, String payload, String path, String query) {
     this.request = request;
     this.signedHeaders = signedHeaders;
     this.payload = payload;
-    this.head =
-        request.method()
-            + "\n"
-            + path(request.rawPath())
-            + "\n"
-            + query(request.rawQuery(), inUrl)
-            + "\n";
+    this.head = request.method() + "\n" + path + "\n" + query + "\n";
+  }
+
+  /// For services other than S3, the path as it was sent is encoded once more.
+  CanonicalRequest ofOtherService(boolean inUrl) {
+    return with(
+        PercentCoding.encodeLatin1(request.rawPath(), "/"), query(request.rawQuery(), inUrl));
+  }
+
+  /// Some releases of curl sign the path as they send it, and older ones the query, too. A path
+  /// with an encoded percent sign cannot be signed so: it is the canonical form of another path.
+  List<CanonicalRequest> asCurlSigns() {
+    String path = request.rawPath();
+    return path.contains("%25")
+        ? List.of()
+        : List.of(with(path, query(request.rawQuery(), false)), with(path, request.rawQuery()));
+  }
+
+  private CanonicalRequest with(String path, String query) {
+    return new CanonicalRequest(request, signedHeaders, payload, path, query);
   }
 
   /// @param instead values of fields that replace the received ones

@@ -44,7 +44,7 @@ final class SignatureV4 {
     return verify(request, query, sigV4, payload, bucketOfHost);
   }
 
-  /// A call of STS, whose signature always covers the body, in any region.
+  /// A call whose signature always covers the body, in any region.
   Credential verifyCall(
       String service,
       Request request,
@@ -70,9 +70,10 @@ final class SignatureV4 {
     CanonicalRequest canonical = canonical(request, sigV4, payload);
     byte[] key = keys.of(who.secret(), sigV4.scope());
     boolean isValid =
-        isSigned(key, sigV4, canonical.text(Map.of()))
-            || changed(sigV4, bucketOfHost).stream()
-                .anyMatch(instead -> isSigned(key, sigV4, canonical.text(instead)));
+        isSigned(key, sigV4, canonical, bucketOfHost)
+            || (!sigV4.scope().service().equals(S3)
+                && canonical.asCurlSigns().stream()
+                    .anyMatch(other -> isSigned(key, sigV4, other, bucketOfHost)));
     if (!isValid) {
       String text = canonical.text(Map.of());
       String message =
@@ -105,7 +106,8 @@ final class SignatureV4 {
 
   private static CanonicalRequest canonical(
       Request request, SigV4Parameters sigV4, Payload payload) {
-    return new CanonicalRequest(request, sigV4.signedHeaders(), sigV4.inUrl(), payload.text());
+    var ofS3 = new CanonicalRequest(request, sigV4.signedHeaders(), sigV4.inUrl(), payload.text());
+    return sigV4.scope().service().equals(S3) ? ofS3 : ofS3.ofOtherService(sigV4.inUrl());
   }
 
   /// The key that signed the policy of a browser's form.
@@ -207,6 +209,16 @@ final class SignatureV4 {
       }
     }
     return readings.subList(1, readings.size());
+  }
+
+  private boolean isSigned(
+      byte[] key,
+      SigV4Parameters sigV4,
+      CanonicalRequest canonical,
+      Optional<String> bucketOfHost) {
+    return isSigned(key, sigV4, canonical.text(Map.of()))
+        || changed(sigV4, bucketOfHost).stream()
+            .anyMatch(instead -> isSigned(key, sigV4, canonical.text(instead)));
   }
 
   private static boolean isSigned(byte[] key, SigV4Parameters sigV4, String canonical) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
+import org.martlet.common.model.Sha256;
 import org.martlet.identity.ProviderUnavailable;
+import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 
@@ -78,7 +80,31 @@ public final class Signatures {
     return v4.verify(request, query, sigV4, bucketOfHost, now);
   }
 
-  /// Checks a call of another service than S3, which takes only version 4.
+  /// Checks a call that administers. Its signature is of version 4, covers the body, and stands in
+  /// a header: a URL gets into logs, and anybody could repeat it for days.
+  ///
+  /// @param body all of it, which the caller has read up to a bound
+  /// @throws S3Exception also if it has no signature
+  public Credential verifyAdminCall(String service, Request request, byte[] body, Instant now) {
+    if (SigV4Parameters.isIn(QueryString.parse(request.rawQuery()))
+        || request.headers().all("Authorization").size() != 1) {
+      throw new S3Exception(
+          ErrorCode.ACCESS_DENIED,
+          "Sign this call with SigV4 for the service "
+              + service
+              + ", in one Authorization header. A presigned URL cannot administer.");
+    }
+    if (!request.headers().all(Payload.FIELD).stream().allMatch(Sha256.hex(body)::equals)) {
+      throw new S3Exception(
+          ErrorCode.ACCESS_DENIED,
+          "The signature must cover the body, but "
+              + Payload.FIELD
+              + " is not the body's SHA-256.");
+    }
+    return verifyCall(service, request, body, now).orElseThrow();
+  }
+
+  /// Checks a call of a service such as STS: version 4, in any region, over the whole body.
   ///
   /// @return empty if it has no signature
   public Optional<Credential> verifyCall(
