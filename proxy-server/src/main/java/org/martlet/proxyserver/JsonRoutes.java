@@ -1,7 +1,6 @@
 package org.martlet.proxyserver;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -16,7 +15,6 @@ import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
-import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.operator.AuditRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
@@ -51,11 +49,18 @@ final class JsonRoutes {
       AccessLog log,
       Executor threads,
       ProxyEnvironment process) {
-    List<Route<?, ?, ?>> routes = new ArrayList<>();
+    var warnings =
+        new PolicyWarnings(
+            access.users(),
+            access.stored().users()::mayHaveMember,
+            access.sessions().federation(),
+            services.cache());
+    List<Route<?, ?, ?>> routes = new ArrayList<>(ofBuckets(services, jobs, process));
+    routes.addAll(ofAccess(services, access, warnings, threads));
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(s3));
-    Map<String, Filter.Next> parts = parts(services, jobs, access, threads, process);
+    Map<String, Filter.Next> parts = ofCredentials(access, warnings);
     return Filter.chain(
         List.of(log, new CatchErrors(new AdminErrors(table)::response), new Gatekeeper()),
         request ->
@@ -70,19 +75,13 @@ final class JsonRoutes {
                 .handle(request));
   }
 
-  /// What is not in the table, by the path at which each part begins.
-  private static Map<String, Filter.Next> parts(
-      StorageService services,
-      Jobs jobs,
-      AccessControl access,
-      Executor threads,
-      ProxyEnvironment process) {
+  /// The operations about who somebody is, and what they may do.
+  private static List<Route<?, ?, ?>> ofAccess(
+      StorageService services, AccessControl access, PolicyWarnings warnings, Executor threads) {
     StoredIdentities stored = access.stored();
     Sessions sessions = access.sessions();
     ReloadableAuth users = access.users();
-    Filter sender = access.filter();
-    List<Filter> front = List.of();
-    List<Filter> withSender = Stream.concat(front.stream(), Stream.of(sender)).toList();
+
     Explainer explainer =
         new Explainer(services.cache(), services.layers().acls(), access.authorizer());
     IdentityCheck check =
@@ -93,83 +92,51 @@ final class JsonRoutes {
             sessions.keystone().map(KeystoneAuth::provider).stream().toList(),
             access.authorizer()::attached,
             threads);
-    var warnings =
-        new PolicyWarnings(
-            users, stored.users()::mayHaveMember, sessions.federation(), services.cache());
-    Map<String, Filter.Next> all =
-        new HashMap<>(
-            Map.ofEntries(
-                route(
-                    AccessRequests.PATH,
-                    front,
-                    new AccessRequests(
-                        explainer,
-                        users,
-                        sessions.federation(),
-                        stored.keys(),
-                        sessions.keystone(),
-                        sender)),
-                route(
-                    IdentityRequests.PATH,
-                    withSender,
-                    new IdentityRequests(check, sessions.revocations())),
-                route(
-                    PolicyRequests.PATH,
-                    withSender,
-                    new PolicyRequests(stored.policies(), users, sessions.federation(), warnings)),
-                route(
-                    WarningRequests.PATH,
-                    withSender,
-                    new WarningRequests(warnings, users, sessions.federation()))));
-    all.putAll(ofCredentials(access, front, withSender));
-    all.putAll(ofBuckets(services, jobs, withSender, process));
-    return Map.copyOf(all);
+    return Stream.of(
+            new AccessRequests(
+                    explainer, users, sessions.federation(), stored.keys(), sessions.keystone())
+                .routes(),
+            new IdentityRequests(check, sessions.revocations()).routes(),
+            new WarningRequests(warnings, users, sessions.federation()).routes(),
+            stored.lent().routes())
+        .flatMap(List::stream)
+        .toList();
   }
 
-  /// The parts about buckets, and how they are stored.
-  private static Map<String, Filter.Next> ofBuckets(
-      StorageService services, Jobs jobs, List<Filter> withSender, ProxyEnvironment process) {
-    var moves =
-        new MoveRequests(
-            jobs.moves(), services.bucketStorage(jobs.moves()), services.cache(), process.clock());
-    return Map.ofEntries(
-        route(
-            BackfillRequests.PATH,
-            withSender,
-            new BackfillRequests(jobs.encryption(), services.keys(), services.cache())),
-        route(
-            BucketRequests.PATH,
-            withSender,
+  /// The operations about buckets, and how they are stored.
+  private static List<Route<?, ?, ?>> ofBuckets(
+      StorageService services, Jobs jobs, ProxyEnvironment process) {
+    var containers = services.containers();
+    var layers = services.layers();
+    var cluster = services.cluster();
+    var locks = new LockedBuckets(services.accounts(), containers, process.clock());
+    var storage = services.bucketStorage(jobs.moves());
+    return Stream.of(
+            new BackfillRequests(jobs.encryption(), services.keys(), services.cache()).routes(),
             new BucketRequests(
-                services.containers(),
-                services.layers().tags(),
-                services.uploads(),
-                services.cluster().eventReceivers())),
-        route(
-            EncryptionRequests.PATH,
-            withSender,
-            new EncryptionRequests(
-                services.encryption(),
-                new LockedBuckets(services.accounts(), services.containers(), process.clock()))),
-        route(MoveRequests.PATH, withSender, moves),
-        route(
-            StorageCheck.PATH,
-            withSender,
-            new StorageCheck(
-                services.containers(),
-                services.cluster().policies(),
-                services.layers().classes())));
+                    containers, layers.tags(), services.uploads(), cluster.eventReceivers())
+                .routes(),
+            new EncryptionRequests(services.encryption(), locks).routes(),
+            new MoveRequests(jobs.moves(), storage, services.cache(), process.clock()).routes(),
+            new StorageCheck(containers, cluster.policies(), layers.classes()).routes())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /// The parts that manage users, groups and keys.
   private static Map<String, Filter.Next> ofCredentials(
-      AccessControl access, List<Filter> front, List<Filter> withSender) {
+      AccessControl access, PolicyWarnings warnings) {
+    List<Filter> front = List.of();
+    List<Filter> withSender = List.of(access.filter());
     StoredIdentities stored = access.stored();
     Sessions sessions = access.sessions();
     ReloadableAuth users = access.users();
     Filter sender = access.filter();
     return Map.ofEntries(
-        route(AccountKeys.PATH, withSender, stored.lent()::lend),
+        route(
+            PolicyRequests.PATH,
+            withSender,
+            new PolicyRequests(stored.policies(), users, sessions.federation(), warnings)),
         route(GroupRequests.PATH, withSender, new GroupRequests(stored.policies().groups(), users)),
         route(KeyRequests.PATH, front, new KeyRequests(stored.keys(), stored.guard(), sender)),
         route(

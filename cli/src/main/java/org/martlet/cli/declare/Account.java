@@ -3,6 +3,7 @@ package org.martlet.cli.declare;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.S3Signature;
@@ -68,10 +69,17 @@ public final class Account {
   ///
   /// @param path `/BUCKET`
   Optional<String> denial(String path, Action action) throws Refused {
-    String query =
-        "?account=%s&as=%1$s:.operator&group=.admin&group=.reseller_admin&path=%s&do=%s"
-            .formatted(PercentCoding.encode(name), path, action.text());
-    Explanation verdict = api.get(AccessRequests.PATH + query, Explanation.class);
+    var question =
+        new AccessRequests.Question(
+            PercentCoding.decodeLeniently(path),
+            Optional.of(name),
+            "",
+            name + ":.operator",
+            action.text(),
+            List.of(),
+            List.of(".admin", ".reseller_admin"),
+            List.of());
+    Explanation verdict = api.call(AccessRequests.EXPLAIN, question);
     return verdict.isAllowed() ? Optional.empty() : Optional.of(verdict.rule());
   }
 

@@ -1,15 +1,12 @@
 package org.martlet.cli.declare;
 
 import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.cli.declare.Plan.Step;
 import org.martlet.cli.declare.Setting.Target;
-import org.martlet.cli.user.ProxyClient.Call;
-import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.bucket.StorageCheck;
@@ -33,16 +30,21 @@ record Feasibility(Plan plan, Target target) {
   /// @param policy the storage policy with which the bucket is created, or to which it changes
   /// @param classes those of its new transitions
   void checkStorage(Optional<String> policy, List<String> classes) throws Refused {
-    StringBuilder query =
-        new StringBuilder("?account=" + PercentCoding.encode(target.account().storageName()))
-            .append("&bucket=" + target.path().substring(1))
-            .append("&other_new_buckets=" + target.account().plannedBuckets());
-    policy.ifPresent(name -> query.append("&storage_policy=" + name));
-    classes.forEach(name -> query.append("&storage_class=" + PercentCoding.encode(name)));
-    HttpResponse<String> answer = plan.api().send(new Call("GET", StorageCheck.PATH + query));
-    // Proxies of earlier releases do not know the request.
-    if (answer.statusCode() == 409 || answer.statusCode() == 503) {
-      UserApi.body(answer);
+    Account account = target.account();
+    var question =
+        new StorageCheck.Question(
+            account.storageName(),
+            PercentCoding.decodeLeniently(target.path().substring(1)),
+            policy,
+            classes,
+            account.plannedBuckets());
+    try {
+      plan.api().call(StorageCheck.CHECK, question);
+    } catch (Refused e) {
+      // Proxies of earlier releases do not know the request.
+      if (e.status() == 409 || e.status() == 503) {
+        throw e;
+      }
     }
   }
 

@@ -16,7 +16,6 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.s3.BucketName;
 import tools.jackson.databind.JsonNode;
@@ -39,11 +38,9 @@ final class ImportedBuckets {
     this.run = run;
     this.account = run.plan().account(run.account());
     this.info = run.api().info();
-    String path =
-        "%s/event-receivers?bucket=-&account=%s"
-            .formatted(BucketRequests.PATH, PercentCoding.encode(account.storageName()));
+    var anyBucket = new BucketRequests.Bucket(account.storageName(), "-");
     this.receivers =
-        run.api().get(path, BucketRequests.Receivers.class).receivers().stream()
+        run.api().call(BucketRequests.RECEIVERS, anyBucket).receivers().stream()
             .flatMap(arn -> EventReceiver.nameIn(arn).stream())
             .collect(Collectors.toSet());
   }

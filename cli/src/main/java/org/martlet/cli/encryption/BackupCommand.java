@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,7 +36,7 @@ final class BackupCommand extends ScopeKeyCommand {
 
   @Override
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
-    List<ListedKey> keys = api.keys("POST", "/backup");
+    List<ListedKey> keys = api.keys(EncryptionRequests.BACKUP);
     Predicate<ListedKey> isRead = key -> key.problem().isEmpty();
     String text =
         keys.stream()

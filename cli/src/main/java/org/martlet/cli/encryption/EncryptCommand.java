@@ -9,11 +9,11 @@ import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
-import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.JobView;
 import picocli.CommandLine.Command;
@@ -77,8 +77,9 @@ final class EncryptCommand extends ApiCommand {
     try (UserApi proxy = login.open()) {
       JobReport job =
           bytes.isPresent()
-              ? EncryptJob.ask(proxy, "PUT", Json.text(start(proxy, bytes.getAsLong())))
-              : EncryptJob.ask(proxy, stops ? "DELETE" : "GET", "");
+              ? EncryptJob.ask(proxy, BackfillRequests.START, start(proxy, bytes.getAsLong()))
+              : EncryptJob.ask(
+                  proxy, stops ? BackfillRequests.STOP : BackfillRequests.SHOW, None.NONE);
       if (bytes.isPresent() && !job.job().map(JobView::encryptsNewObjects).orElse(true)) {
         err()
             .println(
@@ -87,7 +88,7 @@ final class EncryptCommand extends ApiCommand {
       }
       AccountNames accounts = StorageAccounts.ifTold(proxy);
       if (waits) {
-        job = job.awaitEnd(proxy, BackfillRequests.PATH, accounts, out);
+        job = job.awaitEnd(proxy, BackfillRequests.SHOW, None.NONE, accounts, out);
       }
       out.print(job.addTo(new Sheet(), accounts));
       out.flush();

@@ -43,7 +43,7 @@ final class EraseCommand extends ScopeKeyCommand {
     stored = StorageAccounts.named(api.proxy(), account);
     // Without ids, the proxy only says whether it would refuse.
     erase(api, List.of());
-    List<ListedKey> all = api.keys("GET", "/keys");
+    List<ListedKey> all = api.keys(EncryptionRequests.LIST);
     requireNoProblem(all, List.of(), "nothing was erased, since these keys may be the account's");
     if (all.stream().noneMatch(this::isOwn)) {
       throw refused(account + " has no scope key; martlet accounts lists the accounts");
@@ -79,7 +79,7 @@ final class EraseCommand extends ScopeKeyCommand {
   @CanIgnoreReturnValue
   private List<ListedKey> erase(ScopeKeyApi api, List<ListedKey> keys) throws UserApi.Refused {
     List<String> ids = keys.stream().map(ListedKey::id).toList();
-    return api.change("/erase", new EncryptionRequests.Erase(stored, ids));
+    return api.change(EncryptionRequests.ERASE, new EncryptionRequests.Erase(stored, ids));
   }
 
   private void explain(

@@ -11,6 +11,7 @@ import org.martlet.cli.move.JobReport;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Overview;
 import picocli.CommandLine.Command;
@@ -30,7 +31,7 @@ final class KeyStatusCommand extends ScopeKeyCommand {
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
     ObjectNode all = api.overview(ObjectNode.class);
     Overview overview = api.proxy().read(all, Overview.class);
-    List<JsonNode> pages = api.pages("GET", "/keys");
+    List<JsonNode> pages = api.pages(EncryptionRequests.LIST);
     List<ListedKey> keys = api.keysIn(pages);
     JobReport job = EncryptJob.ifKnown(api.proxy());
     if (asJson) {

@@ -10,6 +10,7 @@ import org.martlet.cli.user.GivenFile;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Restore;
 import org.martlet.storageservice.keystore.KeyDocument;
@@ -44,7 +45,7 @@ final class RestoreCommand extends ScopeKeyCommand {
     List<ListedKey> keys = new ArrayList<>();
     for (KeyDocument saved : read()) {
       boolean undoes = saved.scope().account().equals(erased);
-      keys.addAll(api.change("/restore", new Restore(undoes, saved.json())));
+      keys.addAll(api.change(EncryptionRequests.RESTORE, new Restore(undoes, saved.json())));
     }
     say(
         out,

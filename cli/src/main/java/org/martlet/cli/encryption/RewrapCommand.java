@@ -3,6 +3,7 @@ package org.martlet.cli.encryption;
 import java.io.PrintWriter;
 import java.util.List;
 import org.martlet.cli.user.UserApi;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Page;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 final class RewrapCommand extends ScopeKeyCommand {
   @Override
   void run(ScopeKeyApi api, PrintWriter out) throws UserApi.Refused {
-    List<JsonNode> pages = api.pages("POST", "/rewrap");
+    List<JsonNode> pages = api.pages(EncryptionRequests.REWRAP);
     List<ListedKey> keys = api.keysIn(pages);
     say(out, "rewrapped " + count(keys, ListedKey::changed));
     requireNoProblem(

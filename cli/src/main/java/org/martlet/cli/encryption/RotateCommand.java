@@ -5,9 +5,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
-import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Rotate;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Rotated;
 import org.martlet.storageservice.keystore.StoredScopeKeys;
@@ -37,15 +37,15 @@ final class RotateCommand extends ScopeKeyCommand {
     }
     String stored = account == null ? "" : StorageAccounts.named(api.proxy(), account);
     Function<JsonNode, Rotated> read = page -> api.proxy().read(page, Rotated.class);
-    String body = Json.text(new Rotate(stored, all));
+    Rotate body = new Rotate(stored, all);
     long scopes =
-        api.pages("POST", "/rotate", body, read.andThen(Rotated::next)).stream()
+        api.pages(EncryptionRequests.ROTATE, body, read.andThen(Rotated::next)).stream()
             .map(read)
             .mapToLong(Rotated::scopes)
             .sum();
     if (scopes == 0
         && !all
-        && api.keys("GET", "/keys").stream().noneMatch(key -> key.belongsTo(stored))) {
+        && api.keys(EncryptionRequests.LIST).stream().noneMatch(key -> key.belongsTo(stored))) {
       throw refused(account + " has no scope key; martlet accounts lists the accounts");
     }
     say(

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
-import org.martlet.common.http.PercentCoding;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
+import org.martlet.proxyserver.auth.operator.EncryptionRequests.After;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Changed;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.ListedKey;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests.Page;
@@ -15,15 +17,15 @@ import tools.jackson.databind.JsonNode;
 /// A proxy's API for scope keys.
 record ScopeKeyApi(UserApi proxy) {
   <T> T overview(Class<T> type) throws Refused {
-    return proxy.get(EncryptionRequests.PATH, type);
+    return proxy.read(proxy.callAsSent(EncryptionRequests.OVERVIEW, None.NONE, None.NONE), type);
   }
 
-  List<ListedKey> change(String verb, Record message) throws Refused {
-    return proxy.ask("POST", EncryptionRequests.PATH + verb, message, Changed.class).keys();
+  <B> List<ListedKey> change(Operation<None, B, Changed> operation, B message) throws Refused {
+    return proxy.call(operation, None.NONE, message).keys();
   }
 
-  List<ListedKey> keys(String method, String verb) throws Refused {
-    return keysIn(pages(method, verb));
+  List<ListedKey> keys(Operation<After, None, Page> operation) throws Refused {
+    return keysIn(pages(operation));
   }
 
   List<ListedKey> keysIn(List<JsonNode> pages) {
@@ -31,17 +33,16 @@ record ScopeKeyApi(UserApi proxy) {
   }
 
   /// Each is a [Page], as the proxy has sent it.
-  List<JsonNode> pages(String method, String verb) throws Refused {
-    return pages(method, verb, "", page -> proxy.read(page, Page.class).next());
+  List<JsonNode> pages(Operation<After, None, Page> operation) throws Refused {
+    return pages(operation, None.NONE, page -> proxy.read(page, Page.class).next());
   }
 
-  List<JsonNode> pages(String method, String verb, String body, Function<JsonNode, String> next)
-      throws Refused {
+  <B> List<JsonNode> pages(
+      Operation<After, B, ?> operation, B body, Function<JsonNode, String> next) throws Refused {
     List<JsonNode> pages = new ArrayList<>();
     String after = "";
     do {
-      String target = EncryptionRequests.PATH + verb + "?after=" + PercentCoding.encode(after);
-      pages.add(proxy.json(proxy.ask(method, target, body)));
+      pages.add(proxy.callAsSent(operation, new After(after), body));
       after = next.apply(pages.getLast());
     } while (!after.isEmpty());
     return pages;

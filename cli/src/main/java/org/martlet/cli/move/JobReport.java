@@ -13,6 +13,8 @@ import org.martlet.control.operator.Pause;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.jobs.Progress.Amount;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.jobs.JobView;
 import tools.jackson.databind.JsonNode;
 
@@ -29,9 +31,9 @@ public record JobReport(Kind kind, JobView.Head head, Optional<JobView> job, Jso
   ///
   /// @param none is shown if there is no job
   public record Kind(String title, String doing, String none) {
-    public JobReport ask(UserApi proxy, String method, String target, String body)
-        throws UserApi.Refused {
-      JsonNode answer = proxy.json(proxy.ask(method, target, body));
+    public <P extends Record, B> JobReport ask(
+        UserApi proxy, Operation<P, B, ?> operation, P parameters, B body) throws UserApi.Refused {
+      JsonNode answer = proxy.callAsSent(operation, parameters, body);
       JobView.Head head = proxy.read(answer, JobView.Head.class);
       Optional<JobView> job =
           head.state().equals(JobView.Head.NO_JOB)
@@ -74,7 +76,12 @@ public record JobReport(Kind kind, JobView.Head head, Optional<JobView> job, Jso
   }
 
   /// Prints the progress while the job runs. The job waits for storage servers, and so does this.
-  public JobReport awaitEnd(UserApi proxy, String target, AccountNames accounts, PrintWriter out)
+  public <P extends Record> JobReport awaitEnd(
+      UserApi proxy,
+      Operation<P, None, ?> show,
+      P parameters,
+      AccountNames accounts,
+      PrintWriter out)
       throws UserApi.Refused {
     JobReport report = this;
     for (int look = 1; report.is("running"); look++) {
@@ -84,7 +91,7 @@ public record JobReport(Kind kind, JobView.Head head, Optional<JobView> job, Jso
       }
       Pause.of(LOOK);
       try {
-        report = kind.ask(proxy, "GET", target, "");
+        report = kind.ask(proxy, show, parameters, None.NONE);
       } catch (UserApi.Refused e) {
         if (e.status() != 503) {
           throw e;

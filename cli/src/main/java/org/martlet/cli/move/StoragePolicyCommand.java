@@ -9,12 +9,11 @@ import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
-import org.martlet.common.http.PercentCoding;
-import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.jobs.JobView;
 import org.martlet.proxyserver.jobs.MoveRequests;
 import picocli.CommandLine.Command;
@@ -76,27 +75,23 @@ public final class StoragePolicyCommand extends ApiCommand {
 
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
-    Optional<String> order = order();
+    Optional<MoveRequests.Start> order = order();
     try (UserApi proxy = login.open()) {
       AccountNames accounts = StorageAccounts.ifTold(proxy);
       if (account == null || bucket == null) {
         list(proxy, accounts, out);
         return;
       }
-      String target =
-          MoveRequests.PATH
-              + "?account="
-              + PercentCoding.encode(StorageAccounts.named(proxy, account))
-              + "&bucket="
-              + PercentCoding.encode(bucket);
+      var named = new MoveRequests.Bucket(StorageAccounts.named(proxy, account), bucket);
+      var search = new MoveRequests.Search(named.account(), bucket, "");
       JobReport job =
-          KIND.ask(
-              proxy,
-              order.isPresent() ? "PUT" : stops ? "DELETE" : "GET",
-              target,
-              order.orElse(""));
+          order.isPresent()
+              ? KIND.ask(proxy, MoveRequests.START, named, order.get())
+              : stops
+                  ? KIND.ask(proxy, MoveRequests.STOP, named, None.NONE)
+                  : KIND.ask(proxy, MoveRequests.SHOW, search, None.NONE);
       if (waits) {
-        job = job.awaitEnd(proxy, target, accounts, out);
+        job = job.awaitEnd(proxy, MoveRequests.SHOW, search, accounts, out);
       }
       String present = Objects.requireNonNullElse(job.head().policy(), "");
       out.print(job.addTo(new Sheet().section("Storage policy").line(present), accounts));
@@ -117,8 +112,9 @@ public final class StoragePolicyCommand extends ApiCommand {
     String marker = "";
     do {
       MoveRequests.Page page =
-          proxy.get(
-              MoveRequests.PATH + "?marker=" + PercentCoding.encode(marker),
+          proxy.read(
+              proxy.callAsSent(
+                  MoveRequests.SHOW, new MoveRequests.Search("", "", marker), None.NONE),
               MoveRequests.Page.class);
       for (JobView job : page.jobs()) {
         out.println(
@@ -133,7 +129,7 @@ public final class StoragePolicyCommand extends ApiCommand {
   }
 
   /// The request that starts or continues a job; empty if there is to be none.
-  private Optional<String> order() {
+  private Optional<MoveRequests.Start> order() {
     boolean starts = policy != null || continues;
     if (Booleans.countTrue(policy != null, continues, stops) > 1) {
       throw new UserMistake("give only one of --to, --continue and --stop");
@@ -149,7 +145,7 @@ public final class StoragePolicyCommand extends ApiCommand {
     }
     try {
       Long bytes = rate == null ? null : Long.valueOf(ByteSize.parse(rate).bytes());
-      return Optional.of(Json.text(new MoveRequests.Start(policy, bytes, objects)));
+      return Optional.of(new MoveRequests.Start(policy, bytes, objects));
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
     }

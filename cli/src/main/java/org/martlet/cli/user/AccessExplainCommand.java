@@ -3,9 +3,10 @@ package org.martlet.cli.user;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
 import picocli.CommandLine.Command;
@@ -87,16 +88,13 @@ final class AccessExplainCommand extends UserCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
-    StringBuilder query = new StringBuilder("path=").append(PercentCoding.encode(path));
-    query.append("&as=").append(PercentCoding.encode(who));
-    query.append("&do=").append(PercentCoding.encode(action));
-    facts.forEach(fact -> query.append("&with=").append(PercentCoding.encode(fact)));
-    groups.forEach(group -> query.append("&group=").append(PercentCoding.encode(group)));
-    policies.forEach(policy -> query.append("&policy=").append(PercentCoding.encode(policy)));
-    if (account != null || api.isCluster()) {
-      query.append("&account=").append(PercentCoding.encode(new DefaultAccount(api).or(account)));
-    }
-    JsonNode answer = api.get(AccessRequests.PATH + "?" + query, JsonNode.class);
+    Optional<String> named =
+        account != null || api.isCluster()
+            ? Optional.of(new DefaultAccount(api).or(account))
+            : Optional.empty();
+    var question =
+        new AccessRequests.Question(path, named, "", who, action, facts, groups, policies);
+    JsonNode answer = api.callAsSent(AccessRequests.EXPLAIN, question, None.NONE);
     if (json) {
       out.println(answer);
       return;

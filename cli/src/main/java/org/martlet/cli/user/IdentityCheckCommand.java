@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.federation.IdentityCheck.State;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.federation.IdentityRequests.Checked;
@@ -59,7 +60,7 @@ final class IdentityCheckCommand extends LoginCommand {
             Optional.ofNullable(role),
             Optional.ofNullable(password).map(file -> GivenFile.line("--password-file", file)),
             Optional.ofNullable(token).map(file -> GivenFile.line("--token-file", file)));
-    JsonNode sent = api.ask("POST", IdentityRequests.PATH + "/check", question, JsonNode.class);
+    JsonNode sent = api.callAsSent(IdentityRequests.CHECK, None.NONE, question);
     Checked answer = api.read(sent, Checked.class);
     if (json) {
       out.println(sent);

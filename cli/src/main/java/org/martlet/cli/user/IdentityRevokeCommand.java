@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.federation.IdentityRequests.Revoke;
 import org.martlet.proxyserver.auth.federation.IdentityRequests.Revoked;
@@ -29,8 +30,7 @@ final class IdentityRevokeCommand extends LoginCommand {
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     for (String user : users) {
-      Revoked done =
-          api.ask("POST", IdentityRequests.PATH + "/revoke", new Revoke(user), Revoked.class);
+      Revoked done = api.call(IdentityRequests.REVOKE, None.NONE, new Revoke(user));
       out.println("the sessions of " + Sheet.shown(done.subject()) + " are revoked");
       done.warning().ifPresent(text -> err().println("warning: " + Sheet.shown(text)));
     }

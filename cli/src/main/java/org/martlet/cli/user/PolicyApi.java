@@ -107,9 +107,8 @@ public record PolicyApi(UserApi api, Optional<String> account) {
         new Question(
             holders.users(), holders.groups(), bucket, Optional.of(policy), users, buckets);
     try {
-      String target = WarningRequests.PATH + query();
       return Optional.of(
-          api.ask("POST", target, question, WarningRequests.Warnings.class).warnings());
+          api.call(WarningRequests.FIND, new WarningRequests.Scope(account), question).warnings());
     } catch (Refused e) {
       if (e.status() >= 500 && e.status() != 501) {
         throw e;

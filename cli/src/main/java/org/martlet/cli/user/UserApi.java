@@ -215,7 +215,7 @@ public final class UserApi implements AutoCloseable {
 
   /// A key with which an operator reaches an account's buckets for some minutes.
   public AccountKeys.Lent accountKey(String account) throws Refused {
-    return ask("POST", AccountKeys.PATH, new AccountKeys.Borrow(account), AccountKeys.Lent.class);
+    return call(AccountKeys.BORROW, None.NONE, new AccountKeys.Borrow(account));
   }
 
   /// All keys of a user or an account.
@@ -336,7 +336,7 @@ public final class UserApi implements AutoCloseable {
   }
 
   public IdentityOverview identity() throws Refused {
-    return get(IdentityRequests.PATH, IdentityOverview.class);
+    return call(IdentityRequests.OVERVIEW, None.NONE);
   }
 
   /// Sends any request with the rights of the caller.

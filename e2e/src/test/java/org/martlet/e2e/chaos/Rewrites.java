@@ -61,7 +61,7 @@ final class Rewrites {
               .get(jobs % proxies.size())
               .call(
                   method,
-                  BackfillRequests.PATH,
+                  BackfillRequests.START.path().toString(),
                   Content.bytes(body),
                   "Content-Type",
                   "application/json");

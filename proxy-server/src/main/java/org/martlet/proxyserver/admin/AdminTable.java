@@ -2,17 +2,21 @@ package org.martlet.proxyserver.admin;
 
 import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.martlet.common.json.Json;
 import org.martlet.common.json.Shape;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
 
-/// All routes of the admin API.
+/// All routes of the admin API, and one that describes them.
 public final class AdminTable {
   private final List<Route<?, ?, ?>> routes;
 
@@ -25,8 +29,9 @@ public final class AdminTable {
 
   /// @throws IllegalArgumentException if two operations have one id or route
   public AdminTable(List<Route<?, ?, ?>> routes) {
+    Supplier<byte[]> description = Suppliers.memoize(() -> Json.bytes(OpenApi.of(operations())));
     this.routes =
-        routes.stream()
+        Stream.concat(routes.stream(), Stream.of(OpenApi.GET.toEncoded(call -> description.get())))
             .sorted(Comparator.comparing(route -> route.operation().path().shape()))
             .toList();
     Set<String> taken = new HashSet<>();

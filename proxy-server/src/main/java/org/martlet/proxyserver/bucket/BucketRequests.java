@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import org.martlet.common.event.EventReceiver;
-import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Response;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.BucketLifecycle;
 import org.martlet.proxyserver.swift.SwiftCaller;
@@ -22,17 +23,37 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ObjectTags;
 import org.martlet.storageservice.policy.Action;
 
-/// `GET /api/v1/buckets/event-receivers` and `POST /api/v1/buckets/lifecycle-preview`, both with
-/// `?account=AUTH_test&bucket=photos`.
+/// Answers questions about a bucket's settings.
 ///
 /// - Threads: any; blocks.
-public final class BucketRequests implements Filter.Next {
-  public static final String PATH = "/api/v1/buckets";
+public final class BucketRequests {
+  public static final Operation<Bucket, None, Receivers> RECEIVERS =
+      Operation.read(
+              "listBucketReceivers",
+              "GET /buckets/event-receivers",
+              Right.GRANTEE,
+              "Lists the ARNs to which a bucket can send events. Needs `s3:GetBucketNotification`.")
+          .with(Bucket.class)
+          .returns(Receivers.class)
+          .lenient();
+  private static final Operation<Bucket, String, LifecyclePreview.Answer> PREVIEW =
+      Operation.read(
+              "previewLifecycle",
+              "POST /buckets/lifecycle-preview",
+              Right.GRANTEE,
+              "Tells what lifecycle rules would remove. Needs `s3:GetLifecycleConfiguration`.")
+          .with(Bucket.class)
+          .takesDocument("application/octet-stream")
+          .returns(LifecyclePreview.Answer.class)
+          .lenient();
 
   private final Containers containers;
   private final ObjectTags tags;
   private final Uploads uploads;
   private final List<String> receivers;
+
+  /// @param account as in Swift's URLs
+  public record Bucket(String account, String bucket) {}
 
   /// @param receivers their ARNs
   public record Receivers(List<String> receivers) {}
@@ -46,54 +67,44 @@ public final class BucketRequests implements Filter.Next {
     this.receivers = receivers.stream().sorted().map(EventReceiver::arn).toList();
   }
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    request.audit().changesNothing();
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        RECEIVERS.to(this::receivers).failing(BucketRequests::refusal),
+        PREVIEW.to(this::preview).failing(BucketRequests::refusal));
+  }
+
+  private static ApiException refusal(Failure failure) {
+    return failure.kind() == Failure.Kind.MISSING
+        ? new ApiException(ApiCode.NO_SUCH_BUCKET, "There is no such bucket.")
+        : new ApiException(503, "The bucket cannot be read now: try again.");
+  }
+
+  private Receivers receivers(AdminCall<Bucket, None> call) {
+    bucket(call, Action.GET_BUCKET_NOTIFICATION);
+    return new Receivers(receivers);
+  }
+
+  private LifecyclePreview.Answer preview(AdminCall<Bucket, String> call)
+      throws IOException, InterruptedException {
+    ObjectPath bucket = bucket(call, Action.GET_LIFECYCLE_CONFIGURATION);
     try {
-      return switch (request.rawPath()) {
-        case PATH + "/event-receivers" -> receivers(request);
-        case PATH + "/lifecycle-preview" -> preview(request);
-        default -> throw new ApiException(404);
-      };
+      Rules rules = BucketLifecycle.rules(call.request().headers(), call.content());
+      return new LifecyclePreview(
+              containers, tags, uploads, new SwiftCaller(call.request()), bucket, rules)
+          .run();
     } catch (S3Exception refusal) {
       throw new ApiException(refusal.code().status(), refusal.text());
-    } catch (Failure failure) {
-      throw failure.kind() == Failure.Kind.MISSING
-          ? new ApiException(404, "There is no such bucket.")
-          : new ApiException(503, "The bucket cannot be read now: try again.");
     }
   }
 
-  private Response receivers(RequestContext request) {
-    bucket(request, "GET", Action.GET_BUCKET_NOTIFICATION);
-    return JsonApi.answer(200, new Receivers(receivers));
-  }
-
-  private Response preview(RequestContext request) throws IOException, InterruptedException {
-    ObjectPath bucket = bucket(request, "POST", Action.GET_LIFECYCLE_CONFIGURATION);
-    Rules rules = BucketLifecycle.rules(request.headers(), JsonApi.bytes(request));
-    return JsonApi.answer(
-        200,
-        new LifecyclePreview(containers, tags, uploads, new SwiftCaller(request), bucket, rules)
-            .run());
-  }
-
-  /// The bucket of a request that has this method, and whose sender has this right.
-  private ObjectPath bucket(RequestContext request, String method, Action right) {
-    if (!request.method().equals(method)) {
-      throw JsonApi.notAllowed(method);
-    }
-    if (request.principal().isEmpty()) {
-      throw RequestContext.unauthorized("buckets");
-    }
-    ObjectPath bucket = bucketIn(QueryString.parse(request.received().rawQuery()));
-    new SwiftCaller(request).must(Effect.of(right, bucket), containers.known(bucket));
+  /// The bucket of a request whose sender has this right.
+  private ObjectPath bucket(AdminCall<Bucket, ?> call, Action right) {
+    ObjectPath bucket = path(call.parameters().account, call.parameters().bucket);
+    new SwiftCaller(call.request()).must(Effect.of(right, bucket), containers.known(bucket));
     return bucket;
   }
 
-  static ObjectPath bucketIn(QueryString query) {
-    String account = query.getOr("account", "");
-    String name = query.getOr("bucket", "");
+  static ObjectPath path(String account, String name) {
     if ((account + name).contains("\0")) {
       throw ApiException.badRequest("No account or bucket has a NUL in its name.");
     }

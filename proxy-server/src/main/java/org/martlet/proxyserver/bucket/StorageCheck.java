@@ -2,26 +2,41 @@ package org.martlet.proxyserver.bucket;
 
 import java.util.List;
 import java.util.Optional;
-import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.classes.StorageClasses;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 
-/// `GET /api/v1/storage-check`: tells operators whether a bucket, which need not exist yet, could
+/// Tells operators whether a bucket, which need not exist yet, could
 /// have a storage policy and transitions to storage classes. It changes nothing.
 ///
 /// - Threads: any; blocks.
-public final class StorageCheck implements Filter.Next {
-  public static final String PATH = "/api/v1/storage-check";
+public final class StorageCheck {
+  public static final Operation<Question, None, None> CHECK =
+      Operation.read(
+              "checkStorage",
+              "GET /storage-check",
+              Right.OPERATOR,
+              "Refuses with 409 unless a bucket could have a storage policy and storage classes.")
+          .with(Question.class)
+          .refusing("Only operators, members of .reseller_admin, may ask this.")
+          .lenient();
+
+  public record Question(
+      String account,
+      String bucket,
+      Optional<String> storagePolicy,
+      @OrEmpty List<String> storageClass,
+      @OrEmpty int otherNewBuckets) {}
 
   private final Containers containers;
   private final StoragePolicies policies;
@@ -33,28 +48,19 @@ public final class StorageCheck implements Filter.Next {
     this.classes = classes;
   }
 
-  @Override
-  public Response handle(RequestContext request) {
-    request.audit().changesNothing();
-    if (!request.manager("buckets").isResellerAdmin()) {
-      throw new ApiException(403, "Only operators, members of .reseller_admin, may ask this.");
-    }
-    if (!request.method().equals("GET")) {
-      throw JsonApi.notAllowed("GET");
-    }
-    QueryString query = QueryString.parse(request.received().rawQuery());
-    ObjectPath bucket = BucketRequests.bucketIn(query);
-    String others = query.getOr("other_new_buckets", "0");
-    if (!others.matches("[0-9]{1,9}")) {
-      throw ApiException.badRequest("other_new_buckets must be a number.");
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(CHECK.to(call -> answer(call.parameters())));
+  }
+
+  private None answer(Question asked) {
+    ObjectPath bucket = BucketRequests.path(asked.account, asked.bucket);
+    if (asked.otherNewBuckets < 0 || asked.otherNewBuckets > 999_999_999) {
+      throw ApiException.badRequest("other_new_buckets must be a number of up to nine digits.");
     }
     try {
       check(
-          bucket,
-          Optional.ofNullable(query.get("storage_policy")).map(this::policy),
-          query.all("storage_class"),
-          Integer.parseInt(others));
-      return Response.empty(204);
+          bucket, asked.storagePolicy.map(this::policy), asked.storageClass, asked.otherNewBuckets);
+      return None.NONE;
     } catch (Failure failure) {
       throw switch (failure.kind()) {
         case INVALID, DENIED, OLD_FORMAT -> new ApiException(409, String.valueOf(failure.text()));

@@ -1,24 +1,52 @@
 package org.martlet.proxyserver.jobs;
 
-import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Response;
 import org.martlet.jobs.EncryptionJob;
 import org.martlet.jobs.Job;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.InfoCache;
-import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.scope.ScopeKeys;
 
-/// Lets operators show (GET), start (PUT) and stop (DELETE) the job. The sender is known.
-public record BackfillRequests(EncryptionJob backfill, ScopeKeys keys, InfoCache cache)
-    implements Filter.Next {
-  public static final String PATH = "/api/v1/encrypt-stored";
+/// Lets operators show, start and stop the job that encrypts stored objects.
+public record BackfillRequests(EncryptionJob backfill, ScopeKeys keys, InfoCache cache) {
+  private static final String REFUSAL = "Only operators may encrypt stored objects.";
+
+  public static final Operation<None, None, JobAnswer> SHOW =
+      Operation.read(
+              "getEncryptionJob",
+              "GET /encrypt-stored",
+              Right.READER,
+              "Shows the job that encrypts stored objects.")
+          .returns(JobAnswer.class)
+          .refusing(REFUSAL)
+          .lenient();
+  public static final Operation<None, Start, JobAnswer> START =
+      Operation.change(
+              "startEncryptionJob",
+              "PUT /encrypt-stored",
+              Right.OPERATOR,
+              "encryption:StartJob",
+              "Starts or continues the job that encrypts stored objects.")
+          .takes(Start.class)
+          .returns(JobAnswer.class)
+          .refusing(REFUSAL)
+          .lenient();
+  public static final Operation<None, None, JobAnswer> STOP =
+      Operation.change(
+              "stopEncryptionJob",
+              "DELETE /encrypt-stored",
+              Right.OPERATOR,
+              "encryption:StopJob",
+              "Stops the job that encrypts stored objects.")
+          .returns(JobAnswer.class)
+          .refusing(REFUSAL)
+          .lenient();
 
   /// The body of a PUT. Without an account or a bucket, it means all.
   public record Start(
@@ -27,39 +55,31 @@ public record BackfillRequests(EncryptionJob backfill, ScopeKeys keys, InfoCache
       long objectsPerSecond,
       @Nullable String account) {}
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    Principal sender = request.manager("encrypt-stored");
-    if (request.method().equals("GET") ? !sender.readsAllAccounts() : !sender.isResellerAdmin()) {
-      throw new ApiException(403, "Only operators may encrypt stored objects.");
-    }
-    if (!request.rawPath().equals(PATH)) {
-      throw new ApiException(404);
-    }
-    if (!keys.isConfigured()) {
-      throw new ApiException(409, "This proxy has no master key. Set key in [encryption] first.");
-    }
-    try {
-      Optional<Job> job =
-          switch (request.method()) {
-            case "GET" -> backfill.show();
-            case "PUT" -> backfill.start(JobJson.existing(order(request), cache));
-            case "DELETE" -> backfill.stop();
-            default -> throw JsonApi.notAllowed("GET, PUT, DELETE");
-          };
-      return JsonApi.answer(
-          200,
-          job.<Record>map(one -> JobView.encrypting(one, keys.encryptsAll()))
-              .orElse(new JobView.Head(JobView.Head.NO_JOB, null)));
-    } catch (Failure failure) {
-      throw JobJson.refusal(failure);
-    }
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        route(SHOW, call -> backfill.show()),
+        route(START, call -> backfill.start(JobJson.existing(order(call.body()), cache))),
+        route(STOP, call -> backfill.stop()));
   }
 
-  private static Job.Order order(RequestContext request) throws IOException {
-    Start given =
-        JobJson.order(
-            request, Start.class, "account, bucket, bytes_per_second, objects_per_second", true);
+  private <B> Route<None, B, JobAnswer> route(
+      Operation<None, B, JobAnswer> operation, Route.Handler<None, B, Optional<Job>> handler) {
+    return operation
+        .to(
+            call -> {
+              if (!keys.isConfigured()) {
+                throw new ApiException(
+                    409, "This proxy has no master key. Set key in [encryption] first.");
+              }
+              return handler
+                  .handle(call)
+                  .<JobAnswer>map(job -> JobView.encrypting(job, keys.encryptsAll()))
+                  .orElse(new JobView.Head(JobView.Head.NO_JOB, null));
+            })
+        .failing(JobJson::refusal);
+  }
+
+  private static Job.Order order(Start given) {
     return JobJson.checked(
         name("account", given.account),
         name("bucket", given.bucket),

@@ -29,10 +29,11 @@ public record JobView(
     long failed,
     List<String> failures,
     @Nullable Boolean encryptsNewObjects,
-    @Nullable String policy) {
+    @Nullable String policy)
+    implements JobAnswer {
   /// What every response has; all of it if there is no job.
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Head(String state, @Nullable String policy) {
+  public record Head(String state, @Nullable String policy) implements JobAnswer {
     public static final String NO_JOB = "none";
   }
 

@@ -7,23 +7,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Response;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.identity.ProviderUnavailable;
 import org.martlet.identity.oidc.OidcConfig;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.session.Revocations;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
 
-/// The HTTP API at `/api/v1/identity`, with `check` and `revoke`. The sender is known.
-public final class IdentityRequests implements Filter.Next {
-  public static final String PATH = "/api/v1/identity";
+/// The operations on identity providers and sessions.
+public final class IdentityRequests {
+  public static final Operation<None, None, IdentityOverview> OVERVIEW =
+      Operation.read(
+              "getIdentity",
+              "GET /identity",
+              Right.USER,
+              "Shows what the sender may know of the identity providers.")
+          .returns(IdentityOverview.class)
+          .lenient();
+  public static final Operation<None, Question, Checked> CHECK =
+      Operation.read(
+              "checkIdentity",
+              "POST /identity/check",
+              Right.READER,
+              "Asks each identity provider. Read-only operators cannot try a user or a token.")
+          .takes(Question.class)
+          .returns(Checked.class)
+          .refusing("Only operators, members of .reseller_admin, may check identity providers.")
+          .lenient();
+  public static final Operation<None, Revoke, Revoked> REVOKE =
+      Operation.change(
+              "revokeSessions",
+              "POST /identity/revoke",
+              Right.USER,
+              "session:Revoke",
+              "Ends the sessions of the sender, or of a user whom the sender manages.")
+          .takes(Revoke.class)
+          .returns(Revoked.class)
+          .lenient();
 
   private final IdentityCheck check;
   private final Revocations revocations;
@@ -57,34 +86,20 @@ public final class IdentityRequests implements Filter.Next {
     this.revocations = revocations;
   }
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    Principal by = request.manager("identity");
-    if (request.rawPath().equals(PATH) && request.method().equals("GET")) {
-      return JsonApi.answer(200, IdentityOverview.of(check, by));
-    }
-    if (!request.method().equals("POST")) {
-      throw JsonApi.notAllowed("POST");
-    }
-    try {
-      return switch (request.rawPath().substring(PATH.length())) {
-        case "/check" -> check(request, by);
-        case "/revoke" -> revoke(request, by);
-        default -> throw new ApiException(404);
-      };
-    } catch (Failure failure) {
-      throw failure.kind() == Failure.Kind.FULL
-          ? new ApiException(507, failure.text(), new Headers())
-          : new ApiException(503, "Users cannot be reached now: try again.");
-    }
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        OVERVIEW.to(call -> IdentityOverview.of(check, call.by())),
+        CHECK.to(call -> check(call.body(), call.by())).failing(IdentityRequests::refusal),
+        REVOKE.to(this::revoke).failing(IdentityRequests::refusal));
   }
 
-  private Response check(RequestContext request, Principal by) throws IOException {
-    if (!by.readsAllAccounts()) {
-      throw new ApiException(
-          403, "Only operators, members of .reseller_admin, may check identity providers.");
-    }
-    Question asked = JsonApi.body(request, Question.class, "user, password, token and role");
+  private static ApiException refusal(Failure failure) {
+    return failure.kind() == Failure.Kind.FULL
+        ? new ApiException(507, failure.text(), new Headers())
+        : new ApiException(503, "Users cannot be reached now: try again.");
+  }
+
+  private Checked check(Question asked, Principal by) {
     Optional<String> user = asked.user;
     Optional<String> password = asked.password;
     Optional<String> token = asked.token.map(String::strip);
@@ -97,7 +112,7 @@ public final class IdentityRequests implements Filter.Next {
     if (!by.isResellerAdmin() && (user.isPresent() || token.isPresent())) {
       throw new ApiException(403, "Read-only operators may not try users or tokens.");
     }
-    request.audit().changesNothing();
+
     List<IdentityCheck.State> providers = check.providers();
     Optional<Map<String, Object>> identity;
     try {
@@ -107,20 +122,20 @@ public final class IdentityRequests implements Filter.Next {
     } catch (ProviderUnavailable e) {
       identity = Optional.of(IdentityCheck.refused(e.problem()));
     }
-    return JsonApi.answer(200, new Checked(providers, check.warnings(), identity));
+    return new Checked(providers, check.warnings(), identity);
   }
 
-  private Response revoke(RequestContext request, Principal by)
-      throws IOException, InterruptedException {
+  private Revoked revoke(AdminCall<None, Revoke> call) throws IOException, InterruptedException {
+    Principal by = call.by();
     String login =
-        Optional.of(JsonApi.body(request, Revoke.class, "subject").subject)
+        Optional.of(call.body().subject)
             .filter(text -> text.indexOf(':') > 0)
             .map(check.federation()::spelling)
             .orElseThrow(
                 () ->
                     ApiException.badRequest(
                         "subject must be ACCOUNT:USER as in the logs, such as photos:ann or photos:ann@corp."));
-    request.audit().changes("session:Revoke", login);
+    call.changes(login);
     Providers providers = check.federation().providers();
     Optional<String> provider = providers.providerOf(login);
     // An external user's sessions may be in several accounts, which are not one owner's to end.
@@ -142,7 +157,7 @@ public final class IdentityRequests implements Filter.Next {
             .filter(issuer -> issuer.claims().subject().matches("sub|oid"))
             .map(IdentityRequests::namedById)
             .findFirst();
-    return JsonApi.answer(200, new Revoked(subject, warning));
+    return new Revoked(subject, warning);
   }
 
   private static String namedById(OidcConfig issuer) {
@@ -153,7 +168,7 @@ public final class IdentityRequests implements Filter.Next {
   /// A typing mistake must not look like a revocation.
   private static String external(Providers providers, String login) {
     if (providers.providerOf(login).isEmpty()) {
-      throw new ApiException(404, "There is no user " + login + ".");
+      throw new ApiException(ApiCode.NO_SUCH_USER, "There is no user " + login + ".");
     }
     String account = OwnUsers.tenantOf(login);
     if (providers.allRules().noneMatch(rule -> rule.account().equals(account))) {

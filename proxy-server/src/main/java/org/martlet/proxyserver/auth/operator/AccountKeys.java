@@ -8,19 +8,22 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.martlet.common.http.Response;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuthUser;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.Principal;
@@ -36,7 +39,17 @@ import org.martlet.storageservice.rights.OwnUsers;
 ///   is an enabled operator. For others, and on full disks, nothing is stored.
 /// - Threads: any.
 public final class AccountKeys implements Authenticator {
-  public static final String PATH = "/api/v1/account-keys";
+  public static final Operation<None, Borrow, Lent> BORROW =
+      Operation.change(
+              "borrowAccountKey",
+              "POST /account-keys",
+              Right.OPERATOR,
+              "key:Borrow",
+              "Lends an S3 key with the rights of an account's owner, for ten minutes.")
+          .takes(Borrow.class)
+          .returns(Lent.class, 201)
+          .refusing("Only operators, members of .reseller_admin, get account keys.")
+          .lenient();
 
   private static final Duration LIFE = Duration.ofMinutes(10);
   private static final String PURPOSE = "martlet account keys";
@@ -65,16 +78,12 @@ public final class AccountKeys implements Authenticator {
   public record Lent(
       String accessKeyId, String secretAccessKey, Instant expires, String storageAccount) {}
 
-  /// Answers a request whose sender is known.
-  public Response lend(RequestContext request) throws IOException, InterruptedException {
-    Principal by = request.manager("accounts");
-    if (!by.isResellerAdmin()) {
-      throw new ApiException(403, "Only operators, members of .reseller_admin, get account keys.");
-    }
-    if (!request.method().equals("POST")) {
-      throw JsonApi.notAllowed("POST");
-    }
-    String account = JsonApi.body(request, Borrow.class, "account").account;
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(BORROW.to(this::lend));
+  }
+
+  private Lent lend(AdminCall<None, Borrow> call) throws IOException, InterruptedException {
+    String account = call.body().account;
     Instant latest = clock.instant().plus(LIFE).truncatedTo(ChronoUnit.SECONDS);
     if (!ID.matcher(id(".", latest, account)).matches()
         || !TempAuthUser.isAccount(account)
@@ -84,7 +93,7 @@ public final class AccountKeys implements Authenticator {
     }
     String id;
     try {
-      id = idFor(by, latest, account);
+      id = idFor(call.by(), latest, account);
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.FULL) {
         throw new ApiException(
@@ -95,9 +104,9 @@ public final class AccountKeys implements Authenticator {
       id = id(".", latest, account);
     }
     Instant expires = Instant.ofEpochSecond(Long.parseLong(id.substring(1, id.lastIndexOf('.'))));
-    request.audit().changes("key:Borrow", id).detail("account", account).detail("expires", expires);
+    call.changes(id).detail("account", account).detail("expires", expires);
 
-    return JsonApi.answer(201, new Lent(id, secretOf(id), expires, users.storageAccount(account)));
+    return new Lent(id, secretOf(id), expires, users.storageAccount(account));
   }
 
   private static String id(String beginning, Instant expires, String account) {

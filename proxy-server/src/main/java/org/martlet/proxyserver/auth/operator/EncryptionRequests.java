@@ -10,16 +10,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Response;
 import org.martlet.common.json.OrEmpty;
-import org.martlet.common.json.Shape;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.keystore.KeyDocument;
@@ -29,25 +28,84 @@ import org.martlet.storageservice.keystore.KeyProblem;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.keystore.LockedBuckets;
 import org.martlet.storageservice.keystore.Wrapped;
-import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.Scope;
 import org.martlet.storageservice.scope.ScopeKeyId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
-/// The operators' API for scope keys, at `/api/v1/encryption`. The sender is known. No response has
+/// The operators' API for scope keys. No response has
 /// an unwrapped key, and only a backup has wrapped ones.
 ///
 /// @param services empty without a master key
-public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets locks)
-    implements Filter.Next {
-  public static final String PATH = "/api/v1/encryption";
+public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets locks) {
+  private static final String REFUSAL =
+      "Only operators, members of .reseller_admin, may manage encryption keys.";
+
+  public static final Operation<None, None, Overview> OVERVIEW =
+      read(
+              "getEncryption",
+              "",
+              "Shows the settings of encryption, and the problems of master keys.")
+          .returns(Overview.class);
+  public static final Operation<After, None, Page> LIST =
+      read("listScopeKeys", "/keys", "Lists the scope keys.").with(After.class).returns(Page.class);
+  public static final Operation<After, None, Page> CHECK =
+      read("checkScopeKeys", "/check", "Unwraps each scope key of a page.")
+          .with(After.class)
+          .returns(Page.class);
+  public static final Operation<After, None, Page> BACKUP =
+      change(
+              "backUpScopeKeys",
+              "/backup",
+              "encryption:Backup",
+              "Lists the scope keys with their stored documents.")
+          .with(After.class)
+          .returns(Page.class);
+  public static final Operation<After, None, Page> REWRAP =
+      change(
+              "rewrapScopeKeys",
+              "/rewrap",
+              "encryption:Rewrap",
+              "Wraps each scope key of a page with the newest master key.")
+          .with(After.class)
+          .returns(Page.class);
+  public static final Operation<After, Rotate, Rotated> ROTATE =
+      change(
+              "rotateScopeKeys",
+              "/rotate",
+              "encryption:Rotate",
+              "Gives the new objects of one account, or of all, new scope keys.")
+          .with(After.class)
+          .takes(Rotate.class)
+          .returns(Rotated.class);
+  public static final Operation<None, Erase, Changed> ERASE =
+      change(
+              "eraseScopeKeys",
+              "/erase",
+              "encryption:Erase",
+              "Erases scope keys of an account, which makes their objects unreadable.")
+          .takes(Erase.class)
+          .returns(Changed.class);
+  public static final Operation<None, Restore, Changed> RESTORE =
+      change(
+              "restoreScopeKey",
+              "/restore",
+              "encryption:Restore",
+              "Stores a scope key from a backup.")
+          .takes(Restore.class)
+          .returns(Changed.class);
 
   /// The most keys that one request erases.
   public static final int MAX_ERASED = 500;
 
-  private static final Set<String> QUESTIONS = Set.of("", "/keys", "/check");
+  public record After(@OrEmpty String after) {
+    public After {
+      if (!after.matches("[0-9a-z/]{0,200}")) {
+        throw ApiException.badRequest("after must be the next of the previous page.");
+      }
+    }
+  }
 
   /// @param newestVersions by master key, as far as they are known
   public record Overview(
@@ -112,55 +170,63 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
   /// @param erased whether to undo an erasure
   public record Restore(@OrEmpty boolean erased, @Nullable JsonNode document) {}
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    Principal by = request.manager("encryption");
-    String verb = request.rawPath().substring(PATH.length());
-    boolean asks = QUESTIONS.contains(verb);
-    if (!(asks ? by.readsAllAccounts() : by.isResellerAdmin())) {
-      throw new ApiException(
-          403, "Only operators, members of .reseller_admin, may manage encryption keys.");
-    }
-    String method = asks ? "GET" : "POST";
-    if (!request.method().equals(method)) {
-      throw JsonApi.notAllowed(method);
-    }
-    KeyServices keys =
-        services.orElseThrow(
-            () ->
-                new ApiException(409, "Encryption is off: this proxy has no key in [encryption]."));
-    try {
-      return JsonApi.answer(200, new Exchange(request, keys, locks).answer(verb));
-    } catch (KeyProblem problem) {
-      request.audit().because(problem.text());
-      throw new ApiException(409, problem.text());
-    } catch (Failure failure) {
-      throw new ApiException(
-          503, "Too few storage servers answer for the scope keys: see 'martlet status'.");
-    }
+  private static Operation<None, None, None> read(String id, String verb, String summary) {
+    return Operation.read(id, "GET /encryption" + verb, Right.READER, summary)
+        .refusing(REFUSAL)
+        .lenient();
+  }
+
+  private static Operation<None, None, None> change(
+      String id, String verb, String audit, String summary) {
+    return Operation.change(id, "POST /encryption" + verb, Right.OPERATOR, audit, summary)
+        .refusing(REFUSAL)
+        .lenient();
+  }
+
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        route(OVERVIEW, (exchange, call) -> exchange.overview()),
+        route(LIST, Exchange::list),
+        route(CHECK, Exchange::check),
+        route(BACKUP, Exchange::backup),
+        route(REWRAP, Exchange::rewrap),
+        route(ROTATE, Exchange::rotate),
+        route(ERASE, Exchange::erase),
+        route(RESTORE, Exchange::restore));
+  }
+
+  private interface WithKeys<P extends Record, B, R> {
+    R handle(Exchange exchange, AdminCall<P, B> call) throws IOException, InterruptedException;
+  }
+
+  private <P extends Record, B, R> Route<P, B, R> route(
+      Operation<P, B, R> operation, WithKeys<P, B, R> handler) {
+    return operation.to(
+        call -> {
+          try {
+            return handler.handle(new Exchange(call.request(), keys(), locks), call);
+          } catch (KeyProblem problem) {
+            call.request().audit().because(problem.text());
+            throw new ApiException(409, problem.text());
+          } catch (Failure failure) {
+            throw new ApiException(
+                503, "Too few storage servers answer for the scope keys: see 'martlet status'.");
+          }
+        });
+  }
+
+  private KeyServices keys() {
+    return services.orElseThrow(
+        () -> new ApiException(409, "Encryption is off: this proxy has no key in [encryption]."));
   }
 
   private record Exchange(RequestContext request, KeyServices keys, LockedBuckets locks) {
-    Record answer(String verb) throws IOException, InterruptedException {
-      return switch (verb) {
-        case "" -> overview();
-        case "/keys" -> page(keys.maintenance().list(after()), false, Optional.empty());
-        case "/check" -> page(keys.maintenance().check(after()), false, Optional.empty());
-        case "/backup" -> backup();
-        case "/rewrap" -> rewrap();
-        case "/rotate" -> rotate();
-        case "/erase" -> erase();
-        case "/restore" -> restore();
-        default -> throw new ApiException(404);
-      };
+    private Page list(AdminCall<After, None> call) throws InterruptedException {
+      return page(keys.maintenance().list(call.parameters().after), false, Optional.empty());
     }
 
-    private String after() {
-      String after = QueryString.parse(request.received().rawQuery()).getOr("after", "");
-      if (!after.matches("[0-9a-z/]{0,200}")) {
-        throw ApiException.badRequest("after must be the next of the previous page.");
-      }
-      return after;
+    private Page check(AdminCall<After, None> call) throws InterruptedException {
+      return page(keys.maintenance().check(call.parameters().after), false, Optional.empty());
     }
 
     private Overview overview() throws InterruptedException {
@@ -179,43 +245,43 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
           keys.watch().problems());
     }
 
-    private Page backup() throws IOException, InterruptedException {
-      JsonApi.body(request, Set.of(), "no field");
-      request.audit().changes("encryption:Backup", "");
-      return page(keys.maintenance().list(after()), true, Optional.empty());
+    private Page backup(AdminCall<After, None> call) throws InterruptedException {
+      call.changes("");
+      return page(keys.maintenance().list(call.parameters().after), true, Optional.empty());
     }
 
-    private Page rewrap() throws IOException, InterruptedException {
-      JsonApi.body(request, Set.of(), "no field");
-      request.audit().changes("encryption:Rewrap", "");
-      List<String> problems = after().isEmpty() ? keys.maintenance().beginRewrap() : List.of();
-      return page(audited(keys.maintenance().rewrap(after())), false, Optional.of(problems));
+    private Page rewrap(AdminCall<After, None> call) throws InterruptedException {
+      call.changes("");
+      List<String> problems =
+          call.parameters().after.isEmpty() ? keys.maintenance().beginRewrap() : List.of();
+      return page(
+          audited(keys.maintenance().rewrap(call.parameters().after)),
+          false,
+          Optional.of(problems));
     }
 
-    private Rotated rotate() throws IOException, InterruptedException {
-      JsonNode fields = JsonApi.body(request, Shape.names(Rotate.class), "account or all");
-      Rotate asked = JsonApi.read(fields, Rotate.class, JsonApi::notTexts);
-      if (asked.all == fields.has("account")) {
+    private Rotated rotate(AdminCall<After, Rotate> call) throws IOException, InterruptedException {
+      Rotate asked = call.body();
+      if (asked.all == call.has("account")) {
         throw ApiException.badRequest("Name either an account, or all.");
       }
       Optional<String> account = asked.all ? Optional.empty() : Optional.of(checked(asked.account));
-      request.audit().changes("encryption:Rotate", "/" + account.orElse(""));
-      List<String> scopes = keys.maintenance().rotate(account, after());
+      call.changes("/" + account.orElse(""));
+      List<String> scopes = keys.maintenance().rotate(account, call.parameters().after);
       request.audit().detail("scopes", scopes.size());
       return new Rotated(
           scopes.size(), scopes.size() < KeyMaintenance.PAGE ? "" : scopes.getLast());
     }
 
-    private Changed erase() throws IOException, InterruptedException {
-      JsonNode fields = JsonApi.body(request, Shape.names(Erase.class), "account and ids");
-      Erase asked = JsonApi.read(fields, Erase.class, field -> notIds());
+    private Changed erase(AdminCall<None, Erase> call) throws IOException, InterruptedException {
+      Erase asked = call.body();
       String account = checked(asked.account);
       List<ScopeKeyId> ids =
           asked.ids.stream().flatMap(id -> ScopeKeyId.parse(id).stream()).distinct().toList();
       if (ids.size() != asked.ids.size() || ids.size() > MAX_ERASED) {
         throw notIds();
       }
-      request.audit().changes("encryption:Erase", "/" + account);
+      call.changes("/" + account);
       if (ids.isEmpty()) {
         request.audit().changesNothing();
       }
@@ -223,15 +289,16 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
       return changed(keys.maintenance().erase(account, ids));
     }
 
-    private Changed restore() throws IOException, InterruptedException {
-      Restore asked = JsonApi.body(request, Restore.class, "document and erased");
+    private Changed restore(AdminCall<None, Restore> call)
+        throws IOException, InterruptedException {
+      Restore asked = call.body();
       KeyDocument saved;
       try {
         saved = KeyDocument.parse("The document", String.valueOf(asked.document).getBytes(UTF_8));
       } catch (KeyProblem problem) {
         throw ApiException.badRequest(problem.text() + ".");
       }
-      request.audit().changes("encryption:Restore", "/" + saved.scope().account());
+      call.changes("/" + saved.scope().account());
       return changed(keys.maintenance().restore(saved, asked.erased));
     }
 

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,11 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.AddressRange;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -23,9 +29,8 @@ import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -40,13 +45,47 @@ import org.martlet.storageservice.policy.PolicyRequest;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
 
-/// Shows owners which rule allows or denies an access: `GET
-/// /api/v1/access?path=/photos/cat.jpg&as=test:tester3&do=s3:GetObject`, and `with=KEY=VALUE` for
-/// the values that conditions compare. `/api/v1/access/summary?path=/photos` shows who may do what.
-/// A `POST` to either brings a bucket policy that counts instead of the stored one.
-public final class AccessRequests implements Filter.Next {
-  public static final String PATH = "/api/v1/access";
-  private static final String SUMMARY = PATH + "/summary";
+/// Shows owners which rule allows or denies an access, and who may do what.
+public final class AccessRequests {
+  public static final Operation<Question, None, Explanation> EXPLAIN =
+      Operation.read(
+              "explainAccess",
+              "GET /access",
+              Right.USER,
+              "Tells a bucket's owner which rule allows or denies an access.")
+          .with(Question.class)
+          .returns(Explanation.class)
+          .lenient();
+  private static final Operation<Question, Draft, Explanation> EXPLAIN_DRAFT =
+      Operation.read(
+              "explainAccessWithPolicy",
+              "POST /access",
+              Right.USER,
+              "Explains an access as if the bucket had this policy, or none if it is empty.")
+          .with(Question.class)
+          .takes(Draft.class)
+          .returns(Explanation.class)
+          .lenient();
+  private static final Operation<Place, None, AccessSummary.Answer> SUMMARY =
+      Operation.read(
+              "summarizeAccess",
+              "GET /access/summary",
+              Right.USER,
+              "Tells a bucket's owner who may do what.")
+          .with(Place.class)
+          .returns(AccessSummary.Answer.class)
+          .lenient();
+  private static final Operation<Place, Draft, AccessSummary.Answer> SUMMARY_DRAFT =
+      Operation.read(
+              "summarizeAccessWithPolicy",
+              "POST /access/summary",
+              Right.USER,
+              "Tells who could do what if the bucket had this policy, or none if it is empty.")
+          .with(Place.class)
+          .takes(Draft.class)
+          .returns(AccessSummary.Answer.class)
+          .lenient();
+
   private static final String NOBODY = "*";
 
   private final Explainer explainer;
@@ -54,55 +93,66 @@ public final class AccessRequests implements Filter.Next {
   private final Federation federation;
   private final AccessKeys keys;
   private final Optional<KeystoneAuth> keystone;
-  private final Filter authentication;
+
+  /// @param path `/BUCKET/KEY`, `/BUCKET` or `/`
+  record Place(String path, Optional<String> account, @OrEmpty String storageAccount) {}
+
+  /// @param with `KEY=VALUE` for the values that conditions compare
+  /// @param group supposed for the user, as is `policy`
+  public record Question(
+      String path,
+      Optional<String> account,
+      @OrEmpty String storageAccount,
+      @OrEmpty String as,
+      @OrEmpty @JsonProperty("do") String action,
+      @OrEmpty List<String> with,
+      @OrEmpty List<String> group,
+      @OrEmpty List<String> policy) {}
 
   public AccessRequests(
       Explainer explainer,
       ReloadableAuth users,
       Federation federation,
       AccessKeys keys,
-      Optional<KeystoneAuth> keystone,
-      Filter authentication) {
+      Optional<KeystoneAuth> keystone) {
     this.explainer = explainer;
     this.users = users;
     this.federation = federation;
     this.keys = keys;
     this.keystone = keystone;
-    this.authentication = authentication;
   }
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    if (!request.rawPath().equals(PATH) && !request.rawPath().equals(SUMMARY)) {
-      throw new ApiException(404);
-    }
-    return authentication.handle(request, this::answer);
+  public List<Route<?, ?, ?>> routes() {
+    return Stream.<Route<?, ?, ?>>of(
+            EXPLAIN.to(this::explain),
+            EXPLAIN_DRAFT.to(this::explain),
+            SUMMARY.to(this::summary),
+            SUMMARY_DRAFT.to(this::summary))
+        .<Route<?, ?, ?>>map(
+            route ->
+                route.failing(
+                    failure ->
+                        new ApiException(
+                            503, "Users and keys cannot be looked up now: try again.")))
+        .toList();
   }
 
-  private Response answer(RequestContext request) throws IOException, InterruptedException {
-    try {
-      return explained(request);
-    } catch (Failure failure) {
-      throw new ApiException(503, "Users and keys cannot be looked up now: try again.");
-    }
-  }
-
-  private Response explained(RequestContext request) throws IOException, InterruptedException {
-    if (!request.method().equals("GET") && !request.method().equals("POST")) {
-      throw JsonApi.notAllowed("GET, POST");
-    }
-    request.audit().changesNothing();
-    Principal by = request.manager("access");
-    QueryString query = QueryString.parse(request.received().rawQuery());
-    ObjectPath path = path(account(request, by, query), query.getOr("path", ""));
-    if (!request.controls(path.account())) {
+  private ObjectPath ownedPath(AdminCall<?, ?> call, Place place) {
+    ObjectPath path = path(account(call.request(), call.by(), place), place.path);
+    if (!call.request().controls(path.account())) {
       throw new ApiException(403, "Only the owners of a bucket may see who has rights to it.");
     }
-    UnaryOperator<ContainerInfo> draft = draft(request, path);
-    if (request.rawPath().equals(SUMMARY)) {
-      return summary(path, draft);
-    }
-    String name = query.getOr("do", "");
+    return path;
+  }
+
+  private Explanation explain(AdminCall<Question, ?> call)
+      throws IOException, InterruptedException {
+    RequestContext request = call.request();
+    Principal by = call.by();
+    Question query = call.parameters();
+    ObjectPath path = ownedPath(call, new Place(query.path, query.account, query.storageAccount));
+    UnaryOperator<ContainerInfo> draft = draft(call, path);
+    String name = query.action;
     Action action =
         Action.named(name)
             .orElseThrow(
@@ -122,18 +172,20 @@ public final class AccessRequests implements Filter.Next {
     try {
       Explanation explanation =
           explainer.explain(new Asking(request), subject, Effect.of(action, path), facts, draft);
-      return JsonApi.answer(200, disabled(by, who).orElse(explanation));
+      return disabled(by, who).orElse(explanation);
     } catch (Failure failure) {
       throw refusal(failure, path);
     }
   }
 
-  private Response summary(ObjectPath path, UnaryOperator<ContainerInfo> draft) {
+  private AccessSummary.Answer summary(AdminCall<Place, ?> call) throws IOException {
+    ObjectPath path = ownedPath(call, call.parameters());
+    UnaryOperator<ContainerInfo> draft = draft(call, path);
     if (path.container() == null || path.object() != null) {
       throw ApiException.badRequest("path must be /BUCKET.");
     }
     try {
-      return JsonApi.answer(200, explainer.summary(path, draft, users).json());
+      return explainer.summary(path, draft, users).json();
     } catch (Failure failure) {
       throw refusal(failure, path);
     }
@@ -141,18 +193,18 @@ public final class AccessRequests implements Filter.Next {
 
   private static ApiException refusal(Failure failure, ObjectPath path) {
     return failure.kind() == Failure.Kind.MISSING
-        ? new ApiException(404, "You have no bucket " + path.container() + ".")
+        ? new ApiException(ApiCode.NO_SUCH_BUCKET, "You have no bucket " + path.container() + ".")
         : new ApiException(503, "The bucket cannot be looked up now: try again.");
   }
 
   record Draft(Optional<String> policy) {}
 
-  private static UnaryOperator<ContainerInfo> draft(RequestContext request, ObjectPath path)
+  private static UnaryOperator<ContainerInfo> draft(AdminCall<?, ?> call, ObjectPath path)
       throws IOException {
-    if (request.method().equals("GET")) {
+    if (!(call.body() instanceof Draft sent)) {
       return UnaryOperator.identity();
     }
-    Optional<String> text = JsonApi.body(request, Draft.class, "policy").policy;
+    Optional<String> text = sent.policy;
     if (text.isEmpty() || path.container() == null) {
       throw ApiException.badRequest(
           "A POST needs a bucket in path, and its policy as a text; an empty one means no policy.");
@@ -162,13 +214,13 @@ public final class AccessRequests implements Filter.Next {
           text.filter(given -> !given.isBlank()).map(given -> PolicyReader.read(given, path));
       return bucket -> bucket.withBucketPolicy(policy);
     } catch (IllegalArgumentException e) {
-      throw ApiException.badRequest(String.valueOf(e.getMessage()));
+      throw new ApiException(ApiCode.MALFORMED_POLICY, String.valueOf(e.getMessage()));
     }
   }
 
   /// Buckets are looked up in the caller's account, unless the query names another.
-  private String account(RequestContext request, Principal by, QueryString query) {
-    String stored = query.getOr("storage_account", "");
+  private String account(RequestContext request, Principal by, Place place) {
+    String stored = place.storageAccount;
     if (!stored.isEmpty()) {
       if (stored.contains("/") || stored.contains("\0")) {
         throw ApiException.badRequest("storage_account must be a name such as AUTH_test.");
@@ -176,7 +228,7 @@ public final class AccessRequests implements Filter.Next {
       return stored;
     }
     return Optional.of(by)
-        .filter(who -> OwnUsers.isOwn(who) && query.all("account").isEmpty())
+        .filter(who -> OwnUsers.isOwn(who) && place.account.isEmpty())
         .flatMap(who -> users.user(who.id()))
         .map(KnownUser::account)
         .orElseGet(() -> users.storageAccount(PolicyRequests.account(request, by, users)));
@@ -200,9 +252,9 @@ public final class AccessRequests implements Filter.Next {
     }
   }
 
-  private static Map<String, List<String>> facts(QueryString query) {
+  private static Map<String, List<String>> facts(Question query) {
     Map<String, List<String>> facts = new HashMap<>();
-    for (String fact : query.all("with")) {
+    for (String fact : query.with) {
       int equals = fact.indexOf('=');
       if (equals < 1) {
         throw ApiException.badRequest("with must be KEY=VALUE, as aws:SourceIp=192.0.2.7.");
@@ -240,9 +292,9 @@ public final class AccessRequests implements Filter.Next {
   }
 
   /// A name without a colon is that of an access key, or else of a user of the account.
-  private String named(Principal by, QueryString query) {
-    String who = query.getOr("as", "");
-    String login = query.getOr("account", by.tenant()) + ":" + who;
+  private String named(Principal by, Question query) {
+    String who = query.as;
+    String login = query.account.orElse(by.tenant()) + ":" + who;
     boolean isUser =
         !who.equals(NOBODY)
             && !who.contains(":")
@@ -252,7 +304,7 @@ public final class AccessRequests implements Filter.Next {
     return isUser ? login : who;
   }
 
-  private Optional<Principal> subject(Principal by, String account, String who, QueryString query) {
+  private Optional<Principal> subject(Principal by, String account, String who, Question query) {
     if (who.equals(NOBODY)) {
       return Optional.empty();
     }
@@ -260,7 +312,7 @@ public final class AccessRequests implements Filter.Next {
       if (!users.owns(by, who)) {
         throw ApiException.badRequest("Only operators can ask about the users of other projects.");
       }
-      return Optional.of(keystone.get().withRoles(who, query.all("group")));
+      return Optional.of(keystone.get().withRoles(who, query.group));
     }
     if (who.contains(":")) {
       return Optional.of(
@@ -294,7 +346,7 @@ public final class AccessRequests implements Filter.Next {
 
   /// Who a user is. An owner must not learn which users other accounts have, nor their groups or
   /// policies: such a user counts as an ordinary one of that account, whether or not there is one.
-  private Principal user(Principal by, String account, String login, QueryString query) {
+  private Principal user(Principal by, String account, String login, Question query) {
     String tenant = OwnUsers.tenantOf(login);
     if (users.isReserved(tenant)) {
       throw unknown(login);
@@ -309,21 +361,16 @@ public final class AccessRequests implements Filter.Next {
           .asStandIn();
     }
     // No list has the users of external providers: the query says what their rules give them.
-    if (user.isEmpty()
-        && !login.contains("@")
-        && query.all("group").isEmpty()
-        && query.all("policy").isEmpty()) {
+    if (user.isEmpty() && !login.contains("@") && query.group.isEmpty() && query.policy.isEmpty()) {
       throw unknown(login);
     }
     Set<String> groups =
         new HashSet<>(user.map(found -> found.identity().groups()).orElse(Set.of(login, tenant)));
-    query
-        .all("group")
-        .forEach(
-            group ->
-                groups.add(
-                    group.equals(AccountPolicies.OWNERS) ? users.storageAccount(tenant) : group));
-    return users.principal(new Identity(login, groups)).with(query.all("policy"), Map.of());
+    query.group.forEach(
+        group ->
+            groups.add(
+                group.equals(AccountPolicies.OWNERS) ? users.storageAccount(tenant) : group));
+    return users.principal(new Identity(login, groups)).with(query.policy, Map.of());
   }
 
   private static ApiException unknown(String who) {

@@ -9,29 +9,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.martlet.common.http.Response;
 import org.martlet.common.json.OrEmpty;
-import org.martlet.common.json.Shape;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.policy.PolicyWarnings.Planned;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
-import org.martlet.proxyserver.front.JsonApi;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.PolicyReader;
 import org.martlet.storageservice.policy.Principal;
-import tools.jackson.databind.JsonNode;
 
-/// `POST /api/v1/policy-warnings`: the [PolicyWarnings] for an identity policy with its holders, or
+/// Finds the [PolicyWarnings] for an identity policy with its holders, or
 /// for a bucket policy. It stores nothing.
-public final class WarningRequests implements Filter.Next {
-  public static final String PATH = "/api/v1/policy-warnings";
+public final class WarningRequests {
+  public static final Operation<Scope, Question, Warnings> FIND =
+      Operation.read(
+              "findPolicyWarnings",
+              "POST /policy-warnings",
+              Right.OWNER_OR_READER,
+              "Tells what is doubtful in a policy or its attachments, and stores nothing.")
+          .with(Scope.class)
+          .takes(Question.class)
+          .returns(Warnings.class)
+          .lenient();
+
+  /// @param account empty for the sender's
+  public record Scope(Optional<String> account) {}
 
   private final PolicyWarnings warnings;
   private final ReloadableAuth users;
@@ -50,35 +60,24 @@ public final class WarningRequests implements Filter.Next {
 
   public record Warnings(List<String> warnings) {}
 
-  /// Requests come with their sender known.
   public WarningRequests(PolicyWarnings warnings, ReloadableAuth users, Federation federation) {
     this.warnings = warnings;
     this.users = users;
     this.federation = federation;
   }
 
-  @Override
-  public Response handle(RequestContext request) throws IOException, InterruptedException {
-    if (!request.rawPath().equals(PATH)) {
-      throw new ApiException(404);
-    }
-    if (!request.method().equals("POST")) {
-      throw JsonApi.notAllowed("POST");
-    }
-    request.audit().changesNothing();
-    Principal by = request.manager("policies");
-    String account = PolicyRequests.account(request, by, users);
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(FIND.to(this::find));
+  }
+
+  private Warnings find(AdminCall<Scope, Question> call) throws IOException, InterruptedException {
+    Principal by = call.by();
+    String account = PolicyRequests.account(call.request(), by, users);
     if (!by.readsAllAccounts() && !users.owns(by, account)) {
       throw PolicyRequests.forbidden(account);
     }
-    JsonNode fields =
-        JsonApi.body(
-            request,
-            Shape.names(Question.class),
-            "policy, users, groups, bucket, planned_users and planned_buckets");
-    Question asked = JsonApi.read(fields, Question.class, WarningRequests::notList);
     try {
-      return JsonApi.answer(200, new Warnings(found(by, account, asked)));
+      return new Warnings(found(by, account, call.body()));
     } catch (Failure failure) {
       throw new ApiException(503, "Users and buckets cannot be looked up now: try again.");
     }
@@ -112,12 +111,6 @@ public final class WarningRequests implements Filter.Next {
     } catch (IllegalArgumentException e) {
       throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static ApiException notList(String field) {
-    return field.equals("planned_users")
-        ? ApiException.badRequest("planned_users must be an object: the groups by the users.")
-        : PolicyRequests.notNames(field);
   }
 
   private static Planned planned(Question asked) {

@@ -13,6 +13,8 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.proxyserver.admin.AdminRouter;
+import org.martlet.proxyserver.admin.AdminTable;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
 import org.martlet.proxyserver.front.ApiException;
@@ -26,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SignedByClusterTest {
   private static final ClusterSecret SECRET = new ClusterSecret("0123456789abcdef".getBytes(UTF_8));
   private static final String BODY = "{\"account\": \"photos\"}";
-  private static final String PATH = AccountKeys.PATH;
+  private static final String PATH = "/api/v1/account-keys";
 
   private Instant now = Requests.NOW;
   private final KeysFixture users = new KeysFixture();
@@ -54,7 +56,7 @@ class SignedByClusterTest {
             signature,
             "X-Setting",
             x);
-    return to.handle(request, lent::lend);
+    return to.handle(request, lender());
   }
 
   private Response send(String signature) throws Exception {
@@ -74,6 +76,10 @@ class SignedByClusterTest {
   private static void assertRefused(int status, ThrowingCallable request) {
     assertThatThrownBy(request)
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(status));
+  }
+
+  private AdminRouter lender() {
+    return new AdminRouter(new AdminTable(lent.routes()), (request, next) -> next.handle(request));
   }
 
   @Test
@@ -141,10 +147,10 @@ class SignedByClusterTest {
     String own = "{\"account\": \".users\"}";
     assertRefused(400, () -> send(proxy, sign(SECRET, own), PATH, own, "1"));
     RequestContext request = Requests.of("POST", PATH, Body.of(BODY.getBytes(UTF_8)));
-    assertRefused(401, () -> lent.lend(request));
+    assertRefused(401, () -> lender().handle(request));
     request.authenticated(
         users.auth.principal(users.auth.user("test:tester").orElseThrow().identity()),
         (who, effect, container, facts) -> Senders.DENIED);
-    assertRefused(403, () -> lent.lend(request));
+    assertRefused(403, () -> lender().handle(request));
   }
 }
