@@ -33,17 +33,29 @@ const KINDS = {
 /** @param {string} arn */
 const nameIn = arn => arn.split(':')[4];
 
+/** @param {string} text */
+const encode = text => text.replace(/[%+ ]/g, encodeURIComponent);
+
+/** @param {string} text */
+const decode = text => decodeURIComponent(text.replaceAll('+', ' '));
+
+/** @param {string} arn */
+const hasPlainFilters = arn => arn.startsWith('arn:minio:');
+
 /** @param {XmlNode} rule */
 function fromXml(rule) {
   const filters = all(child(child(rule, 'Filter'), 'S3Key'), 'FilterRule');
-  const [prefix, suffix] = ['Prefix', 'Suffix']
-    .map(name => textOf(filters.find(filter => textOf(filter, 'Name') === name), 'Value'));
-  return { id: textOf(rule, 'Id'), receiver: textOf(rule, 'Queue'), kinds: textsOf(rule, 'Event'), prefix, suffix };
+  const receiver = textOf(rule, 'Queue');
+  const [prefix, suffix] = ['prefix', 'suffix']
+    .map(name => textOf(filters.find(filter => textOf(filter, 'Name').toLowerCase() === name), 'Value'))
+    .map(value => (hasPlainFilters(receiver) ? encode(value) : value));
+  return { id: textOf(rule, 'Id'), receiver, kinds: textsOf(rule, 'Event'), prefix, suffix };
 }
 
 /** @param {Rule} rule */
 function toXml({ id, receiver, kinds, prefix, suffix }) {
   const filters = Object.entries({ prefix, suffix })
+    .map(([name, value]) => [name, hasPlainFilters(receiver) ? decode(value) : value])
     .map(([name, value]) => value && element('FilterRule', [element('Name', name), element('Value', value)]));
   return element('QueueConfiguration', [
     element('Id', id), element('Queue', receiver), ...elements('Event', kinds),
@@ -53,14 +65,14 @@ function toXml({ id, receiver, kinds, prefix, suffix }) {
 
 /** @param {import('./controls.js').Control<string>} props */
 const Encoded = ({ label, value, set }) => html`<${Field} label=${label}
-  value=${decodeURIComponent(value.replaceAll('+', ' '))}
-  set=${(/** @type {string} */ text) => set(text.replace(/[%+ ]/g, encodeURIComponent))} />`;
+  value=${decode(value)}
+  set=${(/** @type {string} */ text) => set(encode(text))} />`;
 
 /** @param {{value: Rule, set: (rule: Rule) => void, receivers: string[]}} props */
 function RuleFields({ value, set, receivers }) {
   const bind = binder(value, set);
-  const options = [...new Set([...receivers, value.receiver])]
-    .map(arn => [arn, nameIn(arn) + (receivers.includes(arn) ? '' : ' (no longer defined)')]);
+  const options = [...new Map([...receivers, value.receiver].map(arn => [nameIn(arn), arn])).values()]
+    .map(arn => [arn, nameIn(arn) + (receivers.map(nameIn).includes(nameIn(arn)) ? '' : ' (no longer defined)')]);
   return html`<div class="side-by-side"><${Field} label="Name" ...${bind('id')} />
       <${Select} label="Receiver" options=${options} ...${bind('receiver')} />
       <${Encoded} label="Only names that begin with" ...${bind('prefix')} />

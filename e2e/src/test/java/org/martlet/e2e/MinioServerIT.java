@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.io.MoreFiles;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,9 +16,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet server`, with MinIO's own client.
 class MinioServerIT {
@@ -139,6 +145,69 @@ class MinioServerIT {
     try (server) {
       server.await(Pattern.compile(Pattern.quote(remedy)));
       assertThat(server.exitCode()).isOne();
+    }
+  }
+
+  private record Heard(String authorization, JsonNode message) {}
+
+  private static HttpServer receiver(Map<String, Heard> byKey) throws IOException {
+    var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          JsonNode message = JsonMapper.shared().readTree(exchange.getRequestBody());
+          byKey.put(
+              message.path("Key").asString(),
+              new Heard(exchange.getRequestHeaders().getFirst("Authorization"), message));
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    server.start();
+    return server;
+  }
+
+  @Test
+  void aReceiverForMinioGetsItsTokenAndItsFormat() throws IOException {
+    assumeTrue(
+        Files.isExecutable(MC), "mc is not there (.ci/run installs it): this test is skipped");
+    Map<String, Heard> heard = new ConcurrentHashMap<>();
+    var receiver = receiver(heard);
+    String arn = "arn:minio:sqs::App:webhook";
+    Files.writeString(work.resolve("a.ogg"), "miaow");
+    Files.write(work.resolve("parts.mp4"), new byte[17 << 20]);
+    try (MartletProcess server =
+        server(
+            Map.of(
+                "MINIO_DEFAULT_BUCKETS",
+                "media",
+                "MINIO_NOTIFY_WEBHOOK_ENABLE_App",
+                "on",
+                "MINIO_NOTIFY_WEBHOOK_ENDPOINT_App",
+                "http://127.0.0.1:" + receiver.getAddress().getPort(),
+                "MINIO_NOTIFY_WEBHOOK_AUTH_TOKEN_App",
+                "sesame"),
+            "--verbose")) {
+      server.await(Pattern.compile("^  home "));
+      mc("ready", "here");
+      mc("event", "add", "here/media", arn, "--prefix", "c++/");
+      mc("event", "add", "here/media", arn, "--prefix", "c++/", "--ignore-existing");
+      assertThat(mc("event", "ls", "here/media", arn)).containsOnlyOnce("prefix=\"c++/\"");
+      mc("cp", "a.ogg", "here/media/c++/a b~*.ogg");
+      mc("cp", "parts.mp4", "here/media/c++/parts");
+
+      Waiting.await("both events", () -> heard.size() == 2);
+      Heard small = heard.get("media/c++/a b~*.ogg");
+      assertThat(small.authorization).isEqualTo("Bearer sesame");
+      assertThat(small.message.path("EventName").asString()).isEqualTo("s3:ObjectCreated:Put");
+      assertThat(small.message.at("/Records/0/s3/object").toString())
+          .contains("\"key\":\"c%2B%2B%2Fa+b~%2A.ogg\"", "\"contentType\":\"audio/ogg\"");
+      assertThat(heard.get("media/c++/parts").message.toString())
+          .contains("s3:ObjectCreated:CompleteMultipartUpload", "\"contentType\":\"video/mp4\"");
+      mc("event", "rm", "here/media", arn, "--prefix", "c++/");
+      assertThat(mc("event", "ls", "here/media")).isBlank();
+      assertThat(server.output()).doesNotContain("sesame", "MINIO_NOTIFY");
+    } finally {
+      receiver.stop(0);
     }
   }
 }

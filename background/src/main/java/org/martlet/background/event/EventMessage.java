@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.event.EventNote;
+import org.martlet.common.event.EventReceiver;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.Timestamp;
@@ -56,7 +57,7 @@ final class EventMessage {
       String sequencer) {}
 
   /// @throws java.util.NoSuchElementException if the event has no note
-  static byte[] of(QueuedEvent event, SealedEtags etags) {
+  static byte[] of(QueuedEvent event, EventReceiver.Format format, SealedEtags etags) {
     EventNote note = event.note().orElseThrow();
     String name = String.valueOf(event.path().container());
     Bucket bucket =
@@ -72,7 +73,12 @@ final class EventMessage {
             Map.of("sourceIPAddress", note.address()),
             Map.of("x-amz-request-id", note.request()),
             new S3("1.0", note.rule(), bucket, object(event, note, etags)));
-    return Json.text(Map.of("Records", List.of(record))).getBytes(StandardCharsets.UTF_8);
+    Object message =
+        switch (format) {
+          case AMAZON -> Map.of("Records", List.of(record));
+          case MINIO -> MinioMessage.of(event, Json.MAPPER.valueToTree(record));
+        };
+    return Json.text(message).getBytes(StandardCharsets.UTF_8);
   }
 
   private static Subject object(QueuedEvent event, EventNote note, SealedEtags etags) {

@@ -199,7 +199,7 @@ public final class EventSender extends DeviceService<EventSource> {
       return false;
     }
     try {
-      webhook.send(EventMessage.of(event, etags));
+      webhook.send(EventMessage.of(event, receiver.format(), etags));
       health.worked();
       progress().done();
       return true;

@@ -12,7 +12,7 @@ import org.martlet.common.model.Timestamp;
 /// @param id its name for its device and for other replicas
 /// @param at the clock of the change
 /// @param note from the request that made the change; empty if it has a later release's form
-/// @param facts additions of the device: `Size` and `Etag` of a new body, `Version`
+/// @param facts additions of the device: `Size`, `Etag` and `Type` of a new body, `Version`
 public record QueuedEvent(
     String id,
     ObjectPath path,

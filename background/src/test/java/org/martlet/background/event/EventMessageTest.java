@@ -23,7 +23,7 @@ class EventMessageTest {
             Timestamp.ofTicks(1),
             Optional.of(note),
             Map.of("Size", "5", "Etag", listedEtag));
-    return new String(EventMessage.of(event, etags), UTF_8);
+    return new String(EventMessage.of(event, EventReceiver.Format.AMAZON, etags), UTF_8);
   }
 
   @Test

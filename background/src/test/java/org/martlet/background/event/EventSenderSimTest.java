@@ -91,6 +91,8 @@ class EventSenderSimTest {
             "audit",
             URI.create("http://127.0.0.1:1/"),
             Optional.empty(),
+            Optional.empty(),
+            EventReceiver.Format.AMAZON,
             Duration.ofSeconds(1),
             Duration.ofSeconds(1),
             1,
@@ -243,7 +245,8 @@ class EventSenderSimTest {
     Timestamp old = Timestamp.of(clock.instant().minus(Duration.ofDays(8)));
     QueuedEvent event =
         new QueuedEvent("o", ObjectPath.object("a", "c", "o"), 0, old, Optional.of(note), Map.of());
-    assertThat(EventMessage.of(event, (object, etag) -> Optional.empty()))
+    assertThat(
+            EventMessage.of(event, EventReceiver.Format.AMAZON, (object, etag) -> Optional.empty()))
         .asString()
         .contains("\"eventTime\":\"2027-01-15T08:00:00.000Z");
     queues.getFirst().waiting.put(1L, event);

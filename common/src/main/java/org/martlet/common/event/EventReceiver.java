@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
@@ -16,6 +17,7 @@ import org.martlet.common.config.Secret;
 /// @param name the name for rules
 /// @param url the address for events
 /// @param secret signs each message
+/// @param authorization the value of that header field, such as a bearer token
 /// @param connectTimeout the longest time for connecting
 /// @param responseTimeout the longest time for an answer
 /// @param concurrency how many events one server sends at once
@@ -25,6 +27,8 @@ public record EventReceiver(
     String name,
     URI url,
     Optional<Secret> secret,
+    Optional<Secret> authorization,
+    Format format,
     Duration connectTimeout,
     Duration responseTimeout,
     int concurrency,
@@ -34,8 +38,17 @@ public record EventReceiver(
   private static final String BEFORE_NAME = "arn:martlet:sqs::";
   private static final String AFTER_NAME = ":webhook";
 
+  private static final Pattern ARN_OF_MINIO =
+      Pattern.compile("arn:minio:sqs:[\\w-]{0,64}:(" + NAME + "):webhook");
+
+  /// Whose messages the receiver expects.
+  public enum Format {
+    AMAZON,
+    MINIO
+  }
+
   public EventReceiver {
-    if (!NAME.matcher(name).matches()) {
+    if (!isName(name)) {
       throw new IllegalArgumentException(
           "name has 1 to 64 letters, digits, hyphens and underscores, not \"" + name + "\"");
     }
@@ -46,6 +59,10 @@ public record EventReceiver(
     if (!connectTimeout.isPositive() || !responseTimeout.isPositive() || !keep.isPositive()) {
       throw new IllegalArgumentException("a time of the receiver \"" + name + "\" is zero");
     }
+  }
+
+  public static boolean isName(String text) {
+    return NAME.matcher(text).matches();
   }
 
   /// The form in rules of a receiver's name.
@@ -62,6 +79,13 @@ public record EventReceiver(
     return isOne
         ? Optional.of(arn.substring(BEFORE_NAME.length(), arn.length() - AFTER_NAME.length()))
         : Optional.empty();
+  }
+
+  /// The same for MinIO's form, with any region.
+  public static Optional<String> nameInArnOfMinio(String arn) {
+    return Optional.of(ARN_OF_MINIO.matcher(arn))
+        .filter(Matcher::matches)
+        .map(parts -> parts.group(1));
   }
 
   /// Reads all receivers of a cluster.
@@ -84,6 +108,8 @@ public record EventReceiver(
         table.requiredText("name"),
         URI.create(table.requiredText("url")),
         table.optionalSecret("secret"),
+        HttpWebhook.authorizationIn(table),
+        table.choice("format", Format.AMAZON),
         table.duration("connect_timeout", Duration.ofSeconds(2)),
         table.duration("response_timeout", Duration.ofSeconds(10)),
         table.integer("concurrency", 4, 1, 64),

@@ -17,24 +17,27 @@ import org.martlet.common.http.PercentCoding;
 /// @param suffix their end
 /// @param isEncoded whether both are URL-encoded, with `+` for a space, as at Amazon. Earlier
 ///     releases stored rules that are not.
+/// @param minioArn the receiver as the owner named it, if that was in MinIO's form. Then prefix and
+///     suffix are plain, as there.
 public record EventRule(
     String id,
     String receiver,
     List<String> selectors,
     String prefix,
     String suffix,
-    boolean isEncoded) {
+    boolean isEncoded,
+    Optional<String> minioArn) {
   private static final CharMatcher ESCAPES = CharMatcher.anyOf("%+");
 
   public EventRule {
     selectors = List.copyOf(selectors);
     // Without escapes, both readings are the same rule.
-    isEncoded = isEncoded && ESCAPES.matchesAnyOf(prefix + suffix);
+    isEncoded = isEncoded && minioArn.isEmpty() && ESCAPES.matchesAnyOf(prefix + suffix);
   }
 
   public EventRule(
       String id, String receiver, List<String> selectors, String prefix, String suffix) {
-    this(id, receiver, selectors, prefix, suffix, true);
+    this(id, receiver, selectors, prefix, suffix, true, Optional.empty());
   }
 
   /// What an encoded prefix or suffix means; empty if that is not UTF-8.
@@ -46,12 +49,14 @@ public record EventRule(
 
   /// The prefix or the suffix as a client must send it to keep its meaning.
   public String encoded(String written) {
-    return isEncoded ? written : written.replace("%", "%25").replace("+", "%2B");
+    return isEncoded || minioArn.isPresent()
+        ? written
+        : written.replace("%", "%25").replace("+", "%2B");
   }
 
   /// The rule as Amazon would read it.
   EventRule asEncoded() {
-    return new EventRule(id, receiver, selectors, prefix, suffix);
+    return new EventRule(id, receiver, selectors, prefix, suffix, true, minioArn);
   }
 
   private String meaning(String written) {

@@ -15,6 +15,7 @@ public record EventRules(List<EventRule> all) {
 
   private static final String BETWEEN = ";";
   private static final String ENCODED = "encoded";
+  private static final String ARN = "arn";
 
   public EventRules {
     all = List.copyOf(all);
@@ -46,6 +47,7 @@ public record EventRules(List<EventRule> all) {
     if (rule.isEncoded()) {
       fields.add(ENCODED, "true");
     }
+    rule.minioArn().ifPresent(arn -> fields.add(ARN, arn));
     rule.selectors().forEach(selector -> fields.add("event", selector));
     return fields.toString();
   }
@@ -67,7 +69,8 @@ public record EventRules(List<EventRule> all) {
               fields.all("event"),
               fields.getOr("prefix", ""),
               fields.getOr("suffix", ""),
-              fields.contains(ENCODED)));
+              fields.contains(ENCODED),
+              Optional.ofNullable(fields.get(ARN))));
     }
     return new EventRules(rules);
   }

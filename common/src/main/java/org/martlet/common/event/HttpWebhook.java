@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.client.ForeignClient;
 import org.martlet.common.model.Macs;
@@ -43,7 +44,7 @@ public final class HttpWebhook implements Webhook {
             receiver.url(),
             "application/json",
             receiver.secret(),
-            Optional.empty(),
+            receiver.authorization(),
             receiver.connectTimeout(),
             receiver.responseTimeout()),
         tls);
@@ -61,6 +62,20 @@ public final class HttpWebhook implements Webhook {
         && url.getHost() != null
         && url.getPort() <= 65_535
         && url.getRawUserInfo() == null;
+  }
+
+  /// Whether a text can be sent as `Authorization`. The client's exception would quote any other.
+  public static boolean isAuthorization(String value) {
+    return value.matches("[ -~]+");
+  }
+
+  /// Reads the key `authorization` of a receiver.
+  public static Optional<Secret> authorizationIn(ConfigTable table) {
+    Optional<Secret> given = table.optionalSecret("authorization");
+    if (given.filter(value -> !isAuthorization(value.reveal())).isPresent()) {
+      table.problem("authorization", "must be one line of ASCII, such as \"Bearer TOKEN\"");
+    }
+    return given;
   }
 
   @Override

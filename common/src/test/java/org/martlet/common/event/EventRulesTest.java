@@ -93,4 +93,14 @@ class EventRulesTest {
     assertThat(EventReceiver.nameIn("arn:martlet:sqs:::webhook")).isEmpty();
     assertThat(EventReceiver.nameIn("http://127.0.0.1/")).isEmpty();
   }
+
+  @Test
+  void aRuleWithTheArnOfMinioKeepsItAndHasPlainFilters() {
+    String stored =
+        "id=r&receiver=_&prefix=a%2B&suffix=&arn=arn%3Aminio%3Asqs%3A%3A_%3Awebhook&event=s3%3AObjectCreated%3APut";
+    EventRules rules = EventRules.parse(stored);
+    assertThat(rules.stored()).isEqualTo(stored);
+    assertThat(rules.find(EventKind.CREATED_BY_PUT, "a+b")).isPresent();
+    assertThat(rules.find(EventKind.CREATED_BY_PUT, "a b")).isEmpty();
+  }
 }

@@ -60,6 +60,8 @@ class HttpWebhookIT {
             "audit",
             URI.create("http://127.0.0.1:" + port + "/events"),
             Optional.of(new Secret("key")),
+            Optional.empty(),
+            EventReceiver.Format.AMAZON,
             Duration.ofSeconds(30),
             Duration.ofSeconds(30),
             1,

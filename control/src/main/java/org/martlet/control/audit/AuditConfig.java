@@ -58,7 +58,7 @@ public record AuditConfig(
     Optional<String> given = table.optionalText("url");
     Optional<URI> url = given.flatMap(AuditConfig::url);
     Optional<Secret> secret = table.optionalSecret("signing_key");
-    Optional<Secret> authorization = table.optionalSecret("authorization");
+    Optional<Secret> authorization = HttpWebhook.authorizationIn(table);
     Duration timeout = table.duration("response_timeout", Duration.ofSeconds(10));
     if (url.isEmpty() && (given.isPresent() || secret.isPresent() || authorization.isPresent())) {
       table.problem(
@@ -66,9 +66,6 @@ public record AuditConfig(
     }
     if (secret.filter(value -> value.reveal().isEmpty()).isPresent()) {
       table.problem("signing_key", "is empty: set one, or remove the key");
-    }
-    if (authorization.filter(value -> !value.reveal().matches("[ -~]+")).isPresent()) {
-      table.problem("authorization", "must be one line of ASCII, such as \"Bearer TOKEN\"");
     }
     if (!timeout.isPositive()) {
       table.problem("response_timeout", "must be more than zero");

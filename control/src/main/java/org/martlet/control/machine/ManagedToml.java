@@ -2,6 +2,7 @@ package org.martlet.control.machine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.json.Json;
@@ -40,6 +41,45 @@ public final class ManagedToml {
       lines.remove(known);
     }
     return this;
+  }
+
+  /// Replaces Martlet's tables `[[table]]`. The operator's keys in one stay as long as it does.
+  ///
+  /// @param byName the keys of each table, by its key `name`
+  public ManagedToml setAll(String table, Map<String, Map<String, String>> byName) {
+    String header = "[[" + table + "]]" + MARK;
+    List<List<String>> earlier = new ArrayList<>();
+    while (lines.contains(header)) {
+      earlier.add(cutTable(lines.indexOf(header)));
+    }
+    byName.forEach(
+        (name, keys) -> {
+          ManagedToml one = new ManagedToml(header).set(table, "name", name);
+          String named = one.lines.getLast();
+          earlier.stream()
+              .filter(old -> old.contains(named))
+              .flatMap(List::stream)
+              .filter(line -> !line.isBlank() && !line.contains(MARK))
+              .forEach(one.lines::add);
+          keys.forEach((key, value) -> one.set(table, key, value));
+          lines.add("");
+          lines.addAll(one.lines);
+        });
+    return this;
+  }
+
+  /// Takes out a table, from the empty line before it to its last key.
+  private List<String> cutTable(int header) {
+    int last = header;
+    for (int i = header + 1; i < lines.size() && !TABLE.matcher(lines.get(i)).matches(); i++) {
+      last = lines.get(i).matches("\\s*(#.*)?") ? last : i;
+    }
+    List<String> table =
+        lines.subList(
+            header > 0 && lines.get(header - 1).isBlank() ? header - 1 : header, last + 1);
+    List<String> cut = List.copyOf(table);
+    table.clear();
+    return cut;
   }
 
   /// Whether the operator has set a key.

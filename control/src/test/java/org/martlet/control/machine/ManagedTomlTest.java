@@ -65,4 +65,17 @@ class ManagedTomlTest {
             "[ a ] # one\r\nx = 1\r\n[ab]\r\ny = 2\r\n[\"a\".'b@c']\r\nz = 3\r\n[[b.a]]");
     assertThat(file.tables("a")).isEqualTo("[ a ] # one\nx = 1\n[\"a\".'b@c']\nz = 3");
   }
+
+  @Test
+  void repeatedTablesAreReplacedAndTheOperatorsLinesStay() {
+    String own = "[[to]]\nname = 'own'\n";
+    String first = new ManagedToml(own).setAll("to", Map.of("a", Map.of("token", "old"))).text();
+    Map<String, Map<String, String>> next = Map.of("a", Map.of("url", "new"));
+    String second = new ManagedToml(first + "queue = 5\n# why\n[log]\n").setAll("to", next).text();
+
+    assertThat(second).endsWith("url = \"new\"  # managed\nqueue = 5\n").doesNotContain("old");
+    assertThat(new ManagedToml(second).setAll("to", next).text()).isEqualTo(second);
+    assertThat(new ManagedToml(second).setAll("to", Map.of()).text())
+        .isEqualTo(own + "# why\n[log]\n");
+  }
 }

@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
       "  MINIO_ROOT_USER, MINIO_ROOT_PASSWORD  the key for S3; default: a random one, shown once",
       "  MINIO_API_CORS_ALLOW_ORIGIN           origins of scripts in browsers; default: all",
       "  MINIO_DEFAULT_BUCKETS, MINIO_DOMAIN, MINIO_SITE_REGION",
+      "  MINIO_NOTIFY_WEBHOOK_*                receivers of events: docs/use/events.md",
       "  MINIO_VOLUMES, MINIO_ADDRESS, MINIO_CONSOLE_ADDRESS"
     })
 public final class MinioServerCommand implements Callable<Integer> {
@@ -116,6 +117,7 @@ public final class MinioServerCommand implements Callable<Integer> {
       List<Path> disks = disks();
       Home home = start.open(disks, addresses()::applyTo, BucketFolders.in(disks));
       home.edit(ConfigRole.PROXY_SERVER, variables::applyTo);
+      home.edit(ConfigRole.CLUSTER, variables.webhooks()::applyTo);
       spec.commandLine().getParseResult().matchedOptions().stream()
           .filter(OptionSpec::hidden)
           .forEach(option -> LOG.warn("the option {} has no effect", option.longestName()));

@@ -52,6 +52,10 @@ record MinioVariables(Map<String, String> environment) {
     return Splitter.onPattern("[,\\s]").omitEmptyStrings().splitToList(value(setting).orElse(""));
   }
 
+  MinioWebhooks webhooks() {
+    return new MinioWebhooks(environment);
+  }
+
   /// The one in use, or else the newest.
   private String name(Setting setting) {
     return setting.names.stream()
@@ -65,6 +69,7 @@ record MinioVariables(Map<String, String> environment) {
   /// @throws UserMistake with MinIO's names, if the first key or a bucket is wrong
   Map<String, String> translated() {
     Map<String, String> ours = new HashMap<>(environment);
+    ours.keySet().removeAll(webhooks().variables());
     for (Setting setting : Setting.values()) {
       ours.remove(name(setting));
       ours.remove(name(setting) + FILE);

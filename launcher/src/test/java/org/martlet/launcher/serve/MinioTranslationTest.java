@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,5 +117,30 @@ class MinioTranslationTest {
     assertThat(BucketFolders.in(List.of(work)).names()).containsExactly("logs");
     Files.createDirectories(work.resolve(other));
     assertThatThrownBy(() -> BucketFolders.in(List.of(work))).hasMessageContaining(message);
+  }
+
+  @Test
+  void aWrongWebhookIsRefusedByItsVariableAndWithoutItsValue() {
+    String prefix = "MINIO_NOTIFY_WEBHOOK_";
+    Map<String, String> right =
+        Map.of(prefix + "ENABLE", "on", prefix + "ENDPOINT", "http://127.0.0.1/");
+    assertThat(new MinioVariables(right).translated()).isEmpty();
+    Map.of(
+            "ENABLE",
+            "sesame",
+            "ENDPOINT",
+            "http://a:sesame@127.0.0.1/",
+            "AUTH_TOKEN",
+            "sesame\nx",
+            "ENABLE_a.b",
+            "on")
+        .forEach(
+            (name, value) -> {
+              Map<String, String> wrong = new HashMap<>(right);
+              wrong.put(prefix + name, value);
+              assertThatThrownBy(new MinioVariables(wrong)::translated)
+                  .hasMessageStartingWith(prefix + name + " must")
+                  .hasMessageNotContaining("sesame");
+            });
   }
 }

@@ -94,6 +94,12 @@ public final class ListingRows {
         : number(row.contentType().substring(parameter + SIZE_PARAMETER.length()), row.size());
   }
 
+  /// The content type that clients see.
+  public static String shownType(ListingRow row) {
+    int parameter = row.contentType().lastIndexOf(SIZE_PARAMETER);
+    return parameter < 0 ? row.contentType() : row.contentType().substring(0, parameter);
+  }
+
   private static String overridden(HeaderMap data, String what, String own) {
     @Nullable String value = data.get(Attributes.LISTED + what);
     return value == null ? own : utf8(value);

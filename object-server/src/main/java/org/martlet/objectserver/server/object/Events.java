@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
@@ -31,6 +32,11 @@ final class Events {
   private static final String SIZE = "Size";
 
   private static final String ETAG = "Etag";
+
+  /// The content type of a new body, unless it is too long or too odd for a page of the queue.
+  private static final String TYPE = "Type";
+
+  private static final Pattern USUAL_TYPE = Pattern.compile("[ -~]{1,255}");
 
   private Events() {}
 
@@ -73,6 +79,9 @@ final class Events {
       ListingRow shown = ListingRows.row(put.record());
       facts.put(SIZE, Long.toString(ListingRows.shownSize(shown)));
       facts.put(ETAG, ListedForm.parse(shown.etag()).etag());
+      Optional.of(ListingRows.shownType(shown))
+          .filter(USUAL_TYPE.asMatchPredicate())
+          .ifPresent(type -> facts.put(TYPE, type));
     }
     ObjectState state =
         ObjectState.put(timestamp, Etag.NONE, 0, HeaderMap.of(facts), "", HeaderMap.EMPTY);

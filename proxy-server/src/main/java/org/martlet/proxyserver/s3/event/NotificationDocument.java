@@ -49,6 +49,13 @@ final class NotificationDocument {
           unsupported("CloudFunctionConfiguration", ONLY_QUEUES),
           unsupported("EventBridgeConfiguration", ONLY_QUEUES));
 
+  /// `mc event add` asks for these by default, beside others. They are never sent.
+  private static final String READS = "s3:ObjectAccessed:*";
+
+  /// `mc event add --ignore-existing` looks for this text.
+  private static final String OVERLAP_AT_MINIO =
+      "An object key name filtering rule defined with overlapping prefixes, overlapping suffixes, or overlapping combinations of prefixes and suffixes for the same event types.";
+
   private NotificationDocument() {}
 
   /// Reads what a client sends; an empty document means no rules.
@@ -75,14 +82,17 @@ final class NotificationDocument {
 
   private static EventRule rule(XmlElement element, Set<String> receivers) {
     String arn = element.textOf("Queue").orElse("");
-    Optional<String> receiver = EventReceiver.nameIn(arn).filter(receivers::contains);
+    Optional<String> ofMinio = EventReceiver.nameInArnOfMinio(arn);
+    Optional<String> receiver =
+        EventReceiver.nameIn(arn).or(() -> ofMinio).filter(receivers::contains);
     if (receiver.isEmpty()) {
       throw S3Errors.invalidArgument(
           "Queue", arn, "There is no such destination. " + advice(receivers));
     }
     List<String> selectors = element.textsOf("Event");
+    boolean mayNameReads = ofMinio.isPresent() && !selectors.stream().allMatch(READS::equals);
     for (String selector : selectors) {
-      if (EventKind.selected(selector).isEmpty()) {
+      if (EventKind.selected(selector).isEmpty() && !(mayNameReads && selector.equals(READS))) {
         throw S3Errors.invalidArgument(
             "Event", selector, "The event is not supported for notifications.");
       }
@@ -90,9 +100,16 @@ final class NotificationDocument {
     if (selectors.isEmpty()) {
       throw new S3Exception(ErrorCode.MALFORMED_XML, "A QueueConfiguration has no Event.");
     }
-    Names names = names(element);
+    Names names = names(element, ofMinio.isEmpty());
     EventRule rule = new EventRule("", receiver.get(), selectors, names.prefix, names.suffix);
-    return new EventRule(id(element, rule), rule.receiver(), selectors, names.prefix, names.suffix);
+    return new EventRule(
+        id(element, rule),
+        rule.receiver(),
+        selectors,
+        names.prefix,
+        names.suffix,
+        true,
+        ofMinio.map(name -> arn));
   }
 
   private static String advice(Set<String> receivers) {
@@ -120,15 +137,15 @@ final class NotificationDocument {
 
   private record Names(String prefix, String suffix) {}
 
-  private static Names names(XmlElement element) {
+  private static Names names(XmlElement element, boolean isEncoded) {
     Map<String, String> found = new HashMap<>();
     element.child("Filter").flatMap(filter -> filter.child("S3Key")).stream()
         .flatMap(key -> key.all("FilterRule").stream())
-        .forEach(rule -> addName(rule, found));
+        .forEach(rule -> addName(rule, isEncoded, found));
     return new Names(found.getOrDefault("prefix", ""), found.getOrDefault("suffix", ""));
   }
 
-  private static void addName(XmlElement rule, Map<String, String> found) {
+  private static void addName(XmlElement rule, boolean isEncoded, Map<String, String> found) {
     String name = rule.textOf("Name").orElse("").toLowerCase(Locale.ROOT);
     String value = rule.child("Value").map(XmlElement::text).orElse("");
     if (!name.equals("prefix") && !name.equals("suffix")) {
@@ -139,7 +156,7 @@ final class NotificationDocument {
       throw S3Errors.invalidArgument(
           "Value", value, "The value of a filter rule has more than " + MAX_NAME + " characters.");
     }
-    if (EventRule.decoded(value).isEmpty()) {
+    if (isEncoded && EventRule.decoded(value).isEmpty()) {
       throw S3Errors.invalidArgument(
           "Value",
           value,
@@ -155,10 +172,14 @@ final class NotificationDocument {
     Set<String> ids = new HashSet<>();
     for (int i = 0; i < rules.size(); i++) {
       EventRule rule = rules.get(i);
+      boolean overlaps = rules.subList(0, i).stream().anyMatch(rule::overlaps);
+      if (overlaps && rule.minioArn().isPresent()) {
+        throw S3Errors.invalidArgument("Id", rule.id(), OVERLAP_AT_MINIO);
+      }
       if (!ids.add(rule.id())) {
         throw S3Errors.invalidArgument("Id", rule.id(), "Two configurations have the same Id.");
       }
-      if (rules.subList(0, i).stream().anyMatch(rule::overlaps)) {
+      if (overlaps) {
         throw S3Errors.invalidArgument(
             "Id",
             rule.id(),
@@ -173,12 +194,13 @@ final class NotificationDocument {
     XmlWriter out = XmlWriter.answer("NotificationConfiguration");
     for (EventRule rule : rules.all()) {
       out.start(QUEUE).element("Id", rule.id());
-      out.element("Queue", EventReceiver.arn(rule.receiver()));
+      out.element("Queue", rule.minioArn().orElse(EventReceiver.arn(rule.receiver())));
       rule.selectors().forEach(selector -> out.element("Event", selector));
       if (!rule.prefix().isEmpty() || !rule.suffix().isEmpty()) {
         out.start("Filter").start("S3Key");
-        filter(out, "Prefix", rule.encoded(rule.prefix()));
-        filter(out, "Suffix", rule.encoded(rule.suffix()));
+        boolean isOfMinio = rule.minioArn().isPresent();
+        filter(out, isOfMinio ? "prefix" : "Prefix", rule.encoded(rule.prefix()));
+        filter(out, isOfMinio ? "suffix" : "Suffix", rule.encoded(rule.suffix()));
         out.end().end();
       }
       out.end();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -119,7 +120,9 @@ class NotificationDocumentTest {
   @Test
   void aRuleOfAnEarlierReleaseSurvivesBeingReadAndPutBack() {
     EventRule now = read(QUEUE + CREATED).all().getFirst();
-    EventRule old = new EventRule("old", now.receiver(), now.selectors(), "c++/%ff", "", false);
+    EventRule old =
+        new EventRule(
+            "old", now.receiver(), now.selectors(), "c++/%ff", "", false, Optional.empty());
     byte[] shown = NotificationDocument.write(new EventRules(List.of(old))).bytes();
     EventRules again = NotificationDocument.read(shown, Set.of(now.receiver()));
     assertThat(again.find(EventKind.CREATED_BY_PUT, "c++/%ff.txt")).isPresent();
