@@ -458,3 +458,26 @@ groups:
           summary: "{{ $labels.instance }} has lost entries of its audit log"
           description: "{{ $value | humanize }} entries of the kind {{ $labels.kind }} have not reached the {{ $labels.sink }}."
           runbook_url: docs/run/alerts.md#martletauditentrieslost
+
+      - alert: MartletBucketNearQuota
+        expr: |
+          max by (job, account, bucket) (martlet_bucket_used_bytes / (martlet_bucket_quota_bytes > 0)) > 0.9
+          or max by (job, account, bucket) (martlet_bucket_used_objects / (martlet_bucket_quota_objects > 0)) > 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The bucket {{ $labels.bucket }} of {{ $labels.account }} is near its quota"
+          description: "It uses {{ $value | humanizePercentage }} of it. Writes that do not fit are refused."
+          runbook_url: docs/run/alerts.md#martletbucketnearquota
+
+      - alert: MartletBucketsLeftOut
+        expr: |
+          martlet_buckets_left_out{near_quota="true"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has too many buckets near their quota to show them all"
+          description: "{{ $value }} of them have no metrics, and so no alert."
+          runbook_url: docs/run/alerts.md#martletbucketsleftout

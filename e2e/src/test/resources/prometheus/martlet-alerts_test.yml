@@ -955,3 +955,59 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: []
+  - name: MartletBucketNearQuota fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_bucket_used_bytes{job="martlet-node",instance="n1",account="AUTH_a",bucket="a"}'
+        values: '91x40'
+      - series: 'martlet_bucket_quota_bytes{job="martlet-node",instance="n1",account="AUTH_a",bucket="a"}'
+        values: '100x40'
+      - series: 'martlet_bucket_used_bytes{job="martlet-node",instance="n2",account="AUTH_a",bucket="a"}'
+        values: '92x40'
+      - series: 'martlet_bucket_quota_bytes{job="martlet-node",instance="n2",account="AUTH_a",bucket="a"}'
+        values: '100x40'
+      - series: 'martlet_bucket_used_objects{job="martlet-node",instance="n1",account="AUTH_a",bucket="b"}'
+        values: '5x40'
+      - series: 'martlet_bucket_quota_objects{job="martlet-node",instance="n1",account="AUTH_a",bucket="b"}'
+        values: '5x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{alertname="MartletBucketNearQuota"}'
+            value: 2
+  - name: MartletBucketNearQuota is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_bucket_used_bytes{job="martlet-node",instance="n1",account="AUTH_a",bucket="a"}'
+        values: '89x40'
+      - series: 'martlet_bucket_quota_bytes{job="martlet-node",instance="n1",account="AUTH_a",bucket="a"}'
+        values: '100x40'
+      - series: 'martlet_bucket_used_objects{job="martlet-node",instance="n1",account="AUTH_a",bucket="closed"}'
+        values: '5x40'
+      - series: 'martlet_bucket_quota_objects{job="martlet-node",instance="n1",account="AUTH_a",bucket="closed"}'
+        values: '0x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+  - name: MartletBucketsLeftOut fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_buckets_left_out{job="martlet-node",instance="n1",near_quota="true"}'
+        values: '3x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{alertname="MartletBucketsLeftOut"}'
+            value: 1
+  - name: MartletBucketsLeftOut is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_buckets_left_out{job="martlet-node",instance="n1",near_quota="false"}'
+        values: '3x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []

@@ -58,15 +58,26 @@ class MetricsIT {
         NodeCluster.startCoded(
             work.resolve("cluster"),
             3,
-            Map.of("MARTLET_CLUSTER__AUDIT__DIRECTORY", work.resolve("audit").toString()));
+            Map.of(
+                "MARTLET_CLUSTER__AUDIT__DIRECTORY",
+                work.resolve("audit").toString(),
+                "MARTLET_CONTAINER_SERVER__BUCKET_METRICS__INTERVAL",
+                "100 ms"));
     byte[] body = "a body".getBytes(StandardCharsets.UTF_8);
     SwiftClient client = cluster.client();
     client.createContainer("c");
+    client.post("/c", "X-Container-Meta-Quota-Bytes", "1000", "X-Container-Meta-Quota-Count", "10");
     client.put("/c/o", body);
     client.get("/c/o");
     client.head("/c/o");
     client.list("c");
     client.delete("/c/o");
+    Waiting.await(
+        "the bucket's metrics",
+        () ->
+            page(cluster.metrics().get("node1-listings"))
+                .body()
+                .contains("martlet_bucket_quota_objects"));
     RawHttp.exchange(cluster.url(), "no request\r\n\r\n");
   }
 

@@ -21,7 +21,7 @@ final class MetricsPageText {
 
       - Units are seconds and bytes. The names of counters end in `_total`, those of points in time in `_timestamp_seconds` (since 1970).
       - A histogram `x` has the series `x_bucket{le}`, `x_sum` and `x_count`, and `x_max` beside it: the largest value of the last minutes.
-      - No label has a path, an account or any other name that clients choose. Unusual verbs are `OTHER`, policies above 31 `other`. `resource` is `account`, `container`, `object`,
+      - Only the [metrics of buckets](../use/quotas.md#metrics) have names that clients choose. Unusual verbs are `OTHER`, policies above 31 `other`. `resource` is `account`, `container`, `object`,
         `batch` (many rows at once), `replication` or `other`. `policy` is `none` if a request concerns no object. `status` is the first digit of the code, such as `2xx`.
       - Reading the metrics of a device never blocks, since the process does not ask the device for them. A value that is not known yet is `NaN`.
 
@@ -36,6 +36,7 @@ final class MetricsPageText {
           Map.entry("martlet_console_", "Proxy with the web console"),
           Map.entry("martlet_object_", "Object devices"),
           Map.entry("martlet_listing_", "Devices with listings"),
+          Map.entry("martlet_bucket", "Buckets"),
           Map.entry("martlet_replication_", "Replication"),
           Map.entry("martlet_service_", "Background services"),
           Map.entry("martlet_jobs", "The list of jobs and services"),

@@ -50,6 +50,7 @@ import org.martlet.containerserver.server.report.AccountReporter;
 import org.martlet.containerserver.server.report.AccountTargets;
 import org.martlet.containerserver.server.report.HttpStatSender;
 import org.martlet.containerserver.server.report.LateRows;
+import org.martlet.containerserver.server.usage.BucketMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +76,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private final Map<String, ListingDevice> devices = new ConcurrentSkipListMap<>();
   private final ListingDeviceMeters meters;
   private final AccountReporter reporter;
+  private final BucketMetrics buckets;
   private final OwnRows ownRows;
   private final HttpHandler containers;
   private final HttpHandler accounts;
@@ -109,6 +111,8 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     this.cluster = cluster;
     this.machine = machine;
     this.meters = new ListingDeviceMeters(machine.meters());
+    this.buckets =
+        new BucketMetrics(config.bucketMetrics(), devices.values(), rings, machine.meters());
     LateRows late = new LateRows(cluster.policies(), machine.clock());
     this.reporter =
         new AccountReporter(
@@ -209,9 +213,10 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     return version == null ? "development" : version;
   }
 
-  /// Starts to refuse requests that wait too long; returns at once.
+  /// Starts to refuse requests that wait too long, and to measure buckets; returns at once.
   @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
   public void start() {
+    buckets.start();
     Duration wait = config.requests().queueWait();
     Duration commit = config.store().busyAfter();
     long tick = Math.max(1, (wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4);
@@ -421,6 +426,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   /// reports to accounts stay marked. A device that hangs is left open after some seconds.
   @Override
   public void close() {
+    buckets.close();
     reports.shutdown();
     List<Thread> closing =
         devices.values().stream()

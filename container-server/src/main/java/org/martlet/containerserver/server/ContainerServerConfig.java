@@ -11,6 +11,7 @@ import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.containerserver.listing.ListingStoreConfig;
 import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.server.report.AccountReporterConfig;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 
 /// The file `container-server.toml`: the account and container services of one machine.
 ///
@@ -22,6 +23,7 @@ import org.martlet.containerserver.server.report.AccountReporterConfig;
 /// @param store limits of each device's listings
 /// @param metadata limits for user metadata
 /// @param reports how to report containers to accounts
+/// @param bucketMetrics the bounds of the metrics of buckets
 public record ContainerServerConfig(
     HttpServerConfig containers,
     HttpServerConfig accounts,
@@ -30,7 +32,8 @@ public record ContainerServerConfig(
     RequestLimits requests,
     ListingStoreConfig store,
     MetadataLimits metadata,
-    AccountReporterConfig reports) {
+    AccountReporterConfig reports,
+    BucketMetricsConfig bucketMetrics) {
 
   /// Two ports with the same settings, except for their numbers.
   private record Listeners(HttpServerConfig containers, HttpServerConfig accounts) {
@@ -77,7 +80,8 @@ public record ContainerServerConfig(
         root.table("requests", RequestLimits::read),
         root.table("store", ContainerServerConfig::store),
         root.table("metadata", ContainerServerConfig::metadata),
-        root.table("reports", AccountReporterConfig::read));
+        root.table("reports", AccountReporterConfig::read),
+        root.table("bucket_metrics", BucketMetricsConfig::read));
   }
 
   /// Everything has its default.
@@ -92,7 +96,8 @@ public record ContainerServerConfig(
         RequestLimits.DEFAULT,
         ListingStoreConfig.DEFAULT,
         MetadataLimits.DEFAULT,
-        AccountReporterConfig.DEFAULT);
+        AccountReporterConfig.DEFAULT,
+        BucketMetricsConfig.DEFAULT);
   }
 
   private static ListingStoreConfig store(ConfigTable table) {

@@ -1,5 +1,7 @@
 package org.martlet.containerserver.server;
 
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.ring.Ring;
@@ -31,6 +33,21 @@ public record RingListings(
   @Override
   public boolean isNewcomer(ListingKind kind, ObjectHash hash, String device) {
     return !rings(kind).moving().stream().allMatch(ring -> isPrimary(ring, kind, hash, device));
+  }
+
+  @Override
+  public Optional<String> firstPrimary(ObjectHash container, Set<String> devices) {
+    Ring ring = containers.current();
+    return ring.primaries(ring.partition(container)).stream()
+        .filter(localContainer)
+        .map(RingDevice::device)
+        .filter(devices::contains)
+        .findFirst();
+  }
+
+  @Override
+  public long containerVersion() {
+    return containers.current().version();
   }
 
   private RingHolder rings(ListingKind kind) {

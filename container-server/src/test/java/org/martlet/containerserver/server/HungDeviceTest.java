@@ -52,6 +52,7 @@ import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.containerserver.server.report.AccountReporterConfig;
 import org.martlet.containerserver.server.report.AccountTarget;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 
 /// A device that hangs concerns nobody else: not other devices, not memory, not the stop.
 class HungDeviceTest {
@@ -88,7 +89,8 @@ class HungDeviceTest {
             RequestLimits.DEFAULT,
             ListingStoreConfig.DEFAULT,
             MetadataLimits.DEFAULT,
-            reports);
+            reports,
+            BucketMetricsConfig.DEFAULT);
     initialise("d1");
     initialise("d2");
     return new ContainerServer(

@@ -23,6 +23,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.containerserver.server.TestCluster.Answer;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 
 /// Listings of the largest rows that there can be, with the smallest memory that can be configured.
 class LargeListingIT {
@@ -59,7 +60,8 @@ class LargeListingIT {
                 smallest,
                 config.store(),
                 config.metadata(),
-                config.reports()));
+                config.reports(),
+                BucketMetricsConfig.DEFAULT));
     assertThat(cluster.container("PUT", CONTAINER, "X-Timestamp", "1").status()).isEqualTo(201);
     for (int from = 0; from < ROWS; from += BATCH) {
       update(from, false, 2);

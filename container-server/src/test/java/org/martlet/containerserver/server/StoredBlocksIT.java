@@ -13,6 +13,7 @@ import org.martlet.common.runtime.Waiting;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.row.BlockLap;
 import org.martlet.containerserver.server.report.AccountReporterConfig;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 
 /// When a server begins to store the digests of blocks.
 class StoredBlocksIT {
@@ -38,7 +39,8 @@ class StoredBlocksIT {
             reports.answerWait(),
             reports.timeout(),
             reports.batch(),
-            reports.reclaimAge()));
+            reports.reclaimAge()),
+        BucketMetricsConfig.DEFAULT);
   }
 
   /// Only a pass tells the account of a row.

@@ -44,6 +44,7 @@ import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.containerserver.server.report.AccountReporterConfig;
 import org.martlet.containerserver.server.report.AccountTarget;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 
 /// One node's account and container services on loopback ports, over RocksDB, with a client that
 /// signs.
@@ -125,7 +126,8 @@ final class TestCluster implements AutoCloseable {
         Listings.PATIENT,
         config.metadata(),
         new AccountReporterConfig(
-            reports.interval(), patience, patience, reports.batch(), reports.reclaimAge()));
+            reports.interval(), patience, patience, reports.batch(), reports.reclaimAge()),
+        BucketMetricsConfig.DEFAULT);
   }
 
   private HttpServer listen(HttpHandler handler) throws IOException {

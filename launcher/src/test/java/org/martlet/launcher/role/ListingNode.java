@@ -49,6 +49,7 @@ import org.martlet.containerserver.server.ListingServerEnvironment;
 import org.martlet.containerserver.server.RequestLimits;
 import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.containerserver.server.report.AccountTargets;
+import org.martlet.containerserver.server.usage.BucketMetricsConfig;
 import org.martlet.replicator.listing.HttpListingReplica;
 
 /// A container server with one device, on a loopback port, in this process.
@@ -123,7 +124,8 @@ final class ListingNode implements AutoCloseable {
         new ListingStoreConfig(
             config.store().queueRows(), config.store().groupRows(), PATIENCE, PATIENCE),
         config.metadata(),
-        config.reports());
+        config.reports(),
+        BucketMetricsConfig.DEFAULT);
   }
 
   BackendSignature signature() {

@@ -154,6 +154,32 @@ public final class ListingWork {
     return new UsedAccounts(found.all, found.next);
   }
 
+  /// @param attributes those that were asked for and have a value
+  public record UsedContainer(
+      ListingId id, Totals.OfPolicy use, SortedMap<String, String> attributes) {}
+
+  /// @param next where the next page begins; empty at the end
+  public record UsedContainers(List<UsedContainer> containers, Optional<ObjectHash> next) {}
+
+  /// What existing containers use, in order of hash.
+  ///
+  /// @param from inclusive
+  /// @param attributes names of headers, in lower case
+  public UsedContainers usage(ObjectHash from, int limit, Duration time, List<String> attributes)
+      throws ListingFault {
+    Found<UsedContainer> found =
+        search(
+            ListingKind.CONTAINER,
+            from,
+            ScanLimit.of(limit, time, store.environment().ticker()),
+            (id, info, totals) ->
+                info.isDeleted(totals)
+                    ? Optional.empty()
+                    : Optional.of(
+                        new UsedContainer(id, totals.of(info.policy()), values(info, attributes))));
+    return new UsedContainers(found.all, found.next);
+  }
+
   private static SortedMap<String, String> values(ListingInfo info, List<String> names) {
     SortedMap<String, String> values = new TreeMap<>();
     for (String name : names) {

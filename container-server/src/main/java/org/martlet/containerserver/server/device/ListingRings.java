@@ -1,5 +1,7 @@
 package org.martlet.containerserver.server.device;
 
+import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.containerserver.listing.row.ListingKind;
 
@@ -24,5 +26,18 @@ public interface ListingRings {
   /// Whether one of these rings does not have it as a primary.
   default boolean isNewcomer(ListingKind kind, ObjectHash hash, String device) {
     return false;
+  }
+
+  /// The first primary of a container among some local devices.
+  default Optional<String> firstPrimary(ObjectHash container, Set<String> devices) {
+    return devices.stream()
+        .sorted()
+        .filter(device -> isPrimary(ListingKind.CONTAINER, container, device))
+        .findFirst();
+  }
+
+  /// The version of the container ring.
+  default long containerVersion() {
+    return 0;
   }
 }
