@@ -27,6 +27,7 @@ import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.LogLevelCommand;
 import org.martlet.cli.status.ReplicationCommand;
 import org.martlet.cli.status.StatusCommand;
+import org.martlet.cli.status.TraceCommand;
 import org.martlet.cli.user.AccessCommand;
 import org.martlet.cli.user.GroupsCommand;
 import org.martlet.cli.user.IdentityCommand;
@@ -159,6 +160,7 @@ public final class Martlet implements Runnable {
             "Inspect",
             new StatusCommand(),
             new LogCommand(),
+            new TraceCommand(),
             new WhereCommand(),
             new DeviceInfoCommand(),
             new ObjectInfoCommand(),

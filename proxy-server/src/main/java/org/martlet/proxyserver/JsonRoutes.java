@@ -17,6 +17,7 @@ import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.operator.AuditRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
+import org.martlet.proxyserver.auth.operator.TraceRequests;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer;
 import org.martlet.proxyserver.auth.policy.GroupRequests;
@@ -58,6 +59,7 @@ final class JsonRoutes {
     List<Route<?, ?, ?>> routes = new ArrayList<>(ofBuckets(services, jobs, process));
     routes.addAll(ofAccess(services, access, warnings, threads));
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
+    routes.addAll(new TraceRequests(process.tracer()).routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(s3));
     Map<String, Filter.Next> parts = ofCredentials(access, warnings);

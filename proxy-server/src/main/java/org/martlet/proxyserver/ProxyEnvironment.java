@@ -16,6 +16,8 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.trace.TraceQueues;
+import org.martlet.common.trace.Tracer;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.storageservice.wiring.ServiceEnvironment;
 
@@ -31,6 +33,8 @@ import org.martlet.storageservice.wiring.ServiceEnvironment;
 /// @param audit receives changes, log-ins and refusals
 /// @param auditSearch finds them again, with those of other processes
 /// @param cluster its state, and changes of it
+/// @param traces receives requests while somebody traces
+/// @param tracer polls them, with those of other proxies
 /// @param host the name of this machine
 /// @param version of this software, for `/info`
 /// @param backgroundShare gives the share of their rates that jobs may use, from a count of the
@@ -46,6 +50,8 @@ public record ProxyEnvironment(
     MeterRegistry meters,
     AuditLog audit,
     AuditSearch auditSearch,
+    TraceQueues traces,
+    Tracer tracer,
     ClusterFacts cluster,
     String host,
     String version,

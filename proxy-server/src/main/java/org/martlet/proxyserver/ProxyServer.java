@@ -41,6 +41,7 @@ import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Healthcheck;
 import org.martlet.proxyserver.front.Pipeline;
+import org.martlet.proxyserver.front.Tracing;
 import org.martlet.proxyserver.front.TransactionIds;
 import org.martlet.proxyserver.s3.S3Api;
 import org.martlet.proxyserver.s3.S3ByToken;
@@ -384,8 +385,12 @@ public final class ProxyServer implements AutoCloseable {
     ClientApiConfig api = config.clientApi();
     TransactionIds ids =
         new TransactionIds(() -> ThreadLocalRandom.current().nextLong(), api.transactionIdSuffix());
+    Filter tracing =
+        new Tracing(
+            process.traces(), process.host() + ":" + config.listen().port(), process.clock());
+    Filter.Next first = Filter.chain(List.of(tracing), dispatcher);
     return BlockingHandlers.on(
-        requests, new Pipeline(ids, process.clock(), api.proxies(), process.audit(), dispatcher));
+        requests, new Pipeline(ids, process.clock(), api.proxies(), process.audit(), first));
   }
 
   /// A port with TLS lets plain HTTP through to the paths of health checks, which can be keys.

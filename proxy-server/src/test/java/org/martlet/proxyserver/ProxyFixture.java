@@ -1,5 +1,6 @@
 package org.martlet.proxyserver;
 
+import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,6 +51,8 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.trace.TraceQueues;
+import org.martlet.common.trace.Tracer;
 import org.martlet.control.api.SilentCluster;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
@@ -146,6 +149,8 @@ final class ProxyFixture implements AutoCloseable {
                             Optional.empty(),
                             List.of(),
                             List.of())),
+                new TraceQueues(Ticker.systemTicker()),
+                query -> new Tracer.TracePoll(query.id(), List.of(), List.of()),
                 new SilentCluster(),
                 "localhost",
                 "test",

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
+import org.martlet.common.event.EventReceiver;
 import org.martlet.common.json.Golden;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;

@@ -102,6 +102,11 @@ public final class AuditEntry {
     return kind;
   }
 
+  /// Empty if it is not set.
+  public String text(Field field) {
+    return texts.getOrDefault(field, "");
+  }
+
   /// Adds an action, such as `user:Create`.
   public AuditEntry action(String action) {
     actions.add(action);

@@ -34,7 +34,18 @@ public final class LoggedTarget {
           "state",
           "token",
           "key",
-          "password");
+          "password",
+          "oldpassword",
+          "newpassword",
+          "secret",
+          "secretkey",
+          "secret_key",
+          "secretaccesskey",
+          "secret_access_key",
+          "sessiontoken",
+          "samlassertion",
+          "authorization",
+          "x-storage-pass");
 
   /// Downloads from the console have a ticket in their path, which is valid for hours.
   private static final String TICKETS = "/get/";

@@ -3,6 +3,7 @@ package org.martlet.control.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.config.ConfigException;

@@ -1,9 +1,11 @@
 package org.martlet.launcher.role;
 
+import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,14 +24,17 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.runtime.Version;
+import org.martlet.common.trace.TraceQueues;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.audit.ProcessAudit;
 import org.martlet.control.audit.search.ClusterSearch;
 import org.martlet.control.change.Installation;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.jobs.ApplyJob;
 import org.martlet.control.recon.ProxyPage;
+import org.martlet.control.trace.ClusterTracer;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
 import org.martlet.proxyserver.ProxyEnvironment;
@@ -104,6 +109,9 @@ public final class ProxyService {
       ClusterFacts control,
       CompletableFuture<ProxyServer> started)
       throws IOException {
+    TraceQueues traces = new TraceQueues(Ticker.systemTicker());
+    runtime.tracePage().serve(traces);
+    NodeClient proxies = NodeClient.over(runtime.client(), cluster, ClusterTracer.PATIENCE);
     ProxyServer proxy =
         ProxyServer.start(
             config,
@@ -118,6 +126,8 @@ public final class ProxyService {
                 runtime.metrics().registry(),
                 runtime.audit(),
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
+                traces,
+                new ClusterTracer(cluster, proxies, List.of(), Optional.of(traces)),
                 control,
                 ProcessAudit.hostName(),
                 Version.text(),
@@ -210,6 +220,7 @@ public final class ProxyService {
   /// Proxies accept rings, and tell how they are, only if requests are signed.
   private static UnaryOperator<HttpHandler> front(
       Cluster cluster, SharedRuntime runtime, Supplier<Optional<KeyWatch.Report>> keys) {
+
     if (!cluster.signs()) {
       return runtime::front;
     }

@@ -56,6 +56,7 @@ import org.martlet.control.log.ProcessLog;
 import org.martlet.control.log.StorageAccessLog;
 import org.martlet.control.recon.ReconContext;
 import org.martlet.control.status.SurveyPage;
+import org.martlet.control.trace.TracePage;
 
 /// The parts that all servers in one process share: event loops, the client's connections, the
 /// memory of the databases, clocks, meters, and a timer for small regular work.
@@ -88,6 +89,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final LogPage log;
   private final ProcessAudit audit;
   private final AuditPage auditPage;
+  private final TracePage tracePage;
   private final OperatorAudit operators;
   private final BooleanSupplier logsAllRequests;
   private final PeerKey key;
@@ -120,6 +122,7 @@ public final class SharedRuntime implements AutoCloseable {
     Optional<BackendSignature> signature =
         cluster.signs() ? Optional.of(cluster.signature(clock)) : Optional.empty();
     this.auditPage = new AuditPage(auditing, instance.id(), signature);
+    this.tracePage = new TracePage(signature);
     this.operators = new OperatorAudit(audit, signature);
     ClusterAudit.start(cluster, audit);
     this.configuration = new LiveFiles(cluster.sharedKeys(), audit);
@@ -202,6 +205,10 @@ public final class SharedRuntime implements AutoCloseable {
     return auditPage;
   }
 
+  TracePage tracePage() {
+    return tracePage;
+  }
+
   /// Records operators' requests, in front of all pages of a port.
   OperatorAudit operators() {
     return operators;
@@ -252,7 +259,7 @@ public final class SharedRuntime implements AutoCloseable {
 
   /// Returns a handler that answers the requests that every port knows, and passes on all others.
   HttpHandler front(HttpHandler behind) {
-    return health.before(peers.before(log.before(auditPage.before(behind))));
+    return health.before(peers.before(log.before(auditPage.before(tracePage.before(behind)))));
   }
 
   /// Returns a handler that answers the requests of mounted pages, and passes on all others.

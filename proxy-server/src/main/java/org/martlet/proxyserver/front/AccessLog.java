@@ -42,16 +42,28 @@ public final class AccessLog implements Filter {
     }
     Response response = next.handle(request);
     AccessLogLine line = new AccessLogLine(request, revealedTokenChars);
+    return whenSent(
+        request,
+        response,
+        (status, sent) -> lines.accept(line.ended(status, sent, clock.instant())));
+  }
+
+  /// Hears how a response has ended.
+  @FunctionalInterface
+  interface Sent {
+    void ended(int status, long bytes);
+  }
+
+  /// The same response, which reports its end.
+  static Response whenSent(RequestContext request, Response response, Sent listener) {
     if (response.body().length() == 0) {
-      lines.accept(line.ended(status(request, response, Outcome.WHOLE), 0, clock.instant()));
+      listener.ended(status(request, response, Outcome.WHOLE), 0);
       return response;
     }
     LoggedBody body =
         new LoggedBody(
             response.body(),
-            (outcome, sent) ->
-                lines.accept(
-                    line.ended(status(request, response, outcome), sent, clock.instant())));
+            (outcome, sent) -> listener.ended(status(request, response, outcome), sent));
     return new Response(response.status(), response.headers(), body);
   }
 

@@ -46,6 +46,13 @@ public final class RequestAudit {
   /// The latest write that was allowed: it counts if it bypasses a lock, or if one refuses it.
   private volatile @Nullable Effect write;
 
+  private volatile String bucket = "";
+  private volatile String code = "";
+
+  /// The latest denial, also of a [#part]. It outlasts its entry.
+  private volatile @Nullable Denial lastDenial;
+
+  private RequestAudit whole = this;
   private @Nullable Deed deed;
   private @Nullable Denial denial;
   private String operation = "";
@@ -68,6 +75,7 @@ public final class RequestAudit {
   /// it.
   public RequestAudit part(String name) {
     RequestAudit part = new RequestAudit(request, log);
+    part.whole = whole;
     part.api = api;
     part.sender = sender;
     part.key = key;
@@ -77,6 +85,16 @@ public final class RequestAudit {
 
   public void cameBy(Api way) {
     api = way;
+  }
+
+  /// The bucket in the request's address, before its account is known.
+  public void addresses(String name) {
+    bucket = name;
+  }
+
+  /// The API's code for the error, such as `NoSuchKey`.
+  public void failsWith(String errorCode) {
+    code = errorCode;
   }
 
   void sentBy(Principal who) {
@@ -141,8 +159,14 @@ public final class RequestAudit {
 
   /// Takes the text of a refusal. That of another error may quote the request.
   public void because(ApiException problem) {
+    if (api == Api.JSON) {
+      code = problem.code().text();
+    }
     String text = problem.text();
-    if (text != null && (AuditEntry.isRefusal(problem.status()) || problem.status() == 429)) {
+    if (text != null
+        && (AuditEntry.isRefusal(problem.status())
+            || problem.status() == 413
+            || problem.status() == 429)) {
       because(text.strip());
     }
   }
@@ -202,6 +226,7 @@ public final class RequestAudit {
   /// A denied write is a refusal whatever the response says, as for the segments of a large object.
   /// A denied read may still be allowed by the object's own ACL.
   private synchronized void denied(Denial next) {
+    whole.lastDenial = next;
     Denial before = denial;
     denial = hasEnded ? null : next;
     Denial over = hasEnded ? next : before;
@@ -242,6 +267,31 @@ public final class RequestAudit {
       }
       log.record(entry);
     }
+  }
+
+  /// What is known about a request, whether or not it is worth an entry.
+  record Summary(AuditEntry entry, String bucket, String code) {}
+
+  synchronized Summary summary(int status) {
+    return new Summary(
+        entry(deed == null ? Kind.CHANGE : deed.kind).set(Field.REASON, explanation(status)),
+        bucket,
+        code);
+  }
+
+  private String explanation(int status) {
+    Denial denied = lastDenial;
+    if (denied != null && (AuditEntry.isRefusal(status) || !denied.effect.action().reads())) {
+      return "%s on %s: %s"
+          .formatted(
+              denied.effect.action().text(),
+              denied.effect.path(),
+              entry(denied).text(Field.REASON));
+    }
+    if (reason.isEmpty() && status == 401) {
+      return unknownSender();
+    }
+    return status < 400 || reason.equals(code) ? "" : reason;
   }
 
   private boolean isWorthAnEntry(int status) {

@@ -18,6 +18,7 @@ public final class AuditedErrors {
 
   public static void note(S3Exception problem, RequestContext request) {
     request.audit().because(reason(problem));
+    request.audit().failsWith(problem.code().text());
     if (problem.code() == ErrorCode.INVALID_TOKEN || problem.code() == ErrorCode.EXPIRED_TOKEN) {
       request.audit().refuses();
     } else if (problem.code().status() != 403) {

@@ -157,6 +157,7 @@ public final class S3Api implements Filter.Next {
         request = requestIn(named.get(), context);
       } else {
         Address address = Address.of(context.received(), config.domains());
+        address.bucket().ifPresent(context.audit()::addresses);
         if (context.method().equals("OPTIONS") && address.bucket().isPresent()) {
           return cors.answer(context);
         }
