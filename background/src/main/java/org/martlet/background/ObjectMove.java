@@ -124,7 +124,7 @@ final class ObjectMove {
         row.metadata(),
         row.deleted(),
         row.size(),
-        new ListedForm(form.etag(), form.storageClass(), "").field(),
+        new ListedForm(form.etag(), form.storageClass(), "", form.foreignId()).field(),
         row.contentType(),
         policy,
         row.version());

@@ -364,6 +364,7 @@ public final class ProxyServer implements AutoCloseable {
             services.uploads(),
             services.keys(),
             services.names(),
+            services.foreignIds(),
             new Grantees(access::mayMeanAnybody),
             rules,
             cluster.eventReceivers(),

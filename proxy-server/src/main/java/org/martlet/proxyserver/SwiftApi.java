@@ -118,7 +118,8 @@ final class SwiftApi {
                 constraints,
                 ContainerAcl::clean,
                 config.versionedWrites().allowVersionedWrites(),
-                layers.versions()::canBeKept),
+                layers.versions()::canBeKept,
+                services.foreignIds()),
             services.bucketStorage(moves)),
         new RenameController(
             new VersionController(
@@ -131,7 +132,8 @@ final class SwiftApi {
                     constraints,
                     config.largeObjects(),
                     requests),
-                layers.versions()),
+                layers.versions(),
+                services.foreignIds()),
             new ObjectRenames(
                 layers.stored(),
                 layers.objects(),

@@ -29,6 +29,7 @@ import org.martlet.storageservice.object.CodingStore;
 import org.martlet.storageservice.object.DefaultEncryption;
 import org.martlet.storageservice.object.Encrypter;
 import org.martlet.storageservice.object.EncryptingStore;
+import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.InPlaceEncrypter;
 import org.martlet.storageservice.object.InPlaceMover;
 import org.martlet.storageservice.object.Intake;
@@ -68,6 +69,7 @@ import org.martlet.storageservice.usage.OpenPartsCache;
 /// @param encrypter encrypts what is stored
 /// @param mover moves what is stored between policies
 /// @param copier copies records between policies
+/// @param foreign stores the versions of other stores
 /// @param coding keeps large bodies as fragments
 /// @param holds keeps the parts of uploads that requests use
 /// @param hedging decides when reads ask one more device
@@ -85,6 +87,7 @@ public record ObjectLayers(
     Encrypter encrypter,
     Mover mover,
     PolicyCopier copier,
+    ForeignWrites foreign,
     Coding coding,
     PartHolds holds,
     Hedging hedging,
@@ -156,6 +159,7 @@ public record ObjectLayers(
             timestamps),
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         new PolicyCopier(replicated, coded, coding, timestamps),
+        new ForeignWrites(access, intake, store, writer, racing),
         coding,
         holds,
         hedging,
@@ -192,6 +196,7 @@ public record ObjectLayers(
         encrypter,
         mover,
         copier,
+        foreign,
         coding,
         holds,
         hedging,

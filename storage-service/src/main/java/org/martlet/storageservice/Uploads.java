@@ -1,11 +1,14 @@
 package org.martlet.storageservice;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,6 +29,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.ListingPart;
@@ -285,19 +289,51 @@ public final class Uploads {
       entries.add(entry(upload, recorded));
       size += part.size();
     }
-    Headers attributes =
-        upload.attributes().copy().set(Attributes.UPLOAD_ID, upload.token().text());
-    attributes.set(Attributes.LISTED_SIZE, size);
-    if (upload.hasLedger()) {
-      List<String> names = found.values().stream().map(UploadParts.Recorded::name).toList();
-      attributes.set(Attributes.UPLOAD_PARTS, PartList.of(names).text());
-    }
+    Headers attributes = ofWhole(upload, found.values(), size);
     summary.apply(listed).forEach(attributes::set);
     String etag = etag(List.copyOf(etags.values()));
     NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);
     Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);
     forget(inner, upload);
     return completion;
+  }
+
+  private static Headers ofWhole(
+      OpenUpload upload, Collection<UploadParts.Recorded> found, long size) {
+    Headers attributes =
+        upload.attributes().copy().set(Attributes.UPLOAD_ID, upload.token().text());
+    attributes.set(Attributes.LISTED_SIZE, size);
+    if (upload.hasLedger()) {
+      List<String> names = found.stream().map(UploadParts.Recorded::name).toList();
+      attributes.set(Attributes.UPLOAD_PARTS, PartList.of(names).text());
+    }
+    return attributes;
+  }
+
+  /// Completes an upload that copies an object of another store. The writer checks the right.
+  ///
+  /// @param etags of the parts, by their numbers
+  /// @param etag of the whole, which need not follow from them
+  public void completeCopy(
+      Caller caller,
+      OpenUpload upload,
+      SortedMap<Integer, String> etags,
+      String etag,
+      LargeObjects.Writer writer)
+      throws InterruptedException {
+    Caller inner = new FollowUp(caller);
+    Collection<UploadParts.Recorded> found =
+        new TreeMap<>(parts.find(inner, upload, etags, any -> true)).values();
+    if (found.size() < etags.size()) {
+      throw new EndedUploadFailure();
+    }
+    List<ManifestEntry> entries = found.stream().map(part -> entry(upload, part)).toList();
+    long size = entries.stream().mapToLong(ManifestEntry::length).sum();
+    LargeObjects.write(
+        new Manifest(entries, size, etag),
+        upload.newObject(ofWhole(upload, found, size), Optional.empty()),
+        writer);
+    forget(inner, upload);
   }
 
   /// An earlier request may have made the object and left the upload open. Its condition then fails

@@ -14,12 +14,13 @@ public final class Claimant {
   private final ExclusiveWrites writes;
   private final TimestampSource timestamps;
   private final Target target;
-  private Timestamp above = Timestamp.ZERO;
+  private Timestamp above;
 
   public Claimant(ExclusiveWrites writes, TimestampSource timestamps, Target target) {
     this.writes = writes;
     this.timestamps = timestamps;
     this.target = target;
+    this.above = target.floor();
   }
 
   /// The promise of most primaries; empty if the claim must be repeated.

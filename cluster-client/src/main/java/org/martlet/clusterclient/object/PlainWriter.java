@@ -26,6 +26,7 @@ import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.runtime.TimestampSource;
 
 /// Gives changes without a condition their clocks, so that each comes after all writes that have
@@ -92,6 +93,15 @@ public final class PlainWriter {
     return write;
   }
 
+  /// Prepares a copy of another store's record. It is sent once with its clock, passes promises,
+  /// and counts only primaries. It is done also where a device has it already, or something later.
+  public Write copy(
+      Timestamp clock, Target target, DeviceCommand command, Optional<Herald> herald) {
+    Write write = new Write(target, command, Optional.empty(), herald);
+    write.change = command.at(clock);
+    return write;
+  }
+
   /// One change of one object.
   public final class Write {
     private final Target target;
@@ -104,7 +114,8 @@ public final class PlainWriter {
       this.herald = herald;
       this.target = target;
       this.placement = cluster.place(target.path(), target.policy());
-      Timestamp now = timestamps.next();
+      Timestamp now =
+          target.floor().ticks() == 0 ? timestamps.next() : timestamps.nextAfter(target.floor());
       this.change =
           command
               .at(command.addsVersion() ? target.unique(now) : now)
@@ -201,7 +212,7 @@ public final class PlainWriter {
               && put.attributes().contains(Attributes.CODED);
       return new WriteRules(
           cluster.durability(placement),
-          isCoded
+          isCoded || ForeignClock.is(at())
               ? new MajorityRule(placement.electorate(), Consistency.STRONG)
               : cluster.majority(placement, target.policy()),
           change.isTentative() ? Conflicts.OUTBID : Conflicts.OVERTAKEN,

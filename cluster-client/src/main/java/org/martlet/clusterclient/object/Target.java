@@ -15,6 +15,11 @@ public interface Target {
   /// The time with an offset that distinguishes it from that of other operations.
   Timestamp unique(Timestamp at);
 
+  /// A new clock must be later than this one, whatever the proxy's time is.
+  default Timestamp floor() {
+    return Timestamp.ZERO;
+  }
+
   /// A request without a body for the devices.
   BackendRequest request(DeviceChange change);
 }

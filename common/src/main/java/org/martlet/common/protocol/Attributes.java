@@ -117,6 +117,13 @@ public final class Attributes {
   /// The MD5 of a rewritten body that is not encrypted. Devices set it, and show it only as `ETag`.
   public static final String CONTENT_ETAG = SYSTEM + "Content-Etag";
 
+  /// The id that an imported version had at its source. Like the next attribute, it means nothing
+  /// without a [ForeignClock], so copies and renames may take it along.
+  public static final String FOREIGN_ID = SYSTEM + "Foreign-Id";
+
+  /// The MD5 of the date, size and ETag with which the source listed an imported version `null`.
+  public static final String FOREIGN_ETAG = SYSTEM + "Foreign-Etag";
+
   /// What a POST and a copy do with an attribute.
   public enum Kind {
     /// A POST replaces it. A copy takes it, unless the client replaces the metadata.

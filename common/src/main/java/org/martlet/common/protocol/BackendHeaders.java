@@ -219,6 +219,9 @@ public final class BackendHeaders {
   /// or `null` for the one that is written without versioning.
   public static final String OBJECT_VERSION = "X-Backend-Object-Version";
 
+  /// `true` on a listing of versions: imported ones show the ids that they had at their source.
+  public static final String FOREIGN_IDS = "X-Backend-Foreign-Ids";
+
   /// `true` on a DELETE of [#OBJECT_VERSION]: 409 if that is the current version.
   public static final String IF_OLDER = "X-Backend-If-Older";
 

@@ -2,13 +2,15 @@ package org.martlet.common.protocol;
 
 /// What a row says about the stored form of its object.
 ///
-/// - Shape: the end of [ListingRow#etag]: `; storage_class=NAME`, then `; form=RANK`, each only if
-///   it has a value.
+/// - Shape: the end of [ListingRow#etag]: `; foreign_id=ID`, `; storage_class=NAME`, then
+///   `; form=RANK`, each only if it has a value.
 ///
 /// @param etag the rest of that field
 /// @param storageClass empty for `STANDARD`
 /// @param rank orders the forms of one write as devices do; empty for the first form
-public record ListedForm(String etag, String storageClass, String rank) {
+/// @param foreignId see [Attributes#FOREIGN_ID]; empty for none
+public record ListedForm(String etag, String storageClass, String rank, String foreignId) {
+  private static final String FOREIGN = "; foreign_id=";
   private static final String CLASS = "; storage_class=";
   private static final String FORM = "; form=";
 
@@ -17,12 +19,14 @@ public record ListedForm(String etag, String storageClass, String rank) {
     String rank = last(field, FORM);
     String rest = without(field, FORM, rank);
     String storageClass = last(rest, CLASS);
-    return new ListedForm(without(rest, CLASS, storageClass), storageClass, rank);
+    rest = without(rest, CLASS, storageClass);
+    String foreignId = last(rest, FOREIGN);
+    return new ListedForm(without(rest, FOREIGN, foreignId), storageClass, rank, foreignId);
   }
 
   /// The [ListingRow#etag].
   public String field() {
-    return with(with(etag, CLASS, storageClass), FORM, rank);
+    return with(with(with(etag, FOREIGN, foreignId), CLASS, storageClass), FORM, rank);
   }
 
   private static String last(String text, String parameter) {

@@ -28,6 +28,9 @@ public final class ListingAttributes {
   public static final String LIFECYCLE = CONTAINER + "Lifecycle";
   public static final String EVENT_RULES = CONTAINER + "Event-Rules";
 
+  /// The state and the source of a bucket's import.
+  public static final String IMPORT = CONTAINER + "Import";
+
   /// The value of `BucketKeyEnabled`, then the blocked encryption types, separated by spaces.
   public static final String ENCRYPTION = CONTAINER + "Encryption";
 

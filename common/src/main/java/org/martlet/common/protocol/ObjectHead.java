@@ -154,6 +154,12 @@ public final class ObjectHead {
     return name == null ? VersionId.NULL.toString() : name;
   }
 
+  /// The id that an imported version had at its source.
+  public Optional<String> foreignId() {
+    return Optional.ofNullable(headers.get(Attributes.FOREIGN_ID))
+        .filter(id -> ForeignClock.is(version().moment()));
+  }
+
   /// The clock of the metadata in whole seconds, as conditions compare it.
   public OptionalLong lastModified() {
     return HttpDate.parse(headers.getOr("Last-Modified", ""));

@@ -13,6 +13,7 @@ package org.martlet.common.protocol;
 /// @param isLatest whether this version is the current one
 /// @param isDeletion whether this version is a delete marker
 /// @param storageClass empty for `STANDARD`
+/// @param foreignId the id that an imported version had at its source; otherwise empty
 public record S3Row(
     String name,
     boolean isPrefix,
@@ -22,7 +23,22 @@ public record S3Row(
     String version,
     boolean isLatest,
     boolean isDeletion,
-    String storageClass) {
+    String storageClass,
+    String foreignId) {
+  /// A row that was not imported.
+  public S3Row(
+      String name,
+      boolean isPrefix,
+      long bytes,
+      String etag,
+      long modified,
+      String version,
+      boolean isLatest,
+      boolean isDeletion,
+      String storageClass) {
+    this(name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, storageClass, "");
+  }
+
   /// A row without a storage class.
   public S3Row(
       String name,
@@ -46,6 +62,27 @@ public record S3Row(
 
   public S3Row withEtag(String other) {
     return new S3Row(
-        name, isPrefix, bytes, other, modified, version, isLatest, isDeletion, storageClass);
+        name,
+        isPrefix,
+        bytes,
+        other,
+        modified,
+        version,
+        isLatest,
+        isDeletion,
+        storageClass,
+        foreignId);
+  }
+
+  public S3Row withForeignId(String id) {
+    return id.equals(foreignId)
+        ? this
+        : new S3Row(
+            name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, storageClass, id);
+  }
+
+  /// The version's id for clients.
+  public String shownVersion() {
+    return foreignId.isEmpty() ? version : foreignId;
   }
 }

@@ -18,7 +18,7 @@ import org.martlet.common.model.Timestamp;
 ///
 /// - Shape: groups of rows, each after its length (u32); then the length 0. A row is u8 flags, u64
 ///   bytes, u64 modified, then name, ETag and version, each as u16 bytes and UTF-8. A storage class
-///   follows in the same way, if a flag says so.
+///   and a foreign id follow in the same way, each if a flag says so.
 public final class S3Rows {
   /// The content type of such a listing, and the value of [BackendHeaders#ROW_FORM] that asks for
   /// it.
@@ -28,13 +28,14 @@ public final class S3Rows {
   private static final int MAX_GROUP = 1 << 20;
 
   private static final int MAX_TEXT = 0xffff;
-  private static final int FIXED_BYTES = 1 + 2 * Long.BYTES + 4 * Short.BYTES;
+  private static final int FIXED_BYTES = 1 + 2 * Long.BYTES + 5 * Short.BYTES;
   private static final long LAST_SECOND = Timestamp.ofTicks(Timestamp.MAX_TICKS).secondsRoundedUp();
 
   private static final int PREFIX = 1;
   private static final int LATEST = 2;
   private static final int DELETION = 4;
   private static final int CLASS = 8;
+  private static final int FOREIGN = 16;
 
   private S3Rows() {}
 
@@ -49,7 +50,7 @@ public final class S3Rows {
     for (S3Row row : rows) {
       most +=
           FIXED_BYTES + 3 * (row.name().length() + row.etag().length() + row.version().length());
-      most += 3 * row.storageClass().length();
+      most += 3 * (row.storageClass().length() + row.foreignId().length());
     }
     ByteBuffer out = ByteBuffer.allocate(most).position(Integer.BYTES);
     for (S3Row row : rows) {
@@ -57,13 +58,17 @@ public final class S3Rows {
           (row.isPrefix() ? PREFIX : 0)
               | (row.isLatest() ? LATEST : 0)
               | (row.isDeletion() ? DELETION : 0)
-              | (row.storageClass().isEmpty() ? 0 : CLASS);
+              | (row.storageClass().isEmpty() ? 0 : CLASS)
+              | (row.foreignId().isEmpty() ? 0 : FOREIGN);
       out.put((byte) flags).putLong(row.bytes()).putLong(row.modified());
       put(out, row.name());
       put(out, row.etag());
       put(out, row.version());
       if (!row.storageClass().isEmpty()) {
         put(out, row.storageClass());
+      }
+      if (!row.foreignId().isEmpty()) {
+        put(out, row.foreignId());
       }
     }
     return Arrays.copyOf(out.putInt(0, out.position() - Integer.BYTES).array(), out.position());
@@ -120,7 +125,7 @@ public final class S3Rows {
       int flags = in.get();
       long bytes = in.getLong();
       long modified = in.getLong();
-      if ((flags & ~(PREFIX | LATEST | DELETION | CLASS)) != 0
+      if ((flags & ~(PREFIX | LATEST | DELETION | CLASS | FOREIGN)) != 0
           || bytes < 0
           || modified < 0
           || modified > LAST_SECOND) {
@@ -135,7 +140,8 @@ public final class S3Rows {
           text(in),
           (flags & LATEST) != 0,
           (flags & DELETION) != 0,
-          (flags & CLASS) != 0 ? text(in) : "");
+          (flags & CLASS) != 0 ? text(in) : "",
+          (flags & FOREIGN) != 0 ? text(in) : "");
     } catch (BufferUnderflowException e) {
       throw new IOException("a row is longer than its group", e);
     }

@@ -241,9 +241,12 @@ final class ContainerVerbs implements Verbs {
     }
     boolean isForS3 = S3Rows.TYPE.equals(fields.get(BackendHeaders.ROW_FORM));
     if (call.query().get("versions") != null) {
+      boolean foreign = fields.isTrue(BackendHeaders.FOREIGN_IDS);
       return listings.of(
           containers(call).versions(id, query, call.query().versionMarker()),
-          isForS3 ? ListingWriter.s3(S3Views::version) : ListingWriter.versions(id.path()),
+          isForS3
+              ? ListingWriter.s3(foreign ? S3Views::withForeignId : S3Views::version)
+              : ListingWriter.versions(id.path(), foreign),
           state -> listed(state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
           call);
     }

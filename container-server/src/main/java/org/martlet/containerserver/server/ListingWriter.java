@@ -99,11 +99,12 @@ final class ListingWriter<R> {
   /// For a container's listing of versions, always in JSON.
   ///
   /// @param path that of the container
-  static ListingWriter<VersionRow> versions(ObjectPath path) {
+  /// @param foreign whether imported versions show the ids that they had at their source
+  static ListingWriter<VersionRow> versions(ObjectPath path, boolean foreign) {
     return new ListingWriter<>(
         ListingFormat.JSON.contentType(),
         "[",
-        page -> json(page, (out, row) -> writeVersion(out, row, path.account())),
+        page -> json(page, (out, row) -> writeVersion(out, row, path.account(), foreign)),
         ",",
         "]");
   }
@@ -193,7 +194,8 @@ final class ListingWriter<R> {
     return bytes.toByteArray();
   }
 
-  private static void writeVersion(JsonGenerator out, VersionRow version, String account) {
+  private static void writeVersion(
+      JsonGenerator out, VersionRow version, String account, boolean foreign) {
     ListingRow row = version.row();
     if (row.deleted()) {
       out.writeStringProperty("name", row.name());
@@ -204,7 +206,8 @@ final class ListingWriter<R> {
     } else {
       writeObject(out, row, account, true);
     }
-    out.writeStringProperty("version_id", S3Views.idOf(row));
+    String id = foreign ? S3Views.foreignId(row) : "";
+    out.writeStringProperty("version_id", id.isEmpty() ? S3Views.idOf(row) : id);
     out.writeBooleanProperty("is_latest", version.isLatest());
   }
 

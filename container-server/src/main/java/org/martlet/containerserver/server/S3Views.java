@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
@@ -46,6 +48,16 @@ final class S3Views {
             version.isLatest(),
             true)
         : object(row, id, version.isLatest());
+  }
+
+  /// The same with the id that an imported version had at its source.
+  static S3Row withForeignId(VersionRow version) {
+    return version(version).withForeignId(foreignId(version.row()));
+  }
+
+  /// Empty unless the version was imported.
+  static String foreignId(ListingRow row) {
+    return ForeignClock.is(row.version().moment()) ? ListedForm.parse(row.etag()).foreignId() : "";
   }
 
   /// The version's name in both APIs.

@@ -70,7 +70,7 @@ class ListingWriterTest {
 
   @Test
   void classAndFormAreNoPartOfTheHash() {
-    String moved = new ListedForm("abc; slo_etag=5", "COLD", "0001aa").field();
+    String moved = new ListedForm("abc; slo_etag=5", "COLD", "0001aa", "old").field();
     assertThat(listed(ListingFormat.JSON, moved))
         .contains("\"hash\":\"abc\",\"storage_class\":\"COLD\"", "slo_etag")
         .doesNotContain("form");

@@ -48,6 +48,7 @@ import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.InfoCache;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.copy.ForeignIds;
 
 /// The S3 API's lists over a container server, beside a naive reading of Amazon's rules: a key that
 /// has the delimiter behind the prefix is shown by its beginning, once; a page has what comes after
@@ -217,7 +218,11 @@ class BucketListIT {
         String page =
             text(
                 listings.versions(
-                    new Anybody(), BUCKET, VersionsQuery.parse(parsed(asked + "&" + next)), OWNER));
+                    new Anybody(),
+                    BUCKET,
+                    VersionsQuery.parse(parsed(asked + "&" + next)),
+                    OWNER,
+                    ForeignIds.NONE));
         List<Entry> wanted = rest.subList(0, Math.min(max, rest.size()));
         isMore = rest.size() > max;
         assertThat(entries(page)).as(where + " " + next).isEqualTo(inOrder(wanted));
@@ -278,7 +283,8 @@ class BucketListIT {
         Response answer =
             random.nextBoolean()
                 ? listings.objects(new Anybody(), BUCKET, ObjectsQuery.parse(given), OWNER)
-                : listings.versions(new Anybody(), BUCKET, VersionsQuery.parse(given), OWNER);
+                : listings.versions(
+                    new Anybody(), BUCKET, VersionsQuery.parse(given), OWNER, ForeignIds.NONE);
         assertThat(text(answer)).endsWith("Result>");
         answered++;
       } catch (S3Exception refusal) {

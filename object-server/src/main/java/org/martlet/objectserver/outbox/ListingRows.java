@@ -9,6 +9,7 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
@@ -54,18 +55,20 @@ public final class ListingRows {
         state.metadata().timestamp(),
         deleted,
         deleted ? 0 : size(data, state.data().size()),
-        deleted ? "" : etag(state.data()),
+        deleted ? "" : etag(state.data(), record.key().moment()),
         deleted ? "" : contentType(state),
         record.key().policy(),
         new ListedVersion(record.key().moment(), Timestamp.ZERO, state.data().isMarker()));
   }
 
-  private static String etag(DataVersion body) {
+  private static String etag(DataVersion body, Timestamp version) {
+    String foreignId = ForeignClock.is(version) ? body.headers().get(Attributes.FOREIGN_ID) : null;
     String storageClass = body.headers().get(Attributes.STORAGE_CLASS);
     return new ListedForm(
             overridden(body.headers(), "Etag", Forms.shownEtag(body)),
             storageClass == null ? "" : storageClass,
-            Forms.rank(body))
+            Forms.rank(body),
+            foreignId == null ? "" : foreignId)
         .field();
   }
 

@@ -65,9 +65,10 @@ final class CopyObject {
   static CopiedObject source(S3Request request) {
     CopySourceHeader source = request.arguments().source().orElseThrow();
     ObjectPath bucket = request.source(source.bucket());
+    ObjectPath object = S3Request.object(bucket, source.key());
     return new CopiedObject(
-        S3Request.object(bucket, source.key()),
-        source.version(),
+        object,
+        source.version().map(id -> VersionIds.resolve(request.ids(), object, id)),
         CustomerKeyHeaders.COPY_SOURCE.in(request.headers(), request.context()::isSecure));
   }
 

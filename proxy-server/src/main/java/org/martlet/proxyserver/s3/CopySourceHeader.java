@@ -40,8 +40,10 @@ record CopySourceHeader(String bucket, String key, Optional<String> version) {
       throw S3Errors.invalidArgument(NAME, value, "The copy source must be a bucket and a key.");
     }
     Optional<String> version =
-        query < 0 ? Optional.empty() : Optional.of(value.substring(query + VERSION.length()));
-    version.ifPresent(VersionIds::check);
+        query < 0
+            ? Optional.empty()
+            : Optional.of(PercentCoding.decodeLeniently(value.substring(query + VERSION.length())));
+    version.ifPresent(VersionIds::checkForm);
     return new CopySourceHeader(parts[0], parts[1], version);
   }
 

@@ -109,15 +109,14 @@ final class DeleteObjects {
     RequestAudit audit = request.context().audit().part(path.toString());
     int status = 500;
     try {
-      outcome.wanted.version.ifPresent(VersionIds::check);
+      Optional<String> version =
+          outcome.wanted.version.map(id -> VersionIds.resolve(request.ids(), path, id));
       rules.check("DELETE", path);
       outcome.deleted =
-          writes.delete(
-              request,
-              new S3Caller(request, audit),
-              path,
-              outcome.wanted.version,
-              outcome.wanted.condition);
+          writes
+              .delete(
+                  request, new S3Caller(request, audit), path, version, outcome.wanted.condition)
+              .naming(outcome.wanted.version);
       status = 204;
     } catch (S3Exception problem) {
       outcome.problem = Optional.of(problem);

@@ -183,7 +183,8 @@ final class ObjectWrites {
     Headers answer = new Headers();
     Optional<WriteCondition> condition = ConditionalWrites.in(request.headers());
     Deleted deleted =
-        delete(request, request.caller(), request.object(), request.versionId(), condition);
+        delete(request, request.caller(), request.object(), request.versionId(), condition)
+            .naming(request.arguments().versionId());
     deleted.version.ifPresent(version -> VersionIds.showRemoved(version, answer));
     deleted.marker.ifPresent(marker -> VersionIds.showMarker(marker, answer));
     return Response.empty(204, answer);
@@ -195,6 +196,11 @@ final class ObjectWrites {
   /// @param marker the delete marker that was written, or removed
   record Deleted(Optional<String> version, Optional<String> marker) {
     static final Deleted NOTHING = new Deleted(Optional.empty(), Optional.empty());
+
+    /// The same with the id by which the client named the version, if it named one.
+    Deleted naming(Optional<String> id) {
+      return id.isEmpty() ? this : new Deleted(id, marker.flatMap(own -> id));
+    }
   }
 
   /// Deletes an object, or one version of it. A missing object is no failure, unless a condition

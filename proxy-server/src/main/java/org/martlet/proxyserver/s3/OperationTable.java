@@ -203,7 +203,8 @@ final class OperationTable {
         request.caller(),
         request.bucket(),
         request.query(VersionsQuery.class),
-        AclRequests.owner(request));
+        AclRequests.owner(request),
+        request.ids());
   }
 
   private Response copy(S3Request request) throws InterruptedException {

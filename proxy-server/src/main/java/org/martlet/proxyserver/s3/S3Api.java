@@ -36,6 +36,7 @@ import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.rights.Authorizer;
@@ -58,6 +59,7 @@ public final class S3Api implements Filter.Next {
   private final Signatures signatures;
   private final Authorizer authorizer;
   private final Containers containers;
+  private final ForeignIds foreignIds;
   private final BucketAccounts accounts;
   private final EncryptionOffer encryption;
   private final Rules rules;
@@ -82,6 +84,7 @@ public final class S3Api implements Filter.Next {
       Uploads uploads,
       ScopeKeys keys,
       BucketNames names,
+      ForeignIds foreignIds,
       Grantees grantees,
       Rule rule,
       Set<String> eventReceivers,
@@ -108,6 +111,7 @@ public final class S3Api implements Filter.Next {
     this.signatures = signatures;
     this.authorizer = authorizer;
     this.containers = services.containers();
+    this.foreignIds = services.foreignIds();
     this.accounts = new BucketAccounts(containers, services.names());
     this.encryption = new EncryptionOffer(services.keys(), config.encryptedDisks());
     this.rules = new Rules(services.rule());
@@ -152,9 +156,9 @@ public final class S3Api implements Filter.Next {
     Optional<ObjectPath> about = Optional.empty();
     Optional<String> version = Optional.empty();
     try {
-      S3Request request;
+      S3Request given;
       if (named.isPresent()) {
-        request = requestIn(named.get(), context);
+        given = requestIn(named.get(), context);
       } else {
         Address address = Address.of(context.received(), config.domains());
         address.bucket().ifPresent(context.audit()::addresses);
@@ -167,12 +171,13 @@ public final class S3Api implements Filter.Next {
           return upload(
               PostObject.read(context, address.bucket().orElseThrow(), signatures), context);
         }
-        request = request(context, address, signed);
+        given = request(context, address, signed);
       }
-      about = about(request);
-      version = request.versionId();
+      about = about(given);
+      version = given.versionId();
       about.ifPresent(context::route);
-      checkRules(request, about);
+      checkRules(given, about);
+      S3Request request = given.resolving(foreignIds);
       checkRights(request, about);
       Optional<CustomerKey> key = request.customerKey();
       return documents.charging(

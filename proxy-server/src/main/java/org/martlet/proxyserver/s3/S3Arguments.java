@@ -42,7 +42,7 @@ record S3Arguments(
     QueryString query = check.parameters(given, headers);
     check.headers(headers);
     Optional<String> version = Optional.ofNullable(query.get(VersionIds.PARAMETER));
-    version.ifPresent(VersionIds::check);
+    version.ifPresent(VersionIds::checkForm);
     return new S3Arguments(
         operation,
         version,

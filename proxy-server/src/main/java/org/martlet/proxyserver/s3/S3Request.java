@@ -15,7 +15,9 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.QueryArguments;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.sign.Signed;
+import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.seal.CustomerKey;
 
 /// A request with a valid signature, or without one.
@@ -27,6 +29,8 @@ import org.martlet.storageservice.seal.CustomerKey;
 /// @param account the bucket's account; without a bucket, the signer's
 /// @param sources finds the account of the bucket that a copy reads from
 /// @param buckets finds the facts about a bucket
+/// @param ids finds imported versions
+/// @param versionId Martlet's id of the version that the request names; empty for the current one
 record S3Request(
     RequestContext context,
     Address address,
@@ -34,9 +38,32 @@ record S3Request(
     Signed signed,
     String account,
     UnaryOperator<String> sources,
-    Function<ObjectPath, ContainerInfo> buckets) {
+    Function<ObjectPath, ContainerInfo> buckets,
+    ForeignIds ids,
+    Optional<String> versionId) {
   /// For settings, which are stored in a few KiB. Lists of keys and of parts have their own limits.
   private static final int MAX_DOCUMENT = 2 << 20;
+
+  /// A request that knows no foreign ids yet.
+  S3Request(
+      RequestContext context,
+      Address address,
+      S3Arguments arguments,
+      Signed signed,
+      String account,
+      UnaryOperator<String> sources,
+      Function<ObjectPath, ContainerInfo> buckets) {
+    this(
+        context,
+        address,
+        arguments,
+        signed,
+        account,
+        sources,
+        buckets,
+        ForeignIds.NONE,
+        arguments.versionId());
+  }
 
   S3Operation operation() {
     return arguments.operation();
@@ -49,9 +76,18 @@ record S3Request(
     return type.cast(arguments.query().get());
   }
 
-  /// The version that the request names; empty for the current one.
-  Optional<String> versionId() {
-    return arguments.versionId();
+  /// The same request, which may name a version by the id that it had before its import.
+  S3Request resolving(ForeignIds foreign) {
+    return new S3Request(
+        context,
+        address,
+        arguments,
+        signed,
+        account,
+        sources,
+        buckets,
+        foreign,
+        versionId.map(id -> VersionIds.resolve(foreign, object(), id)));
   }
 
   Headers headers() {

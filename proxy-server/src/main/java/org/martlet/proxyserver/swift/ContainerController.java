@@ -20,6 +20,7 @@ import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.object.ContainerVersioning;
 
 /// Answers requests to containers.
@@ -34,6 +35,7 @@ public final class ContainerController implements Controller {
   private final AclCleaner aclCleaner;
   private final boolean allowsArchives;
   private final VersionKeeping versions;
+  private final ForeignIds ids;
 
   /// @param allowsArchives whether containers may keep earlier versions in another container
   /// @param versions whether containers may keep versions themselves
@@ -44,7 +46,8 @@ public final class ContainerController implements Controller {
       Constraints constraints,
       AclCleaner aclCleaner,
       boolean allowsArchives,
-      VersionKeeping versions) {
+      VersionKeeping versions,
+      ForeignIds ids) {
     this.containers = containers;
     this.listings = listings;
     this.policies = policies;
@@ -52,6 +55,7 @@ public final class ContainerController implements Controller {
     this.aclCleaner = aclCleaner;
     this.allowsArchives = allowsArchives;
     this.versions = versions;
+    this.ids = ids;
   }
 
   /// Tells whether the storage servers of a container can keep versions.
@@ -136,6 +140,7 @@ public final class ContainerController implements Controller {
     if (!after.isEmpty() && part.marker().isEmpty()) {
       throw ApiException.badRequest("version_marker param requires marker");
     }
+    after = ids.resolveMarker(request.path(), part.marker(), after);
     if (!after.isEmpty() && !VersionController.isVersion(after)) {
       throw ApiException.badRequest("invalid version_marker param");
     }

@@ -63,9 +63,14 @@ final class ObjectCopier {
 
   /// PUT: the path is the destination, the headers name the source.
   Response putFrom(RequestContext request) throws InterruptedException {
-    String account = account(request.path(), request.headers(), "X-Copy-From-Account");
-    String source = request.headers().getOr("X-Copy-From", "");
-    return copy(request, objectPath(account, source, "X-Copy-From"), request.path());
+    return copy(request, source(request.path(), request.headers()), request.path());
+  }
+
+  static ObjectPath source(ObjectPath to, Headers headers) {
+    return objectPath(
+        account(to, headers, "X-Copy-From-Account"),
+        headers.getOr("X-Copy-From", ""),
+        "X-Copy-From");
   }
 
   private Response copy(RequestContext request, ObjectPath from, ObjectPath to)

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.front.ApiException;
@@ -12,6 +13,7 @@ import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.Archive;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.object.ObjectVersions;
 
 /// Answers requests to objects whose container keeps versions, and passes all others on to another
@@ -24,11 +26,13 @@ public final class VersionController implements Controller {
 
   private final Controller objects;
   private final ObjectVersions versions;
+  private final ForeignIds ids;
 
   /// @param objects answers all requests that concern no version
-  public VersionController(Controller objects, ObjectVersions versions) {
+  public VersionController(Controller objects, ObjectVersions versions, ForeignIds ids) {
     this.objects = objects;
     this.versions = versions;
+    this.ids = ids;
   }
 
   @Override
@@ -50,9 +54,9 @@ public final class VersionController implements Controller {
     }
     if (request.method().equals("PUT") && !request.headers().getOr("X-Copy-From", "").isEmpty()) {
       // The version is the source's, whether or not the destination keeps versions.
-      return copy(request, valid(version));
+      return copy(request, version);
     }
-    return isKept ? ofVersion(request, valid(version)) : ofOnlyOne(request, version);
+    return isKept ? ofVersion(request, version) : ofOnlyOne(request, version);
   }
 
   /// Answers for a container without versions, in which the only version is `null`.
@@ -89,13 +93,19 @@ public final class VersionController implements Controller {
 
   private Response copy(RequestContext request, String version)
       throws IOException, InterruptedException {
-    request.select(ObjectVersions.id(version));
+    ObjectPath source =
+        request.method().equals("PUT")
+            ? ObjectCopier.source(request.path(), request.headers())
+            : request.path();
+    request.select(ObjectVersions.id(own(source, version)));
     Response copied = objects.handle(request);
     copied.headers().set("X-Copied-From-Version-Id", version);
     return copied;
   }
 
-  private static String valid(String version) {
+  /// Martlet's id of the version that a client names.
+  private String own(ObjectPath object, String named) {
+    String version = ids.resolve(object, named);
     if (!isVersion(version)) {
       throw ApiException.badRequest("Invalid version parameter");
     }
@@ -115,7 +125,7 @@ public final class VersionController implements Controller {
   private Response read(RequestContext request, String version)
       throws IOException, InterruptedException {
     if (!version.isEmpty()) {
-      request.select(ObjectVersions.id(version));
+      request.select(ObjectVersions.id(own(request.path(), version)));
     }
     try {
       Response answer = objects.handle(request);
@@ -162,9 +172,10 @@ public final class VersionController implements Controller {
   }
 
   private Response makeCurrent(RequestContext request, String version) throws InterruptedException {
+    String own = own(request.path(), version);
     ObjectController.refuseBody(request, NO_BODY);
     try {
-      Headers found = versions.makeCurrent(new SwiftCaller(request), request.path(), version);
+      Headers found = versions.makeCurrent(new SwiftCaller(request), request.path(), own);
       return Response.empty(
           201,
           Headers.of(
@@ -185,15 +196,16 @@ public final class VersionController implements Controller {
 
   private Response delete(RequestContext request, String version)
       throws IOException, InterruptedException {
+    String own = own(request.path(), version);
     if (request.query().get("multipart-manifest").filter("delete"::equals).isPresent()) {
-      request.select(ObjectVersions.id(version));
+      request.select(ObjectVersions.id(own));
       return objects.handle(request);
     }
     SwiftCaller caller = new SwiftCaller(request);
     Headers headers = Headers.of(VERSION, version);
     ApiException missing = null;
     try {
-      versions.delete(caller, request.path(), version);
+      versions.delete(caller, request.path(), own);
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.MISSING) {
         throw failure;

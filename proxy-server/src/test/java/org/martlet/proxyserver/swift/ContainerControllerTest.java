@@ -19,6 +19,7 @@ import org.martlet.proxyserver.front.Requests;
 import org.martlet.storageservice.container.AccountLimits;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.rights.ContainerAcl;
 import org.martlet.storageservice.rights.Senders;
 import org.martlet.storageservice.rights.Verdict;
@@ -45,7 +46,8 @@ class ContainerControllerTest {
         Constraints.defaults(),
         ContainerAcl::clean,
         true,
-        (caller, container, policy) -> policy == 1);
+        (caller, container, policy) -> policy == 1,
+        ForeignIds.NONE);
   }
 
   private void accountExists() {

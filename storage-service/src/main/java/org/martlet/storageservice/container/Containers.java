@@ -172,6 +172,7 @@ public final class Containers {
       throws InterruptedException {
     String query = part.query() + ListingPager.versionsAfter(after);
     Effect effect = Effect.listing(Action.LIST_BUCKET_VERSIONS, path, part);
+    form.set(BackendHeaders.FOREIGN_IDS, "true");
     Listing listing = read(caller, effect, "GET", query, form, false);
     if (part.reverse() && !listing.facts().contains(BackendHeaders.REVERSED)) {
       listing.rows().close();

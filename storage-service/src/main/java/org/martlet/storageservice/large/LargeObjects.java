@@ -259,6 +259,18 @@ public final class LargeObjects {
   /// @return with the large object's ETag
   public Stored write(Caller caller, ObjectPath path, Manifest manifest, NewObject object)
       throws InterruptedException {
+    return write(manifest, object, (stored, text) -> objects.write(caller, path, stored, text));
+  }
+
+  /// Stores the text of a manifest.
+  @FunctionalInterface
+  public interface Writer {
+    Stored write(NewObject object, Body text) throws InterruptedException;
+  }
+
+  /// The same in the caller's own way.
+  public static Stored write(Manifest manifest, NewObject object, Writer writer)
+      throws InterruptedException {
     if (!object.etag().orElse(manifest.etag()).equals(manifest.etag())) {
       throw new Failure(Failure.Kind.WRONG_DIGEST);
     }
@@ -272,8 +284,7 @@ public final class LargeObjects {
         .set(Attributes.SLO_SIZE, manifest.size())
         .set(Attributes.LISTED_ETAG, own + listed(manifest, attributes))
         .set(Attributes.LISTED_TYPE, type + ";swift_bytes=" + manifest.size());
-    Stored stored =
-        objects.write(caller, path, object.with(attributes, Optional.of(own)), text.body());
+    Stored stored = writer.write(object.with(attributes, Optional.of(own)), text.body());
     return stored.withEtag(manifest.etag());
   }
 
@@ -309,6 +320,14 @@ public final class LargeObjects {
   ///
   /// @throws Failure if it cannot be parsed
   public static Text asSent(byte[] stored) {
+    List<ManifestEntry> entries = entries(stored);
+    return Text.of(() -> ManifestFormat.Output.asSent(entries));
+  }
+
+  /// The entries of a stored manifest.
+  ///
+  /// @throws Failure if it cannot be parsed
+  public static List<ManifestEntry> entries(byte[] stored) {
     List<ManifestEntry> entries = new ArrayList<>();
     try (ManifestFormat.Entries rows =
         new ManifestFormat.Entries(new ByteArrayInputStream(stored))) {
@@ -318,7 +337,7 @@ public final class LargeObjects {
     } catch (HttpFault e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
-    return Text.of(() -> ManifestFormat.Output.asSent(entries));
+    return entries;
   }
 
   /// The result of a deletion.

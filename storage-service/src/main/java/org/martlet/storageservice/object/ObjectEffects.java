@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -153,7 +154,7 @@ public final class ObjectEffects {
   /// @param version its attributes
   static Effect ofLoss(ObjectPath path, Headers version, boolean isKept) {
     Effect removal =
-        Effect.of(Action.DELETE_OBJECT, path).onVersion(ObjectVersions.nameIn(version));
+        Effect.of(Action.DELETE_OBJECT, path).onVersion(ObjectHead.of(version).versionName());
     return isKept ? removal : removal.or(Action.DELETE_OBJECT);
   }
 

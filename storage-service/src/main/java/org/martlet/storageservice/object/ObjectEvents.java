@@ -9,6 +9,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.S3Etags;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -45,7 +46,7 @@ record ObjectEvents(EventRules rules, Origin origin, String request) {
   }
 
   private static EventNote.Shown shown(Headers version, UnaryOperator<String> seal) {
-    String name = ObjectVersions.nameIn(version);
+    String name = ObjectHead.of(version).versionName();
     return new EventNote.Shown(
         ContainerInfo.number(
             version.getOr(Attributes.SLO_SIZE, version.getOr("Content-Length", ""))),

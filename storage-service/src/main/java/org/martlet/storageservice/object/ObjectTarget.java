@@ -23,6 +23,8 @@ import org.martlet.common.protocol.Versioning;
 /// @param events the events to store with changes
 /// @param isLockable whether a new version can be locked
 /// @param isForDeletion whether a new body is a copy that a deletion needs
+/// @param floor new clocks are later: see [BucketImport#floor]
+/// @param copyAt the clock of a new body that is a copy from another store
 record ObjectTarget(
     ObjectPath path,
     int policy,
@@ -31,7 +33,9 @@ record ObjectTarget(
     Versioning versioning,
     ObjectEvents events,
     boolean isLockable,
-    boolean isForDeletion)
+    boolean isForDeletion,
+    Timestamp floor,
+    Optional<Timestamp> copyAt)
     implements Target {
   /// A target whose changes store no events.
   ObjectTarget(
@@ -40,13 +44,32 @@ record ObjectTarget(
       String transactionId,
       boolean opensExpired,
       Versioning versioning) {
-    this(path, policy, transactionId, opensExpired, versioning, ObjectEvents.NONE, false, false);
+    this(
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        versioning,
+        ObjectEvents.NONE,
+        false,
+        false,
+        Timestamp.ZERO,
+        Optional.empty());
   }
 
   /// The same target for a new body, which can be locked. Delete markers cannot.
   ObjectTarget lockable() {
     return new ObjectTarget(
-        path, policy, transactionId, opensExpired, versioning, events, true, isForDeletion);
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        versioning,
+        events,
+        true,
+        isForDeletion,
+        floor,
+        copyAt);
   }
 
   /// The same target for a deletion that leaves a delete marker only in front of versions.
@@ -59,7 +82,24 @@ record ObjectTarget(
         Versioning.NEVER,
         events,
         isLockable,
-        isForDeletion);
+        isForDeletion,
+        floor,
+        copyAt);
+  }
+
+  /// The same target for a copy from another store, which has this clock.
+  ObjectTarget copying(Timestamp clock) {
+    return new ObjectTarget(
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        versioning,
+        events,
+        false,
+        false,
+        clock,
+        Optional.of(clock));
   }
 
   /// The event to store with a new body.
@@ -95,7 +135,16 @@ record ObjectTarget(
   /// The same target, also if it has expired.
   ObjectTarget openingExpired() {
     return new ObjectTarget(
-        path, policy, transactionId, true, versioning, events, isLockable, isForDeletion);
+        path,
+        policy,
+        transactionId,
+        true,
+        versioning,
+        events,
+        isLockable,
+        isForDeletion,
+        floor,
+        copyAt);
   }
 
   /// A GET or HEAD for the devices.

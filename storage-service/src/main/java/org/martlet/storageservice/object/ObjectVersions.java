@@ -77,9 +77,10 @@ public final class ObjectVersions {
     }
   }
 
-  /// The name of the version that was read or changed.
+  /// The name of the version that was read or changed, as clients know it.
   public static String nameIn(Headers attributes) {
-    return ObjectHead.of(attributes).versionName();
+    ObjectHead head = ObjectHead.of(attributes);
+    return head.foreignId().orElseGet(head::versionName);
   }
 
   /// Translates a refusal by storage servers. The failure names the delete marker, if there is one.

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
+import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
@@ -107,7 +108,10 @@ public final class ObjectWriter {
       // Devices would report this only after they have received the whole body.
       requireFormat2(target);
     }
-    Write write = begin(target, put, target.creationEvent(), body.herald());
+    Write write =
+        target.copyAt().isPresent()
+            ? plain.copy(target.copyAt().get(), target, put, body.herald())
+            : begin(target, put, target.creationEvent(), body.herald());
     body.in(new Round.Plain(write));
     return write.at();
   }
@@ -212,8 +216,8 @@ public final class ObjectWriter {
     succeeded(write, answer);
   }
 
-  private BackendAnswer read(ObjectTarget target, Optional<VersionId> version)
-      throws InterruptedException {
+  /// The head of a version, also of a deleted one.
+  BackendAnswer read(ObjectTarget target, Optional<VersionId> version) throws InterruptedException {
     BackendAnswer found =
         reader.read(target, Reading.head().withVersion(version), timestamps.next());
     found.discard();
@@ -262,6 +266,31 @@ public final class ObjectWriter {
       amend(target, stored.withoutHideAt(), Optional.of(version), stored);
     }
     change(target, new MakeCurrent(version), event);
+  }
+
+  /// Sends a delete marker or a choice with a given clock.
+  void copy(ObjectTarget target, DeviceCommand command, Timestamp clock)
+      throws InterruptedException {
+    Write write = plain.copy(clock, target, command, Optional.empty());
+    BackendAnswer answer = write.send(Body::empty);
+    boolean hidesNothing = answer.status() == 404 && answer.head().isMarker();
+    if (!hidesNothing) {
+      succeeded(write, answer);
+    }
+  }
+
+  /// Claims a name above the target's floor, and writes nothing. Reads now show every PUT or DELETE
+  /// that can still succeed with an earlier clock than the result.
+  Timestamp fence(ObjectTarget target) throws InterruptedException {
+    try {
+      return exclusive.run(
+          target,
+          current -> Optional.empty(),
+          true,
+          claim -> new Sent<>(claim.at(), claim.isSettled() ? Outcome.TAKEN : Outcome.REFUSED));
+    } catch (Refusal refusal) {
+      throw Failure.of(refusal);
+    }
   }
 
   /// Sends a command without a body.

@@ -10,6 +10,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
@@ -153,7 +154,11 @@ public final class PlainObjects implements Objects {
       throws InterruptedException {
     ContainerInfo container = access.deletable(caller, path);
     ObjectTarget target = target(caller, path, container);
-    boolean isPlain = target.versioning() == Versioning.SUSPENDED && !caller.marksAllDeletions();
+    // Versions that are still to be imported need a marker in front of them.
+    boolean isPlain =
+        target.versioning() == Versioning.SUSPENDED
+            && !caller.marksAllDeletions()
+            && !BucketImport.isOpenIn(container);
     return racing.delete(isPlain ? target.unversioned() : target, container, condition);
   }
 
@@ -180,6 +185,8 @@ public final class PlainObjects implements Objects {
         ContainerVersioning.of(container),
         ObjectEvents.of(container, caller),
         false,
-        caller.writesForDeletion());
+        caller.writesForDeletion(),
+        BucketImport.floorOf(container),
+        Optional.empty());
   }
 }

@@ -77,7 +77,8 @@ public final class RacingWrites {
     return deleted;
   }
 
-  private void confirm(ObjectTarget target, ContainerInfo before, Optional<VersionId> marker)
+  /// Takes a delete marker back if its container has been deleted.
+  void confirm(ObjectTarget target, ContainerInfo before, Optional<VersionId> marker)
       throws InterruptedException {
     if (marker.isPresent() && !access.containerOf(target.path()).keepsWriteTo(before)) {
       remove(target, marker.get());

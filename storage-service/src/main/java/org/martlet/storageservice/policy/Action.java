@@ -89,6 +89,8 @@ public enum Action {
 
   /// A change of a container's storage policy in place, which rewrites all its objects.
   CHANGE_STORAGE_POLICY("ChangeStoragePolicy", On.SWIFT, Need.OWNER_ALONE),
+  /// A write with another store's date, id and locks. Policies may name it, but grant nothing.
+  REPLICATE_OBJECT("ReplicateObject", On.SWIFT, Need.RESELLER),
   /// What Swift lets writers do with versions: make another one current.
   WRITE_VERSIONS("WriteVersions", On.SWIFT, Need.NAMED_WRITER),
   /// What Swift lets writers do with symlinks and manifests: name objects that they may not read.
@@ -135,7 +137,9 @@ public enum Action {
     OWNER_ALONE,
 
     /// To be a reseller admin, or an admin by the account's ACL.
-    OPERATOR
+    OPERATOR,
+    /// To be a reseller admin, which only the operators of the cluster can grant.
+    RESELLER
   }
 
   private final String text;

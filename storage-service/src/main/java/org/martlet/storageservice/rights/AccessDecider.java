@@ -137,7 +137,7 @@ public final class AccessDecider implements Authorizer {
             .isAllowed()) {
       return Rule.TAGS_GIVE_RIGHTS.verdict();
     }
-    boolean canBeGranted = action.need() != Need.OWNER_ALONE;
+    boolean canBeGranted = action.need() != Need.OWNER_ALONE && action.need() != Need.RESELLER;
     boolean isGranted = ofBucket.isPresent() && canBeGranted;
     if (isGranted && !isShutOut(who, effect, rules)) {
       return new Verdict(Rule.POLICY_ALLOWS, ofBucket.get().statement());
@@ -194,6 +194,9 @@ public final class AccessDecider implements Authorizer {
     if (need == Need.NOTHING) {
       return Rule.OPEN_TO_ALL;
     }
+    if (need == Need.RESELLER) {
+      return who.filter(Principal::isResellerAdmin).isPresent() ? Rule.OWNER : Rule.NOTHING;
+    }
     if (who.isPresent() && owns(who.get(), effect)) {
       return Rule.OWNER;
     }
@@ -220,7 +223,7 @@ public final class AccessDecider implements Authorizer {
         switch (need) {
           case READ_ACL, SIGNED_READER -> container.readAcl();
           case WRITE_ACL, NAMED_WRITER -> container.writeAcl();
-          case NOTHING, ACCOUNT, OWNER, OWNER_ALONE, OPERATOR -> null;
+          case NOTHING, ACCOUNT, OWNER, OWNER_ALONE, OPERATOR, RESELLER -> null;
         };
     if (acl == null) {
       return Rule.NOTHING;

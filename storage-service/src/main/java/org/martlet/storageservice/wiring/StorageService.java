@@ -38,6 +38,11 @@ import org.martlet.storageservice.container.CurrentListings;
 import org.martlet.storageservice.container.Finalization;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.copy.Copies;
+import org.martlet.storageservice.copy.ForeignIds;
+import org.martlet.storageservice.copy.Imports;
+import org.martlet.storageservice.copy.Pins;
+import org.martlet.storageservice.copy.StoredForeignIds;
 import org.martlet.storageservice.hashes.OpenedPages;
 import org.martlet.storageservice.keystore.KeyMeters;
 import org.martlet.storageservice.keystore.KeyServices;
@@ -177,6 +182,25 @@ public record StorageService(
   /// @param work moves the stored bodies after a change
   public BucketStorage bucketStorage(PolicyChanges work) {
     return new BucketStorage(containers, cluster.policies(), layers.classes(), work);
+  }
+
+  /// The records of the buckets' imports.
+  public Imports imports() {
+    return new Imports(containers);
+  }
+
+  /// Copies objects from other stores.
+  public Copies copies() {
+    return new Copies(containers, layers.foreign(), layers.objects(), uploads, pins(), own.clock());
+  }
+
+  /// Finds imported versions by the ids that they had at their source.
+  public ForeignIds foreignIds() {
+    return new StoredForeignIds(containers, layers.foreign(), pins());
+  }
+
+  private Pins pins() {
+    return new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER));
   }
 
   @Override

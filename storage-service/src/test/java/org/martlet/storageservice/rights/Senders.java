@@ -15,7 +15,7 @@ public final class Senders {
   public static final Authorizer WRITER =
       (who, effect, container, facts) ->
           switch (effect.action().need()) {
-            case OWNER, OWNER_ALONE, OPERATOR -> DENIED;
+            case OWNER, OWNER_ALONE, OPERATOR, RESELLER -> DENIED;
             default -> Verdict.Rule.WHOLE_ACCOUNT.verdict();
           };
 

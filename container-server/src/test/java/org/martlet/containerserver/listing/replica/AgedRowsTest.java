@@ -241,7 +241,7 @@ class AgedRowsTest {
     for (String name : List.of("", "STANDARD_IA", "GLACIER", "DEEP_ARCHIVE")) {
       merge(row("in" + name, 1, 0, true));
       for (Timestamp at : List.of(at(3), at(5))) {
-        String etag = new ListedForm("abc", name, "").field();
+        String etag = new ListedForm("abc", name, "", "").field();
         ListedVersion version = new ListedVersion(at, Timestamp.ZERO, false);
         merge(new ListingRow("in" + name, at, at, at, false, 3, etag, "", 0, version));
       }

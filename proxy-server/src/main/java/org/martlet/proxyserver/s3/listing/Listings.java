@@ -14,6 +14,7 @@ import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.OpenBuckets;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.copy.ForeignIds;
 
 /// Answers the requests that list something.
 ///
@@ -88,9 +89,10 @@ public final class Listings {
   }
 
   /// ListObjectVersions: `GET /bucket?versions`.
-  public Response versions(Caller caller, ObjectPath bucket, VersionsQuery query, Owner owner)
+  public Response versions(
+      Caller caller, ObjectPath bucket, VersionsQuery query, Owner owner, ForeignIds ids)
       throws InterruptedException {
-    VersionList list = new VersionList(query, bucket);
+    VersionList list = new VersionList(query, bucket, ids);
     PageReader.Source rows =
         (part, version) -> containers.versionRows(caller, bucket, part, version);
     return answer(Payer.of(caller, bucket.account()), reader -> list.write(reader, rows, owner));

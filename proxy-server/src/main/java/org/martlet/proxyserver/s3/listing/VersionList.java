@@ -4,6 +4,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.object.ObjectVersions;
 
 /// All versions and delete markers of a bucket's objects; for each key, the newest first.
@@ -13,11 +14,11 @@ final class VersionList {
   private final ListingScope scope;
   private final String version;
 
-  VersionList(VersionsQuery query, ObjectPath bucket) {
+  VersionList(VersionsQuery query, ObjectPath bucket, ForeignIds ids) {
     this.query = query;
     this.bucket = bucket;
     this.scope = query.keys().after(query.keyMarker());
-    this.version = query.versionMarker().get();
+    this.version = query.after(bucket, ids);
   }
 
   Document write(PageReader reader, PageReader.Source source, Owner owner)
@@ -27,7 +28,7 @@ final class VersionList {
     Document out = new Document("ListVersionsResult", keys.encodes());
     out.xml().element("Name", String.valueOf(bucket.container()));
     out.name("Prefix", keys.prefix()).name("KeyMarker", query.keyMarker());
-    out.xml().element("VersionIdMarker", version);
+    out.xml().element("VersionIdMarker", query.versionMarker().get());
     if (page.isTruncated()) {
       out.name("NextKeyMarker", page.last().name());
       if (!page.last().isPrefix()) {
@@ -63,7 +64,7 @@ final class VersionList {
     out.xml().start(row.isDeletion() ? "DeleteMarker" : "Version");
     out.name("Key", row.name())
         .xml()
-        .element("VersionId", row.version())
+        .element("VersionId", row.shownVersion())
         .element("IsLatest", row.isLatest())
         .element("LastModified", S3Dates.format(row.modified()));
     if (!row.isDeletion()) {

@@ -2,9 +2,12 @@ package org.martlet.proxyserver.s3.listing;
 
 import java.util.OptionalInt;
 import org.martlet.common.http.QueryString;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.operation.Deferred;
 import org.martlet.proxyserver.s3.operation.QueryArguments;
+import org.martlet.storageservice.copy.ForeignIds;
 
 /// The parameters of ListObjectVersions.
 ///
@@ -27,8 +30,16 @@ public record VersionsQuery(KeySelection keys, String keyMarker, Deferred<String
     if (!version.isEmpty() && key.isEmpty()) {
       throw given.invalid(VERSION, "A version-id marker cannot be specified without a key marker.");
     }
+    return version;
+  }
+
+  /// Martlet's id of the version marker.
+  ///
+  /// @throws S3Exception if no version in this bucket can have it
+  String after(ObjectPath bucket, ForeignIds ids) {
+    String version = ids.resolveMarker(bucket, keyMarker, versionMarker.get());
     if (!version.isEmpty() && !isVersion(version)) {
-      throw given.invalid(VERSION, "Invalid version id specified");
+      throw S3Errors.invalidArgument(VERSION, version, "Invalid version id specified");
     }
     return version;
   }

@@ -1,8 +1,10 @@
 package org.martlet.proxyserver.s3.version;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
@@ -10,6 +12,7 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.object.ObjectVersions;
 import org.martlet.storageservice.object.Objects;
 
@@ -18,6 +21,7 @@ public final class VersionIds {
   public static final String PARAMETER = "versionId";
   private static final String FIELD = "x-amz-version-id";
   private static final String MARKER = "x-amz-delete-marker";
+  private static final Pattern TIMESTAMP = Pattern.compile("[0-9]{10}\\.[0-9]{5}(_.*)?");
 
   private VersionIds() {}
 
@@ -28,6 +32,22 @@ public final class VersionIds {
     if (!isValid(version)) {
       throw S3Errors.invalidArgument(PARAMETER, version, "Invalid version id specified");
     }
+  }
+
+  /// The same before the bucket is known, which may have versions with foreign ids.
+  public static void checkForm(String version) {
+    if (!ForeignIds.POSSIBLE.matcher(version).matches() || TIMESTAMP.matcher(version).matches()) {
+      check(version);
+    }
+  }
+
+  /// Martlet's id of the version that a client names.
+  ///
+  /// @throws S3Exception `InvalidArgument` if no version in this bucket can have that id
+  public static String resolve(ForeignIds ids, ObjectPath object, String named) {
+    String version = ids.resolve(object, named);
+    check(version);
+    return version;
   }
 
   private static boolean isValid(String version) {
@@ -81,7 +101,7 @@ public final class VersionIds {
       if (isMarker) {
         problem.with("ResourceType", "DeleteMarker").headers().set("Allow", "DELETE");
         if (!version.equals(ObjectVersions.UNVERSIONED)) {
-          long written = Timestamp.parse(version).secondsRoundedUp();
+          long written = Timestamp.parse(failure.marker().get()).secondsRoundedUp();
           problem.headers().set("Last-Modified", HttpDate.format(written));
         }
       }

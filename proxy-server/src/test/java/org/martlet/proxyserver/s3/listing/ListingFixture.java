@@ -18,6 +18,7 @@ import org.martlet.storageservice.container.AccountLimits;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.copy.ForeignIds;
 
 /// The lists of an account over servers that answer by a script.
 final class ListingFixture {
@@ -54,7 +55,11 @@ final class ListingFixture {
   String versions(String query) throws Exception {
     return text(
         listings.versions(
-            new AnyCaller(), BUCKET, VersionsQuery.parse(QueryString.parse(query)), OWNER));
+            new AnyCaller(),
+            BUCKET,
+            VersionsQuery.parse(QueryString.parse(query)),
+            OWNER,
+            ForeignIds.NONE));
   }
 
   String buckets(String query) throws Exception {

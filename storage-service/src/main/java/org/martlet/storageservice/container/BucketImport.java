@@ -1,0 +1,100 @@
+package org.martlet.storageservice.container;
+
+import com.google.common.base.Preconditions;
+import java.util.Optional;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingAttributes;
+
+/// The record of a bucket's import. It is a setting of the bucket, so its lease covers it.
+///
+/// - Shape: the components in order, with spaces between them; the three names percent-encoded.
+/// - Source: `docs/adr/0062-copies-keep-their-clocks.md`.
+///
+/// @param account Swift's account at the source; empty for S3
+/// @param bucket its name at the source
+/// @param floor when the bucket was created here. Every write of a client has a later clock
+/// @param lockable whether the bucket had Object Lock when its first import began
+public record BucketImport(
+    State state,
+    String remote,
+    String account,
+    String bucket,
+    Timestamp begun,
+    Timestamp floor,
+    boolean lockable) {
+  private static final int WORDS = 7;
+
+  public enum State {
+    /// Copies may arrive. Clients see only what is here.
+    COPYING,
+    /// Misses read through to the source, and clients cannot write.
+    ATTACHED,
+    /// Misses read through, and clients can write.
+    STARTED,
+    /// No copy is accepted. The record stays, because old version ids need it.
+    ENDED
+  }
+
+  /// Empty if the bucket has never had an import.
+  ///
+  /// @throws Failure `UNAVAILABLE` if this release does not understand the record
+  public static Optional<BucketImport> of(ContainerInfo container) {
+    return Optional.ofNullable(container.header(ListingAttributes.IMPORT)).map(BucketImport::parse);
+  }
+
+  /// Reads the result of [#text].
+  public static BucketImport parse(String text) {
+    String[] words = text.split(" ", -1);
+    try {
+      Preconditions.checkArgument(words.length == WORDS);
+      return new BucketImport(
+          State.valueOf(words[0]),
+          PercentCoding.decodeLeniently(words[1]),
+          PercentCoding.decodeLeniently(words[2]),
+          PercentCoding.decodeLeniently(words[3]),
+          Timestamp.parse(words[4]),
+          Timestamp.parse(words[5]),
+          Boolean.parseBoolean(words[6]));
+    } catch (IllegalArgumentException e) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE,
+          "This server does not understand the bucket's import. Upgrade it.");
+    }
+  }
+
+  /// The value of [ListingAttributes#IMPORT].
+  public String text() {
+    return String.join(
+        " ",
+        state.name(),
+        PercentCoding.encode(remote),
+        PercentCoding.encode(account),
+        PercentCoding.encode(bucket),
+        begun.internal(),
+        floor.internal(),
+        Boolean.toString(lockable));
+  }
+
+  /// Zero without an import.
+  public static Timestamp floorOf(ContainerInfo container) {
+    return of(container).map(BucketImport::floor).orElse(Timestamp.ZERO);
+  }
+
+  /// Whether copies may still arrive in a bucket.
+  public static boolean isOpenIn(ContainerInfo container) {
+    return of(container).filter(BucketImport::isOpen).isPresent();
+  }
+
+  public boolean isOpen() {
+    return state != State.ENDED;
+  }
+
+  public boolean readsThrough() {
+    return state == State.ATTACHED || state == State.STARTED;
+  }
+
+  public BucketImport in(State other) {
+    return new BucketImport(other, remote, account, bucket, begun, floor, lockable);
+  }
+}

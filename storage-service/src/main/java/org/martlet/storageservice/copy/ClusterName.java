@@ -1,0 +1,134 @@
+package org.martlet.storageservice.copy;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ForeignWrites.Slot;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.seal.Seals;
+
+/// A name of this cluster, with the source from which it is imported.
+record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport of, Source source)
+    implements LocalName {
+  ContainerInfo container() {
+    return cluster.containers().info(path);
+  }
+
+  @Override
+  public Held current() throws InterruptedException {
+    return held(cluster.writes().look(caller, path, Optional.empty()));
+  }
+
+  @Override
+  public Held look(VersionId version) throws InterruptedException {
+    return held(cluster.writes().look(caller, path, Optional.of(version)));
+  }
+
+  private Held held(ObjectHead head) throws InterruptedException {
+    Timestamp clock = head.data();
+    if (head.isLive()) {
+      boolean isTouched =
+          head.stored().isAfter(clock)
+              || Stream.of(Register.values())
+                  .anyMatch(kind -> head.registerClock(kind).isAfter(clock));
+      return new Held(Held.Kind.BODY, clock, isTouched, origin(head), head.madeCurrent());
+    }
+    Held.Kind ended = clock.isAfter(container().life()) ? Held.Kind.TOMBSTONE : Held.Kind.NOTHING;
+    return new Held(head.isMarker() ? Held.Kind.MARKER : ended, clock, false, "", Timestamp.ZERO);
+  }
+
+  private String origin(ObjectHead head) throws InterruptedException {
+    if (!ForeignClock.is(head.data()) || !head.version().isNull()) {
+      return head.foreignId().orElse("");
+    }
+    Headers opened =
+        Seals.areIn(head.attributes()) ? attributes(VersionId.NULL) : head.attributes();
+    return opened.getOr(Attributes.FOREIGN_ETAG, "");
+  }
+
+  /// The attributes of a version in plaintext; none if it has just been removed.
+  Headers attributes(VersionId version) throws InterruptedException {
+    try {
+      Found found =
+          cluster
+              .writes()
+              .read(caller, path, Reading.head().withVersion(version).withoutCustomerKey());
+      found.discard();
+      return found.attributes();
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.MISSING) {
+        throw failure;
+      }
+      return new Headers();
+    }
+  }
+
+  @Override
+  public Optional<Timestamp> oldestOfClients() throws InterruptedException {
+    Optional<Timestamp> oldest = Optional.empty();
+    for (var rows = new NameRows(cluster.containers(), caller, path); rows.hasNext(); ) {
+      VersionId version = VersionId.parse(rows.next().version());
+      if (ForeignClock.is(version.moment())) {
+        break;
+      }
+      oldest = version.isNull() ? oldest : Optional.of(version.moment());
+    }
+    return oldest;
+  }
+
+  @Override
+  public Timestamp fence(Timestamp above) throws InterruptedException {
+    return cluster.writes().fence(caller, new Slot(path, of, above, false));
+  }
+
+  @Override
+  public Optional<Timestamp> pinned(String id) throws InterruptedException {
+    return cluster.pins().find(path, of, id);
+  }
+
+  @Override
+  public Timestamp pin(String id, Timestamp clock) throws InterruptedException {
+    return cluster.pins().add(path, of, id, clock);
+  }
+
+  @Override
+  public Copied store(ListedVersion version, Timestamp clock, boolean replaces)
+      throws SourceFault, InterruptedException {
+    Slot slot = new Slot(path, of, clock, !SourceClocks.isNull(version));
+    if (version.deleteMarker()) {
+      cluster.writes().mark(caller, slot);
+      return Copied.one(0, Set.of());
+    }
+    return new BodyCopy(this, version, slot, replaces).run();
+  }
+
+  @Override
+  public void hide(Timestamp clock) throws InterruptedException {
+    if (ContainerVersioning.of(container()) != Versioning.NEVER) {
+      cluster.writes().mark(caller, new Slot(path, of, clock, false));
+    }
+  }
+
+  @Override
+  public void choose(VersionId version, Timestamp clock) throws InterruptedException {
+    cluster.writes().choose(caller, new Slot(path, of, clock, true), version);
+  }
+}

@@ -1,0 +1,15 @@
+package org.martlet.storageservice.copy;
+
+/// How a version of the source compares with what is here.
+///
+/// @param detail a sentence for the operator; may be empty
+public record Comparison(Kind kind, String detail) {
+  public enum Kind {
+    /// It is here, or no longer at the source.
+    EQUAL,
+    /// A client has replaced, changed or removed it here, or it has expired. That is no fault.
+    CHANGED_HERE,
+    MISSING,
+    DIFFERENT
+  }
+}

@@ -1,0 +1,109 @@
+package org.martlet.storageservice.copy;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.policy.Action;
+
+/// Begins, changes and ends the imports of buckets. Every proxy knows a change when it returns.
+///
+/// - Errors: a [Failure], or the caller's own exception unless it is an operator.
+/// - Threads: any; blocks.
+public final class Imports {
+  private final Containers containers;
+
+  public Imports(Containers containers) {
+    this.containers = containers;
+  }
+
+  /// Empty if the bucket is missing, or has never had an import.
+  public Optional<BucketImport> of(ObjectPath bucket) {
+    return BucketImport.of(containers.known(bucket));
+  }
+
+  /// Opens a bucket for copies. If it is open for this source already, only `COPYING` gives way to
+  /// the new state.
+  ///
+  /// @param account Swift's account at the source; empty for S3
+  /// @param name the bucket's name there
+  /// @throws Failure `CONFLICT` if it is open for another source
+  @CanIgnoreReturnValue
+  public BucketImport begin(
+      Caller caller,
+      ObjectPath bucket,
+      String remote,
+      String account,
+      String name,
+      BucketImport.State state)
+      throws InterruptedException {
+    ContainerInfo container = allowed(caller, bucket);
+    Optional<BucketImport> known = BucketImport.of(container);
+    if (known.isPresent() && known.get().isOpen()) {
+      BucketImport open = known.get();
+      if (!List.of(open.remote(), open.account(), open.bucket())
+          .equals(List.of(remote, account, name))) {
+        throw new Failure(
+            Failure.Kind.CONFLICT,
+            "The bucket %s is being imported from %s of the remote %s. Finish that import first."
+                .formatted(bucket.container(), open.bucket(), open.remote()));
+      }
+      return open.readsThrough() || open.state() == state
+          ? open
+          : store(caller, bucket, open.in(state));
+    }
+    Timestamp floor = known.isPresent() ? known.get().floor() : creation(caller, bucket);
+    boolean lockable =
+        known.map(BucketImport::lockable).orElse(ObjectLockConfiguration.of(container).isPresent());
+    return store(
+        caller,
+        bucket,
+        new BucketImport(state, remote, account, name, Timestamp.of(caller.at()), floor, lockable));
+  }
+
+  /// Gives an open import another state. An ended one can only be ended again.
+  @CanIgnoreReturnValue
+  public BucketImport change(Caller caller, ObjectPath bucket, BucketImport.State state)
+      throws InterruptedException {
+    BucketImport known =
+        BucketImport.of(allowed(caller, bucket))
+            .filter(record -> record.isOpen() || record.state() == state)
+            .orElseThrow(() -> noImport(bucket));
+    return store(caller, bucket, known.in(state));
+  }
+
+  static Failure noImport(ObjectPath bucket) {
+    return new Failure(
+        Failure.Kind.CONFLICT, "The bucket " + bucket.container() + " is not being imported.");
+  }
+
+  private ContainerInfo allowed(Caller caller, ObjectPath bucket) {
+    return ObjectAccess.allowed(
+        caller, List.of(Effect.of(Action.REPLICATE_OBJECT, bucket)), containers.known(bucket));
+  }
+
+  private Timestamp creation(Caller caller, ObjectPath bucket) throws InterruptedException {
+    var head = containers.read(new FollowUp(caller), bucket, Optional.empty(), true);
+    head.rows().close();
+    return Timestamp.parse(head.facts().getOr(BackendHeaders.STATUS_CHANGED_AT, "0"));
+  }
+
+  private BucketImport store(Caller caller, ObjectPath bucket, BucketImport record)
+      throws InterruptedException {
+    containers.update(caller, bucket, Headers.of(ListingAttributes.IMPORT, record.text()));
+    return record;
+  }
+}

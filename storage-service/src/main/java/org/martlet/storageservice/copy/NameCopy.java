@@ -1,0 +1,119 @@
+package org.martlet.storageservice.copy;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.VersionMarker;
+import org.martlet.remote.VersionPage;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Failure;
+
+/// Gives a bucket what its source has of a name. A copy can be repeated, and may run beside other
+/// copies of the name and beside clients.
+///
+/// - Errors: a [SourceFault], or a [Failure]. `INVALID` and `TOO_LARGE` last; after others, a later
+///   attempt may succeed.
+/// - Bound: a page and a batch of one name's versions.
+/// - Threads: any; blocks.
+public final class NameCopy {
+  /// How often a name is listed while the source keeps replacing it.
+  private static final int ATTEMPTS = 3;
+
+  private final Copies cluster;
+  private final Caller caller;
+  private final ObjectPath bucket;
+  private final BucketImport record;
+  private final Source source;
+
+  NameCopy(Copies cluster, Caller caller, ObjectPath bucket, BucketImport record, Source source) {
+    this.cluster = cluster;
+    this.caller = caller;
+    this.bucket = bucket;
+    this.record = record;
+    this.source = source;
+  }
+
+  /// Copies all versions and delete markers of a name.
+  @CanIgnoreReturnValue
+  public Copied copy(String name) throws SourceFault, InterruptedException {
+    return copy(name, page(name, VersionMarker.START));
+  }
+
+  /// The same for a caller who has listed them.
+  ///
+  /// @param versions all of one name, newest first; at least one
+  @CanIgnoreReturnValue
+  public Copied copy(List<ListedVersion> versions) throws SourceFault, InterruptedException {
+    return copy(versions.getFirst().name(), new VersionPage(versions, List.of(), Optional.empty()));
+  }
+
+  private Copied copy(String name, VersionPage first) throws SourceFault, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return attempt(name, attempt == 1 ? first : page(name, VersionMarker.START));
+      } catch (SourceFault fault) {
+        if (fault.kind() != SourceFault.Kind.CHANGED || attempt == ATTEMPTS) {
+          throw fault;
+        }
+      }
+    }
+  }
+
+  private Copied attempt(String name, VersionPage first) throws SourceFault, InterruptedException {
+    ClusterName local = local(name);
+    HistoryCopy history = new HistoryCopy(local, placing(local), Source.MAX_PAGE);
+    boolean hasParts = false;
+    for (VersionPage page = first; ; page = page(name, page.next().orElseThrow())) {
+      for (ListedVersion version : page.versions()) {
+        history.add(version);
+        hasParts |= PartsCopy.isNeededFor(version.etag());
+      }
+      if (page.next().isEmpty()) {
+        break;
+      }
+    }
+    Copied copied = history.finish();
+    if (hasParts) {
+      new PartsCopy(cluster.uploads(), caller, source, local.path()).abortLeftovers();
+    }
+    return copied;
+  }
+
+  /// Compares one version or delete marker with its copy, and changes nothing.
+  ///
+  /// @param bytes whether to read both bodies, too
+  public Comparison compare(ListedVersion version, boolean bytes)
+      throws SourceFault, InterruptedException {
+    ClusterName local = local(version.name());
+    return new VersionCheck(local, placing(local).find(version)).run(bytes);
+  }
+
+  private VersionPage page(String name, VersionMarker after) throws SourceFault {
+    return source.versionsOf(record.bucket(), name, after, Source.MAX_PAGE);
+  }
+
+  private Placing placing(LocalName local) {
+    return new Placing(local, new SourceClocks(record, source.api()), cluster.clock());
+  }
+
+  private ClusterName local(String name) {
+    if (name.isEmpty() || name.indexOf(0) >= 0) {
+      throw new Failure(Failure.Kind.INVALID, "A name cannot be empty, or have the character NUL.");
+    }
+    try {
+      return new ClusterName(
+          cluster,
+          caller,
+          ObjectPath.object(bucket.account(), String.valueOf(bucket.container()), name),
+          record,
+          source);
+    } catch (IllegalArgumentException e) {
+      throw new Failure(Failure.Kind.INVALID, "No object can have this name: " + e.getMessage());
+    }
+  }
+}

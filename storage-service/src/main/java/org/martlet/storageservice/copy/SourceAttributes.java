@@ -1,0 +1,155 @@
+package org.martlet.storageservice.copy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.Register;
+import org.martlet.remote.SourceAcl;
+import org.martlet.remote.SourceVersion;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.object.ObjectTags;
+import org.martlet.storageservice.object.Retention;
+import org.martlet.storageservice.object.Symlink;
+
+/// Translates what a source says of a version into stored attributes.
+public final class SourceAttributes {
+  private static final String GROUPS = "http://acs.amazonaws.com/groups/global/";
+  private static final Map<String, String> READERS =
+      Map.of(
+          GROUPS + "AllUsers", PublicAcl.EVERYBODY, GROUPS + "AuthenticatedUsers", PublicAcl.USERS);
+
+  private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}(-[0-9]+)?");
+
+  private SourceAttributes() {}
+
+  /// With tags, ACL and locks as registers. The attributes of a static manifest follow from its
+  /// body, and are not among them.
+  ///
+  /// @param container the bucket here
+  public static Headers of(
+      SourceVersion version,
+      Map<String, String> tags,
+      Optional<SourceAcl> acl,
+      ContainerInfo container) {
+    Headers stored =
+        Headers.of(
+            "Content-Type",
+            version.headers().getOrDefault("content-type", "application/octet-stream"));
+    version
+        .headers()
+        .forEach(
+            (name, value) -> {
+              if (Attributes.kind(name) == Attributes.Kind.METADATA && !Attributes.isHidden(name)) {
+                stored.set(name, value);
+              }
+            });
+    version.metadata().forEach((name, value) -> stored.set("X-Object-Meta-" + name, value));
+    ObjectTags.add(new Tags(tags), stored);
+    acl.flatMap(given -> acl(given, container))
+        .ifPresent(text -> stored.set(Register.ACL.header(), text));
+    switch (version.details()) {
+      case SourceVersion.S3 s3 -> add(s3, stored);
+      case SourceVersion.Swift swift -> add(swift, stored);
+    }
+    return stored;
+  }
+
+  private static void add(SourceVersion.S3 s3, Headers stored) {
+    checksum(s3.checksums()).forEach(stored::set);
+    s3.retention()
+        .map(
+            kept ->
+                new Retention(
+                    kept.compliance(), kept.until().plusNanos(999_999_999).getEpochSecond()))
+        .ifPresent(kept -> stored.set(Register.RETENTION.header(), kept.stored()));
+    if (s3.legalHold()) {
+      stored.set(Register.LEGAL_HOLD.header(), "ON");
+    }
+  }
+
+  private static void add(SourceVersion.Swift swift, Headers stored) {
+    swift.deleteAt().ifPresent(end -> stored.set(Attributes.DELETE_AT, end.getEpochSecond()));
+    if (swift.form() instanceof SourceVersion.DynamicManifest dynamic) {
+      stored.set(Attributes.DLO_MANIFEST, dynamic.segments());
+    } else if (swift.form() instanceof SourceVersion.Symlink link) {
+      Symlink to =
+          Symlink.of(Headers.of(Attributes.SYMLINK_TARGET, link.target()))
+              .orElseThrow(
+                  () ->
+                      new Failure(
+                          Failure.Kind.INVALID, "The symlink names no container and object."));
+      new Symlink(
+              link.account().map(PercentCoding::decodeLeniently),
+              to.container(),
+              to.object(),
+              link.etag(),
+              link.bytes())
+          .addTo(stored);
+    }
+  }
+
+  /// The attribute for one of the checksums of an object or a part, if it has any.
+  static Headers checksum(Map<String, String> checksums) {
+    return checksums.entrySet().stream()
+        .min(Map.Entry.comparingByKey())
+        .map(
+            sum ->
+                Headers.of(
+                    Attributes.CHECKSUM,
+                    sum.getKey()
+                        + (sum.getValue().contains("-") ? " COMPOSITE " : " FULL_OBJECT ")
+                        + sum.getValue()))
+        .orElseGet(Headers::new);
+  }
+
+  /// A private object needs an ACL only where the bucket's would open it.
+  private static Optional<String> acl(SourceAcl acl, ContainerInfo container) {
+    String readers =
+        acl.grants().stream()
+            .filter(grant -> isKept(grant, container))
+            .map(grant -> READERS.getOrDefault(grant.grantee(), ""))
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    if (!readers.isEmpty()) {
+      return Optional.of(readers);
+    }
+    return Optional.ofNullable(container.readAcl())
+        .filter(PublicAcl::isOpen)
+        .map(open -> PublicAcl.NOBODY);
+  }
+
+  /// Whether an ACL gives somebody a right that the copy does not give.
+  static boolean losesGrants(SourceAcl acl, ContainerInfo container) {
+    return acl.grants().stream()
+        .anyMatch(grant -> !grant.grantee().equals(acl.owner()) && !isKept(grant, container));
+  }
+
+  private static boolean isKept(SourceAcl.Grant grant, ContainerInfo container) {
+    return READERS.containsKey(grant.grantee())
+        && List.of("READ", "FULL_CONTROL").contains(grant.permission())
+        && !container.refusesAcls()
+        && !container.rules().blocked().blockAcls();
+  }
+
+  /// Whether the ETag must follow from the bytes. With SSE-KMS, it only looks like an MD5.
+  static boolean hasDigest(SourceVersion version) {
+    boolean hasKms =
+        version.details() instanceof SourceVersion.S3 s3
+            && s3.encryption().filter(how -> how.startsWith("aws:kms")).isPresent();
+    return !hasKms && DIGEST.matcher(version.etag()).matches();
+  }
+
+  static boolean isManifest(SourceVersion version) {
+    return version.details() instanceof SourceVersion.Swift swift
+        && swift.form() instanceof SourceVersion.StaticManifest;
+  }
+}

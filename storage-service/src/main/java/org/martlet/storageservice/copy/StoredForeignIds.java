@@ -1,0 +1,60 @@
+package org.martlet.storageservice.copy;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.ForeignWrites;
+import org.martlet.storageservice.object.ObjectVersions;
+
+/// Finds an imported version by its pin, or else among the rows of its name.
+public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins pins)
+    implements ForeignIds {
+  /// These reads have no time: they also see what has expired.
+  private static final Caller CLUSTER = new ClusterCaller("-", Instant.EPOCH);
+
+  @Override
+  public String resolve(ObjectPath object, String id) {
+    Optional<BucketImport> record = BucketImport.of(containers.known(object));
+    if (record.isEmpty()
+        || id.equals(ObjectVersions.UNVERSIONED)
+        || !POSSIBLE.matcher(id).matches()) {
+      return id;
+    }
+    return Failure.ifInterrupted(() -> find(object, record.get(), id));
+  }
+
+  private String find(ObjectPath object, BucketImport record, String id)
+      throws InterruptedException {
+    // The ids of Swift and of another Martlet look like those of this one.
+    Optional<VersionId> own =
+        Optional.ofNullable(ObjectHead.parseClock(id))
+            .map(VersionId::new)
+            .filter(version -> version.toString().equals(id));
+    if (own.isPresent()) {
+      ObjectHead head = writes.look(CLUSTER, object, own);
+      if (head.isLive() || head.isMarker()) {
+        return id;
+      }
+    }
+    Optional<Timestamp> pin = pins.find(object, record, id);
+    if (pin.isPresent()) {
+      return pin.get().internal();
+    }
+    for (var rows = new NameRows(containers, CLUSTER, object); rows.hasNext(); ) {
+      S3Row row = rows.next();
+      if (row.foreignId().equals(id)) {
+        return row.version();
+      }
+    }
+    return own.isPresent() ? id : UNKNOWN;
+  }
+}

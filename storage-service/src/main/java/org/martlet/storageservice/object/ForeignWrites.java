@@ -1,0 +1,161 @@
+package org.martlet.storageservice.object;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.common.http.Body;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.policy.Action;
+
+/// Stores versions of other stores with given clocks. A copy is encrypted and coded as its bucket
+/// says, and gets no event, default retention or archived predecessor. To store it again changes
+/// nothing, and a record with a later clock stays.
+///
+/// - Source: `docs/adr/0062-copies-keep-their-clocks.md`.
+/// - Errors: see [Objects]; `CONFLICT` if the bucket's import has ended.
+/// - Threads: any; blocks.
+public final class ForeignWrites {
+  private final ObjectAccess access;
+  private final Intake intake;
+  private final BodyStore store;
+  private final ObjectWriter writer;
+  private final RacingWrites racing;
+
+  public ForeignWrites(
+      ObjectAccess access,
+      Intake intake,
+      BodyStore store,
+      ObjectWriter writer,
+      RacingWrites racing) {
+    this.access = access;
+    this.intake = intake;
+    this.store = store;
+    this.writer = writer;
+    this.racing = racing;
+  }
+
+  /// The record that a copy writes.
+  ///
+  /// @param of the import for which its clock was chosen
+  /// @param isVersion whether the clock is its name; otherwise it is the version `null`
+  public record Slot(ObjectPath path, BucketImport of, Timestamp clock, boolean isVersion) {
+    public VersionId version() {
+      return isVersion ? new VersionId(clock) : VersionId.NULL;
+    }
+  }
+
+  /// What a majority has of a version, or of the current one: also a tombstone, or an expired
+  /// object. Encrypted attributes stay sealed. It checks no right.
+  public ObjectHead look(Caller caller, ObjectPath path, Optional<VersionId> version)
+      throws InterruptedException {
+    BackendAnswer answer = writer.read(forReading(caller, path), version);
+    if (!answer.isSuccess() && answer.status() != 404) {
+      throw Failure.ofStatus(answer.status());
+    }
+    return answer.head();
+  }
+
+  /// A version as it is stored, in plaintext. It checks no right.
+  public Found read(Caller caller, ObjectPath path, Reading how) throws InterruptedException {
+    return store.read(forReading(caller, path), how, Timestamp.of(caller.at()), admitted -> {});
+  }
+
+  private ObjectTarget forReading(Caller caller, ObjectPath path) {
+    ContainerInfo container = ObjectAccess.allowed(caller, List.of(), access.containerOf(path));
+    return PlainObjects.target(caller, path, container).openingExpired();
+  }
+
+  /// Stores a body. Devices commit it only after its MD5 and [NewObject#later] have passed.
+  ///
+  /// @param object with its tags, ACL and locks as registers
+  public Stored put(Caller caller, Slot slot, NewObject object, Body body)
+      throws InterruptedException {
+    ContainerInfo container = allowed(caller, slot);
+    if (slot.version().isLockable()) {
+      ObjectLockConfiguration.mustLast(object.attributes());
+    } else if (Register.in(object.attributes()).keySet().stream().anyMatch(Register::isLock)) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began.");
+    }
+    NewObject copy =
+        object
+            .with(access.expiry().stored(object.attributes(), slot.isVersion()), object.etag())
+            .withLater(
+                () -> {
+                  allowed(caller, slot);
+                  return object.later().get();
+                });
+    try (ClientContent content = intake.open(body)) {
+      return racing.put(target(caller, slot, container), container, copy, content);
+    }
+  }
+
+  /// Stores a delete marker.
+  public void mark(Caller caller, Slot slot) throws InterruptedException {
+    ContainerInfo container = allowed(caller, slot);
+    ObjectTarget target = target(caller, slot, container);
+    writer.copy(
+        target, new Delete(slot.isVersion() ? Versioning.ON : Versioning.SUSPENDED), slot.clock());
+    racing.confirm(target, container, Optional.of(slot.version()));
+  }
+
+  /// Makes a version the current one as of the slot's clock.
+  public void choose(Caller caller, Slot slot, VersionId version) throws InterruptedException {
+    writer.copy(
+        target(caller, slot, allowed(caller, slot)), new MakeCurrent(version), slot.clock());
+  }
+
+  /// Gives every PUT or DELETE of the name that [#look] does not show from now on a later tick than
+  /// the slot's.
+  ///
+  /// @return the earliest clock that such a write can have
+  public Timestamp fence(Caller caller, Slot slot) throws InterruptedException {
+    return writer.fence(target(caller, slot, allowed(caller, slot)));
+  }
+
+  @CanIgnoreReturnValue
+  private ContainerInfo allowed(Caller caller, Slot slot) {
+    ContainerInfo container =
+        access.allowed(caller, Effect.of(Action.REPLICATE_OBJECT, slot.path()));
+    if (BucketImport.of(container)
+        .filter(now -> now.isOpen() && now.floor().equals(slot.of().floor()))
+        .isEmpty()) {
+      throw new Failure(Failure.Kind.CONFLICT, "The bucket's import has ended.");
+    }
+    if (slot.isVersion() && ContainerVersioning.of(container) == Versioning.NEVER) {
+      throw new Failure(
+          Failure.Kind.INVALID, "The source has versions. Enable versioning for the bucket here.");
+    }
+    return container;
+  }
+
+  private static ObjectTarget target(Caller caller, Slot slot, ContainerInfo container) {
+    Versioning ofNull =
+        ContainerVersioning.of(container) == Versioning.NEVER
+            ? Versioning.NEVER
+            : Versioning.SUSPENDED;
+    return new ObjectTarget(
+            slot.path(),
+            container.policy(),
+            caller.transactionId(),
+            false,
+            slot.isVersion() ? Versioning.ON : ofNull)
+        .copying(slot.clock());
+  }
+}
