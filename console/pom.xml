@@ -21,10 +21,6 @@
       <artifactId>martlet-identity</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.martlet</groupId>
-      <artifactId>martlet-control</artifactId>
-    </dependency>
-    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -40,12 +36,6 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-common</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.martlet</groupId>
-      <artifactId>martlet-control</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

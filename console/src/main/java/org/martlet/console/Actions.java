@@ -16,7 +16,6 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.OrEmpty;
-import org.martlet.control.api.ClusterFacts;
 import org.martlet.identity.ProviderUnavailable;
 
 /// The requests under `api/`: JSON in and out.
@@ -59,7 +58,7 @@ final class Actions {
   private final Tickets tickets;
   private final ShareLinks links;
   private final Expiries expiries;
-  private final ClusterPages cluster;
+  private final ClusterAliases cluster;
   private final InstantSource clock;
 
   Actions(
@@ -68,7 +67,6 @@ final class Actions {
       Sessions sessions,
       Tickets tickets,
       HttpHandler api,
-      ClusterFacts facts,
       InstantSource clock) {
     this.settings = settings;
     this.users = users;
@@ -76,14 +74,13 @@ final class Actions {
     this.tickets = tickets;
     this.links = new ShareLinks(api, new SecureRandom());
     this.expiries = new Expiries(api);
-    this.cluster = new ClusterPages(facts);
+    this.cluster = new ClusterAliases(api, users);
     this.clock = clock;
   }
 
   /// @param entry learns who the sender is
   Response answer(ServerRequest server, AuditEntry entry) throws HttpFault {
-    Request request = server.request();
-    if (!request.headers().getOr(MARK, "").equals("1") || isFromElsewhere(request.headers())) {
+    if (!isFromOwnPage(server.request().headers())) {
       return told(403, "Only the console's own pages may ask this.");
     }
     try {
@@ -99,8 +96,8 @@ final class Actions {
 
   private Response answered(ServerRequest server, AuditEntry entry) throws HttpFault {
     Request request = server.request();
-    if (request.rawPath().startsWith("/api/cluster/")) {
-      return request.method().equals("GET") ? cluster(server, entry) : change(server, entry);
+    if (isForTheProxy(request)) {
+      return cluster.answer(server, given(server));
     }
     return switch (request.method() + " " + request.rawPath()) {
       case "GET /api/samples" -> sessions.offers();
@@ -116,8 +113,14 @@ final class Actions {
     };
   }
 
-  private static boolean isFromElsewhere(Headers headers) {
-    return !headers.getOr("Sec-Fetch-Site", "same-origin").equals("same-origin");
+  /// Whether a request is passed on to the proxy.
+  static boolean isForTheProxy(Request request) {
+    return request.rawPath().startsWith(ClusterAliases.PATH) && isFromOwnPage(request.headers());
+  }
+
+  private static boolean isFromOwnPage(Headers headers) {
+    return headers.getOr(MARK, "").equals("1")
+        && headers.getOr("Sec-Fetch-Site", "same-origin").equals("same-origin");
   }
 
   private Optional<Users.User> user(ServerRequest server, AuditEntry entry) {
@@ -178,22 +181,6 @@ final class Actions {
     }
     String token = server.request().headers().getOr("X-Auth-Token", "");
     return json(200, new Dates(expiries.of(server, token, path, names)));
-  }
-
-  private Response cluster(ServerRequest server, AuditEntry entry) {
-    return user(server, entry).filter(Users.User::isOperator).isPresent()
-        ? cluster.answer(server.request())
-        : told(403, "Only operators see the cluster.");
-  }
-
-  private Response change(ServerRequest server, AuditEntry entry) throws HttpFault {
-    Optional<Users.User> user = user(server, entry).filter(Users.User::isAdmin);
-    if (user.isEmpty()) {
-      return told(403, "Only members of .reseller_admin can change the cluster.");
-    }
-    Given given = given(server);
-    ConsoleAudit.describe(given.json(), entry);
-    return cluster.change(server.request(), given, user.get().login());
   }
 
   private static Given given(ServerRequest server) throws HttpFault {

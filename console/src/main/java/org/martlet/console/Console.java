@@ -22,7 +22,6 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;
-import org.martlet.control.api.ClusterFacts;
 
 /// Handles requests to the console's port: its pages, the API for them, and `api/` for requests
 /// that only they need.
@@ -71,7 +70,6 @@ public final class Console implements HttpHandler {
       ConsoleSettings settings,
       HttpHandler api,
       Users users,
-      ClusterFacts facts,
       ClusterSecret secret,
       Environment process) {
     InstantSource clock = process.clock();
@@ -82,8 +80,7 @@ public final class Console implements HttpHandler {
     this.users = users;
     this.tickets = new Tickets(users, secret, clock);
     Actions made =
-        new Actions(
-            settings, users, new Sessions(users, secret, clock), tickets, api, facts, clock);
+        new Actions(settings, users, new Sessions(users, secret, clock), tickets, api, clock);
     this.actions = BlockingHandlers.on(threads, server -> audit.answer(server, made));
   }
 

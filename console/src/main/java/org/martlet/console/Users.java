@@ -25,11 +25,6 @@ public interface Users {
       return groups.contains(".reseller_admin") || groups.contains(".reseller_reader");
     }
 
-    /// Whether the user may change the cluster.
-    boolean isAdmin() {
-      return groups.contains(".reseller_admin");
-    }
-
     /// Without the mark.
     @Override
     public String toString() {

@@ -1,8 +1,7 @@
 /// The web console: pages for people, and the few requests that only they need.
 ///
-/// [Console] has a port of its own. The pages (`resources/console`) use Swift's API, which the
-/// proxy of the same process answers behind this package. [ClusterFacts] provides the state of the
-/// cluster. This package knows neither of them: `launcher` connects them.
+/// [Console] has a port of its own. The pages (`resources/console`) use the APIs of the proxy in
+/// the same process. This package knows only its handler: `launcher` connects them.
 @NullMarked
 package org.martlet.console;
 

@@ -16,12 +16,12 @@ import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.server.TrustedProxies;
 import org.martlet.common.model.ClusterSecret;
-import org.martlet.control.api.SilentCluster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -60,7 +60,6 @@ class ConsoleTest {
                   Body.of("<script>".getBytes(StandardCharsets.UTF_8))));
         },
         users,
-        new SilentCluster(),
         new ClusterSecret(new byte[32]),
         new Console.Environment(InstantSource.fixed(NOW), Runnable::run, AuditLog.NONE));
   }
@@ -250,114 +249,24 @@ class ConsoleTest {
   }
 
   @Test
-  void onlyOperatorsSeeTheCluster() {
-    for (String page :
-        List.of(
-            "status",
-            "lately",
-            "accounts",
-            "machines",
-            "disks",
-            "plan",
-            "ring?ring=object",
-            "where?p=/AUTH_a/c/o")) {
-      String target = "/api/cluster/" + page;
-      assertThat(ask("GET", target, "").status()).isEqualTo(403);
-      assertThat(ask("GET", target, "", "X-Auth-Token", "token of a:b").status()).isEqualTo(403);
-      assertThat(ask("GET", target, "", "X-Auth-Token", "forged").status()).isEqualTo(403);
-    }
-    Response silent = ask("GET", "/api/cluster/status", "", "X-Auth-Token", "token of op:s");
-    assertThat(silent.status()).isEqualTo(503);
-    assertThat(json(silent).path("error").asString("")).isEqualTo("no server answers");
-  }
-
-  @Test
-  void onlyAdministratorsResumeReplication() {
-    String path = "/api/cluster/resume";
-    assertThat(ask("POST", path, "", "X-Auth-Token", "token of op:s").status()).isEqualTo(403);
-    Response silent = ask("POST", path, "", "X-Auth-Token", "token of op:a");
-    assertThat(silent.status()).isEqualTo(503);
-    assertThat(json(silent).path("error").asString("")).isEqualTo("no server answers op:a");
-  }
-
-  @Test
-  void operatorsSeeJobsAndOnlyAdministratorsSteerThem() {
-    String path = "/api/cluster/jobs";
-    assertThat(ask("GET", path, "").status()).isEqualTo(403);
-    assertThat(ask("GET", path, "", "X-Auth-Token", "token of op:s").status()).isEqualTo(503);
-    String order = "{\"name\":\"expirer\"}";
-    assertThat(ask("POST", path + "/pause", order, "X-Auth-Token", "token of op:s").status())
+  void aChangeOfTheClusterIsPassedOnOnlyForTheConsolesOwnPages() {
+    String order = "{\"revision\":7,\"machine\":\"\",\"disk\":{},\"unknown\":1}";
+    assertThat(send("POST", "/api/cluster/apply", order, "X-Auth-Token", "token of op:a").status())
         .isEqualTo(403);
-    Response silent = ask("POST", path + "/pause", order, "X-Auth-Token", "token of op:a");
-    assertThat(json(silent).path("error").asString("")).isEqualTo("no server answers for expirer");
-    assertThat(ask("POST", path + "/rate", order, "X-Auth-Token", "token of op:a").status())
-        .isEqualTo(400);
-  }
+    assertThat(
+            ask("POST", "/api/cluster/../account-keys", order, "X-Auth-Token", "token of op:a")
+                .status())
+        .isEqualTo(404);
+    assertThat(asked).isEmpty();
 
-  @Test
-  void operatorsSeeLogLevelsAndOnlyAdministratorsSetThem() {
-    String path = "/api/cluster/levels";
-    String reader = "token of op:s";
-    Response seen = ask("GET", path + "?server=n1:6200", "", "X-Auth-Token", reader);
-    assertThat(json(seen)).hasToString("{\"n1:6200\":\"info\"}");
-    String order = "{\"server\":\"n1:6200\",\"logger\":\"a.B\",\"level\":\"debug\"}";
-    assertThat(ask("POST", path, order, "X-Auth-Token", reader).status()).isEqualTo(403);
-    assertThat(json(ask("POST", path, order, "X-Auth-Token", "token of op:a")))
-        .hasToString("{\"n1:6200 a.B op:a\":\"debug\"}");
-  }
+    ask("POST", "/api/cluster/apply", order, "X-Auth-Token", "token of op:a");
 
-  @Test
-  void onlyAdministratorsPushRings() {
-    String path = "/api/cluster/push";
-    assertThat(ask("POST", path, "", "X-Auth-Token", "token of op:s").status()).isEqualTo(403);
-    Response refused = ask("POST", path, "", "X-Auth-Token", "token of op:a");
-    assertThat(refused.status()).isEqualTo(409);
-    assertThat(json(refused).path("error").asString("")).isEqualTo("data still moves");
-  }
-
-  @Test
-  void onlyAdministratorsOfTheClusterChangeRings() {
-    String order =
-        "{\"ring\":\"object\",\"weights\":[\"1:50\",\"2:0\"],\"version\":7,\"moving\":12}";
-    for (String user : List.of("a:b", "op:s", "nobody")) {
-      for (String change : List.of("ring", "mark", "apply")) {
-        Response refused =
-            ask("POST", "/api/cluster/" + change, order, "X-Auth-Token", "token of " + user);
-        assertThat(refused.status()).as(user + " " + change).isEqualTo(403);
-      }
-    }
-    String token = "token of op:a";
-    assertThat(send("POST", "/api/cluster/ring", order, "X-Auth-Token", token).status())
-        .as("from a page of another origin")
-        .isEqualTo(403);
-    JsonNode done = json(ask("POST", "/api/cluster/ring", order, "X-Auth-Token", token));
-    assertThat(done)
-        .hasToString(
-            "{\"version\":7,\"moving\":12,\"missing\":[\"op:a\",\"object\",\"1:50 2:0\"]}");
-    Response refused = ask("POST", "/api/cluster/ring", "{\"version\":1}", "X-Auth-Token", token);
-    assertThat(refused.status()).isEqualTo(409);
-    assertThat(json(refused).path("error").asString("")).isEqualTo("the ring has changed");
-  }
-
-  /// A change of the whole machine must not come of a disk whose name cannot be read.
-  @Test
-  void aConfirmationThatIsNotUnderstoodChangesNothing() {
-    for (String body :
-        List.of(
-            "{'changes':[]}",
-            "{'revision':7}",
-            "{'revision':'7','changes':[]}",
-            "{'revision':7,'changes':[],'act':'drop','machine':'m','disk':{}}")) {
-      Response refused =
-          ask(
-              "POST",
-              "/api/cluster/apply",
-              body.replace('\'', '"'),
-              "X-Auth-Token",
-              "token of op:a");
-      assertThat(refused.status()).isEqualTo(400);
-      assertThat(json(refused).path("error").asString("")).as(body).startsWith("This needs");
-    }
+    assertThat(asked.getFirst().target()).isEqualTo("/api/v1/cluster/apply");
+    assertThat(asked.getFirst().headers().get("X-Auth-Token")).isEqualTo("token of op:a");
+    assertThat(Bodies.readAll(asked.getFirst().body(), 100).join())
+        .asString(StandardCharsets.UTF_8)
+        .as("a disk that cannot be read does not become the whole machine")
+        .isEqualTo("{\"disk\":{},\"revision\":7}");
   }
 
   @Test
@@ -387,11 +296,9 @@ class ConsoleTest {
   @Test
   void aPathIsAskedForAsItIs() {
     String target = "/api/cluster/where?p=%2FAUTH_a%2Fc%2F100%25%20%3F";
-    Response found = ask("GET", target, "", "X-Auth-Token", "token of op:s");
-    assertThat(json(found).path("path").asString("")).isEqualTo("/AUTH_a/c/100% ?");
-    Response wrong = ask("GET", "/api/cluster/where", "", "X-Auth-Token", "token of op:s");
-    assertThat(wrong.status()).isEqualTo(400);
-    assertThat(json(wrong).path("error").asString("")).isEqualTo("this is not a path");
+    ask("GET", target, "", "X-Auth-Token", "token of op:s");
+    assertThat(QueryString.parse(asked.getFirst().rawQuery()).get("path"))
+        .isEqualTo("/AUTH_a/c/100% ?");
   }
 
   @Test

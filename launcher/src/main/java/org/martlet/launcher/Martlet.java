@@ -25,6 +25,7 @@ import org.martlet.cli.status.FinalizeCommand;
 import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.LogLevelCommand;
+import org.martlet.cli.status.QuotaCommand;
 import org.martlet.cli.status.ReplicationCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.cli.status.TraceCommand;
@@ -155,7 +156,8 @@ public final class Martlet implements Runnable {
             new ImportCommand(),
             new AccessCommand(),
             new IdentityCommand(),
-            new AccountsCommand()),
+            new AccountsCommand(),
+            new QuotaCommand()),
         CommandGroup.of(
             "Inspect",
             new StatusCommand(),

@@ -28,13 +28,12 @@ import org.martlet.proxyserver.auth.users.PasswordRequests;
 import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.bucket.StorageCheck;
-import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
-import org.martlet.proxyserver.s3.S3Config;
 import org.martlet.proxyserver.swift.Gatekeeper;
+import org.martlet.proxyserver.usage.GivenNames;
 import org.martlet.storageservice.keystore.LockedBuckets;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -43,11 +42,11 @@ final class JsonRoutes {
   private JsonRoutes() {}
 
   static Filter.Next of(
-      S3Config s3,
+      ProxyServerConfig config,
       StorageService services,
       Jobs jobs,
       AccessControl access,
-      AccessLog log,
+      Reloadable reloadable,
       Executor threads,
       ProxyEnvironment process) {
     var warnings =
@@ -58,13 +57,18 @@ final class JsonRoutes {
             services.cache());
     List<Route<?, ?, ?>> routes = new ArrayList<>(ofBuckets(services, jobs, process));
     routes.addAll(ofAccess(services, access, warnings, threads));
+    GivenNames names = new GivenNames(access.users()::accountPrefixes, config.constraints());
+    routes.addAll(ClusterRoutes.of(process.cluster(), services, reloadable.rules(), names));
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     routes.addAll(new TraceRequests(process.tracer()).routes());
     AdminTable table = new AdminTable(routes);
-    AdminRouter router = new AdminRouter(table, access.adminFilter(s3));
+    AdminRouter router = new AdminRouter(table, access.adminFilter(config.s3()));
     Map<String, Filter.Next> parts = ofCredentials(access, warnings);
     return Filter.chain(
-        List.of(log, new CatchErrors(new AdminErrors(table)::response), new Gatekeeper()),
+        List.of(
+            reloadable.accessLog(),
+            new CatchErrors(new AdminErrors(table)::response),
+            new Gatekeeper()),
         request ->
             parts.entrySet().stream()
                 .filter(

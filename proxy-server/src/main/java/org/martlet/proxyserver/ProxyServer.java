@@ -117,7 +117,7 @@ public final class ProxyServer implements AutoCloseable {
         Filter.chain(
             SwiftApi.filters(config, cluster, process, reloadable, access, services, requests),
             SwiftApi.router(config, cluster, services, jobs.moves(), requests));
-    var json = JsonRoutes.of(config.s3(), services, jobs, access, accessLog, requests, process);
+    var json = JsonRoutes.of(config, services, jobs, access, reloadable, requests, process);
     LongAdder clients = new LongAdder();
     Dispatcher.Apis apis =
         apis(

@@ -53,7 +53,7 @@ public final class EventSender extends DeviceService<EventSource> {
       SealedEtags etags,
       Iterable<LocalDevice<EventSource>> devices,
       InstantSource clock) {
-    super("events " + receiver.name(), INTERVAL, devices, clock);
+    super(EventReceiver.service(receiver.name()), INTERVAL, devices, clock);
     this.receiver = receiver;
     this.webhook = webhook;
     this.turns = turns;

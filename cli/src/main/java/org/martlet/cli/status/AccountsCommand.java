@@ -1,18 +1,13 @@
 package org.martlet.cli.status;
 
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.martlet.cli.user.ProxyAccounts;
 import org.martlet.common.json.Json;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
-import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.AccountSurvey;
-import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,22 +23,15 @@ import picocli.CommandLine.Option;
       "Exit code: 0 every device has answered; 1 some have not, so accounts may be missing; 2 no"
           + " server answers, or the command line is wrong."
     })
-public final class AccountsCommand extends ClusterCommand {
+public final class AccountsCommand extends ReportCommand {
   @Option(names = "--json", description = "Print one JSON object (docs/reference/status.md).")
   private boolean json;
 
   @Override
-  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
-    AccountSurvey.Report report;
-    try {
-      report = new AccountSurvey(nodes.cluster(), InstantSource.system()).take(nodes);
-    } catch (IOException e) {
-      throw new UserMistake(String.valueOf(e.getMessage()), e);
-    }
+  int run(ClusterSource cluster, PrintWriter out, PrintWriter err) {
+    AccountSurvey.Report report = cluster.accounts();
     out.println(
-        json
-            ? Json.indented(report)
-            : text(report, ProxyAccounts.of(nodes.cluster())).stripTrailing());
+        json ? Json.indented(report) : text(report, cluster.accountNames()).stripTrailing());
     if (!report.complete()) {
       err.println("martlet: not every device has answered; accounts may be missing");
       return UNWELL;

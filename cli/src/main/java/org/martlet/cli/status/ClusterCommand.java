@@ -2,13 +2,9 @@ package org.martlet.cli.status;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import org.martlet.cli.options.ClusterFile;
-import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -21,26 +17,24 @@ abstract class ClusterCommand implements Callable<Integer> {
   static final int UNWELL = 1;
   static final int NO_ANSWER = 2;
 
-  @Mixin private ClusterFile cluster = new ClusterFile();
-
   @Spec private CommandSpec spec = CommandSpec.create();
 
   final CommandLine commandLine() {
     return spec.commandLine();
   }
 
-  /// Asks the nodes, prints the result, and returns the exit code.
+  /// Asks the cluster, prints the result, and returns the exit code.
   ///
   /// @throws UserMistake if no node answers
-  abstract int run(StorageNodes nodes, PrintWriter out, PrintWriter err);
+  abstract int run(PrintWriter out, PrintWriter err);
 
   @Override
   public final Integer call() {
     Logging.quiet();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    try (StorageNodes nodes = new StorageNodes(ServerFiles.cluster(cluster.path()))) {
-      return run(nodes, out, err);
+    try {
+      return run(out, err);
     } catch (UserMistake e) {
       err.println("martlet: " + e.getMessage());
       return NO_ANSWER;

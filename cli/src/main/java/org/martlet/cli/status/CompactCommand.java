@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "",
       "Exit code: 0 no device has unencrypted records; 1 some may have; 2 no node answers."
     })
-public final class CompactCommand extends ClusterCommand {
+public final class CompactCommand extends DirectCommand {
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final int LOOKS_PER_LINE = 20;
 

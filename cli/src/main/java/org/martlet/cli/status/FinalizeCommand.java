@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "Then set format in cluster.toml, so that new devices have it, too.",
       "Exit code: 0 all devices have it; 1 some do not; 2 no node answers."
     })
-public final class FinalizeCommand extends ClusterCommand {
+public final class FinalizeCommand extends DirectCommand {
 
   @Option(names = "--check", description = "Only show the format of each device; change nothing.")
   private boolean checkOnly;

@@ -11,7 +11,6 @@ import org.martlet.control.jobs.Steering;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.status.JobSurvey;
-import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 done; 1 refused, or the list or the change lacks a server; 2 the command line is"
           + " wrong, or no server answers."
     })
-public final class JobsCommand extends ClusterCommand {
+public final class JobsCommand extends ReportCommand {
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -53,18 +52,18 @@ public final class JobsCommand extends ClusterCommand {
   private boolean json;
 
   @Override
-  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+  int run(ClusterSource cluster, PrintWriter out, PrintWriter err) {
     Optional<Steering> steering = steering();
-    JobSurvey survey = JobSurvey.take(nodes);
+
     if (steering.isEmpty()) {
-      JobSurvey.Listing listing = survey.list();
+      JobSurvey.Listing listing = cluster.jobs();
       out.print(json ? Json.indented(listing) + "\n" : JobSheet.of(listing.jobs()));
       out.flush();
       listing.missing().forEach(what -> err.println("martlet: missing: " + Sheet.shown(what)));
       return listing.missing().isEmpty() ? WELL : UNWELL;
     }
     try {
-      out.println(Sheet.shown(survey.steer(steering.get())));
+      out.println(Sheet.shown(cluster.steer(steering.get())));
       return WELL;
     } catch (IllegalArgumentException | IOException e) {
       err.println("martlet: " + Sheet.shown(String.valueOf(e.getMessage())));

@@ -10,7 +10,6 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.log.LogEvent;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.status.LogSurvey;
-import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 every server has answered; 1 some have not; 2 none has, or the command line is"
           + " wrong."
     })
-public final class LogCommand extends ClusterCommand {
+public final class LogCommand extends ReportCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "TEXT",
@@ -47,9 +46,9 @@ public final class LogCommand extends ClusterCommand {
   private boolean json;
 
   @Override
-  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+  int run(ClusterSource cluster, PrintWriter out, PrintWriter err) {
     List<Endpoint> others = servers.stream().map(NodeClient::endpoint).toList();
-    LogSurvey.Report report = LogSurvey.take(nodes, others, null, text).report();
+    LogSurvey.Report report = cluster.log(text, others);
     if (json) {
       out.println(Json.indented(report));
     } else {

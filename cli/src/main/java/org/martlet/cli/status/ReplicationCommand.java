@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "A pause lasts until you resume replication or restart the node; martlet status shows it."
     },
     footer = {"", "Exit code: 0 all nodes did so; 1 some did not; 2 no node answers."})
-public final class ReplicationCommand extends ClusterCommand {
+public final class ReplicationCommand extends DirectCommand {
   /// The actions of a node.
   enum Action {
     PAUSE,

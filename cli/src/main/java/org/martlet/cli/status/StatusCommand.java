@@ -9,8 +9,6 @@ import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Rates;
-import org.martlet.control.status.StorageNodes;
-import org.martlet.control.status.Survey;
 import org.martlet.ringbuilder.cli.Paint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,7 +26,7 @@ import picocli.CommandLine.Option;
       "Exit code: 0 healthy; 1 something needs attention; 2 no server answers, or the command line"
           + " is wrong. With --watch, the code of the last look."
     })
-public final class StatusCommand extends ClusterCommand {
+public final class StatusCommand extends ReportCommand {
   private static final double DEFAULT_SECONDS = 2;
 
   @Option(
@@ -56,13 +54,13 @@ public final class StatusCommand extends ClusterCommand {
   private int looks = Integer.MAX_VALUE;
 
   @Override
-  int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+  int run(ClusterSource cluster, PrintWriter out, PrintWriter err) {
     if (watch != null && !(watch >= 0.1 && watch <= 86_400)) {
       throw new UserMistake("--watch " + watch + ": give seconds from 0.1 to 86400");
     }
     Paint paint = Paint.of(commandLine());
     if (watch == null) {
-      ClusterStatus status = new Survey(nodes, InstantSource.system()).countingParts().take();
+      ClusterStatus status = cluster.status(true);
       out.println(
           json
               ? Json.indented(status)
@@ -70,7 +68,7 @@ public final class StatusCommand extends ClusterCommand {
       return status.healthy() ? WELL : UNWELL;
     }
     try (Screen screen = json ? Screen.none(out) : Screen.of(out)) {
-      return watch(nodes, screen, paint);
+      return watch(cluster, screen, paint);
     }
   }
 
@@ -78,13 +76,9 @@ public final class StatusCommand extends ClusterCommand {
     return all ? sheet.all() : sheet.text();
   }
 
-  private static ClusterStatus survey(StorageNodes nodes) {
-    return new Survey(nodes, InstantSource.system()).take();
-  }
-
   /// Runs until the process ends, or for a number of looks. If no server answers, it says so and
   /// looks again.
-  private int watch(StorageNodes nodes, Screen screen, Paint paint) {
+  private int watch(ClusterSource cluster, Screen screen, Paint paint) {
     double seconds = watch == null ? DEFAULT_SECONDS : watch;
     @Nullable ClusterStatus before = null;
     int code = NO_ANSWER;
@@ -93,7 +87,7 @@ public final class StatusCommand extends ClusterCommand {
         break;
       }
       try {
-        ClusterStatus status = survey(nodes);
+        ClusterStatus status = cluster.status(false);
         StatusSheet sheet = new StatusSheet(status, Rates.between(before, status), paint);
         if (json) {
           screen.line(Json.text(status));

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
       "",
       "Exit code: 0 nothing was missed; 1 requests may be missing; 2 no proxy answers at the start, or the command line is wrong."
     })
-public final class TraceCommand extends ClusterCommand {
+public final class TraceCommand extends DirectCommand {
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   @Option(

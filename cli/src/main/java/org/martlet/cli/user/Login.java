@@ -43,6 +43,11 @@ class Login {
     return UserApi.logIn(address(Optional.empty()), auth(), user, key);
   }
 
+  /// Whether the command line names the server.
+  final boolean namesAddress() {
+    return auth != null;
+  }
+
   final boolean hasAddress() {
     return given(auth, "ST_AUTH").isPresent();
   }

@@ -1,5 +1,7 @@
 package org.martlet.cli.user;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -12,6 +14,12 @@ public final class NamedLogin extends OperatorLogin {
           "Who logs in; default: $ST_USER. The key comes from $ST_KEY, or you type it. Who can read"
               + " the cluster's files needs no log-in, and is an operator.")
   private @Nullable String user;
+
+  /// For commands that rather ask the servers themselves: the cluster's file, or empty if they are
+  /// to [#open] a proxy. Variables alone do not take them away from this machine's cluster.
+  public Optional<Path> localCluster() {
+    return user != null || namesAddress() ? Optional.empty() : clusterFile();
+  }
 
   @Override
   public UserApi open() throws UserApi.Refused {

@@ -19,6 +19,19 @@ class OperatorLogin extends Login {
     return open(null, "Set ST_USER and ST_KEY.");
   }
 
+  /// The cluster's file; empty if this machine has none, but the variables name a user.
+  final Optional<Path> clusterFile() {
+    boolean mayLogIn = !cluster.isNamed() && given(null, "ST_USER").isPresent();
+    try {
+      return Optional.of(cluster.path());
+    } catch (UserMistake none) {
+      if (mayLogIn) {
+        return Optional.empty();
+      }
+      throw none;
+    }
+  }
+
   /// @param user from an option
   /// @param remedy says how to name one
   final UserApi open(@Nullable String user, String remedy) throws UserApi.Refused {

@@ -17,11 +17,11 @@ import org.martlet.control.operator.UserMistake;
 /// Sends small requests to one proxy, as they are.
 ///
 /// - Errors: a [UserMistake] if there is no response.
-/// - Bound: 4 MiB per response.
+/// - Bound: 64 MiB per response, for the status of a large cluster.
 public final class ProxyClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(60);
-  private static final int MAX_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private final ProxyAddress address;
   private final ForeignClient client;

@@ -2,9 +2,11 @@ package org.martlet.cli.where;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.status.ApiSource;
+import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.ProxyAccounts;
 import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
@@ -48,7 +50,7 @@ public final class WhereCommand implements Callable<Integer> {
       description = Wanted.FORMS + "; or only a bucket, or an account.")
   private String name = "";
 
-  @Mixin private ClusterFile cluster = new ClusterFile();
+  @Mixin private NamedLogin login = new NamedLogin();
 
   @Option(
       names = "--policy",
@@ -84,7 +86,11 @@ public final class WhereCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      WhereReport report = report(ServerFiles.cluster(cluster.path()));
+      WhereReport report =
+          login
+              .localCluster()
+              .map(file -> report(ServerFiles.cluster(file)))
+              .orElseGet(this::byProxy);
       out.println(
           json
               ? Json.indented(report)
@@ -96,6 +102,17 @@ public final class WhereCommand implements Callable<Integer> {
     } finally {
       out.flush();
       err.flush();
+    }
+  }
+
+  private WhereReport byProxy() {
+    for (String option : List.of("--policy", "--handoffs", "--all", "--timeout")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new UserMistake(option + " needs the cluster's files in place of a log-in");
+      }
+    }
+    try (ApiSource proxy = new ApiSource(login)) {
+      return proxy.where(name);
     }
   }
 

@@ -33,6 +33,7 @@ import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.job.Rate;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -147,7 +148,7 @@ class HostileAnswersIT {
     long began = System.nanoTime();
     ClusterStatus status;
     try (StorageNodes nodes = new StorageNodes(cluster(ports), PATIENCE)) {
-      status = new Survey(nodes, InstantSource.system()).take();
+      status = throughTheApi(new Survey(nodes, InstantSource.system()).take());
     }
     assertThat(Duration.ofNanos(System.nanoTime() - began))
         .as("two rounds of questions, each of which waits once")
@@ -223,7 +224,7 @@ class HostileAnswersIT {
     ClusterStatus status;
     try (StorageNodes nodes =
         new StorageNodes(cluster(List.of(port, port, port)), Duration.ofSeconds(20))) {
-      status = new Survey(nodes, InstantSource.system()).take();
+      status = throughTheApi(new Survey(nodes, InstantSource.system()).take());
     }
     assertThat(status.healthy()).isFalse();
     assertThat(status.warnings())
@@ -248,7 +249,7 @@ class HostileAnswersIT {
       silent = taken.getLocalPort();
       try (StorageNodes nodes =
           new StorageNodes(cluster(List.of(node), List.of(old, strange, silent)), PATIENCE)) {
-        status = new Survey(nodes, InstantSource.system()).take();
+        status = throughTheApi(new Survey(nodes, InstantSource.system()).take());
       }
     }
     assertThat(status.nodes()).hasSize(1);
@@ -295,5 +296,12 @@ class HostileAnswersIT {
       survey.steer(new Steering(Steering.Act.RESUME, "replication", Rate.NONE));
       assertThat(posted).containsExactly("/replication/resume");
     }
+  }
+
+  /// As a command on another machine gets it.
+  private static ClusterStatus throughTheApi(ClusterStatus status) {
+    ClusterStatus read = Json.read(Json.bytes(status), ClusterStatus.class);
+    assertThat(Json.text(read)).isEqualTo(Json.text(status));
+    return read;
   }
 }

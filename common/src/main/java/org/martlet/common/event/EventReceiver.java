@@ -70,6 +70,11 @@ public record EventReceiver(
     return BEFORE_NAME + name + AFTER_NAME;
   }
 
+  /// The name of the background service that sends to a receiver.
+  public static String service(String name) {
+    return "events " + name;
+  }
+
   /// The name of the receiver in an ARN; empty if it does not have this form.
   public static Optional<String> nameIn(String arn) {
     boolean isOne =

@@ -3,8 +3,10 @@ package org.martlet.control.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.martlet.control.cluster.Progress;
 
@@ -22,7 +24,12 @@ public interface ClusterChanges {
     /// It is gone for good.
     DROP,
     /// Its removal is taken back.
-    KEEP
+    KEEP;
+
+    @JsonValue
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /// @param disk empty for the whole machine

@@ -46,6 +46,9 @@ public interface ClusterFacts {
   /// @throws IOException with the reason as a text, if no server answers
   AccountSurvey.Report accounts() throws IOException;
 
+  /// The same with all accounts, in the order of their names.
+  AccountSurvey.Report allAccounts() throws IOException;
+
   /// The same from a sample that is cheap in any cluster, and `complete` in a small one.
   AccountSurvey.Report someAccounts();
 

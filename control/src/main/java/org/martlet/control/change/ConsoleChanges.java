@@ -114,7 +114,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
           Proposal proposal = confirmed(order);
           Rollout.check(proposal.obstacles());
           Layout from = stored(proposal.wished());
-          LOG.info("{} applies in the web console: {}", user, proposal.plan().changes());
+          LOG.info("{} applies by the admin API: {}", user, proposal.plan().changes());
           Rollout rollout = rollout();
           MoveReport report = rollout.announced(from, proposal.plan(), user);
           // The consoles now show this report, which would stand still behind an earlier rollout.

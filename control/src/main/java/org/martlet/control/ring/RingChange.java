@@ -65,7 +65,7 @@ record RingChange(
   /// Logs that a user has made this change.
   void log(Logger log, String ring, String user) {
     log.info(
-        "{} changed the ring {} in the web console: version {} moves {} replicas of partitions;"
+        "{} changed the ring {} by the admin API: version {} moves {} replicas of partitions;"
             + " new weights by device: {}",
         user,
         ring,

@@ -48,7 +48,7 @@ final class RingUpdate {
         throw new IOException("Nothing was sent: no server answers.");
       }
       check(servers, alive, rings);
-      LOG.info("{} pushes the rings of this proxy in the web console", user);
+      LOG.info("{} pushes the rings of this proxy by the admin API", user);
       List<String> missing = new ArrayList<>();
       found.stream()
           .filter(one -> one.fault() != null)

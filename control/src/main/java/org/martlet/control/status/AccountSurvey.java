@@ -5,6 +5,7 @@ import static org.martlet.control.status.StorageNodes.Reader.lenient;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +32,7 @@ import org.martlet.storageservice.container.Quotas;
 import org.martlet.storageservice.usage.OpenParts;
 import org.martlet.storageservice.usage.OpenPartsCount;
 
-/// Finds out what the accounts of the cluster use, for people who use the web console.
+/// Finds out what the accounts of the cluster use.
 ///
 /// - Bound: a result serves ten times as long as it took, up to a minute;
 ///   20 seconds, and 200,000 accounts.
@@ -53,7 +54,10 @@ public final class AccountSurvey {
 
   private final Cluster cluster;
   private final InstantSource clock;
-  private @Nullable Report last;
+
+  /// It can take tens of megabytes, which requests may need more.
+  private SoftReference<Report> last = new SoftReference<>(null);
+
   private Instant stale = Instant.EPOCH;
 
   public AccountSurvey(Cluster cluster, InstantSource clock) {
@@ -80,9 +84,21 @@ public final class AccountSurvey {
   /// @param count of all accounts
   /// @param objects the current ones of all accounts together
   /// @param bytes of all accounts together, with earlier versions and open uploads
-  /// @param accounts those that use the most space, the largest first
+  /// @param accounts those that use the most space, the largest first; but see [#all]
   public record Report(
-      String time, boolean complete, int count, long objects, long bytes, List<Account> accounts) {}
+      String time, boolean complete, int count, long objects, long bytes, List<Account> accounts) {
+    private Report largest() {
+      Comparator<Account> order =
+          Comparator.comparingLong(Account::bytes).reversed().thenComparing(Account::account);
+      return new Report(
+          time,
+          complete,
+          count,
+          objects,
+          bytes,
+          accounts.stream().collect(Comparators.least(SHOWN, order)));
+    }
+  }
 
   /// What a replica says of an account.
   ///
@@ -90,16 +106,23 @@ public final class AccountSurvey {
   private record Told(int rank, Account account) {}
 
   /// @throws IOException if no server answers
-  public synchronized Report accounts() throws IOException {
+  public Report accounts() throws IOException {
+    return all().largest();
+  }
+
+  /// The same with all accounts, in the order of their names.
+  public synchronized Report all() throws IOException {
+    Report known = last.get();
     Instant start = clock.instant();
-    if (last == null || stale.isBefore(start)) {
+    if (known == null || stale.isBefore(start)) {
       try (StorageNodes nodes = new StorageNodes(cluster)) {
-        last = take(nodes);
+        known = takeAll(nodes);
       }
+      last = new SoftReference<>(known);
       Instant end = clock.instant();
       stale = end.plus(Comparators.min(FRESH, Duration.between(start, end).multipliedBy(10)));
     }
-    return last;
+    return known;
   }
 
   /// A report that costs the same with any number of accounts: one short page from each
@@ -117,12 +140,16 @@ public final class AccountSurvey {
                   .filter(page -> page.next() == null)
                   .count()
               == ring.devices().size();
-      return report(found, complete);
+      return report(found, complete).largest();
     }
   }
 
   /// @throws IOException if no server answers
   public Report take(StorageNodes nodes) throws IOException {
+    return takeAll(nodes).largest();
+  }
+
+  private Report takeAll(StorageNodes nodes) throws IOException {
     long end = System.nanoTime() + PATIENCE.toNanos();
     Map<String, Told> found = new HashMap<>();
     boolean complete = collect(nodes, device -> true, end, found);
@@ -277,14 +304,13 @@ public final class AccountSurvey {
             accounts.add(told.account());
           }
         });
-    accounts.sort(
-        Comparator.comparingLong(Account::bytes).reversed().thenComparing(Account::account));
+    accounts.sort(Comparator.comparing(Account::account));
     return new Report(
         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
         complete,
         accounts.size(),
         currentObjects(accounts),
         accounts.stream().mapToLong(Account::bytes).sum(),
-        List.copyOf(accounts.subList(0, Math.min(SHOWN, accounts.size()))));
+        List.copyOf(accounts));
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
@@ -202,6 +203,12 @@ public record ClusterStatus(
   /// @param peer `address/device`
   /// @param last the last fault as a text
   public record PeerFault(String peer, String last) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static PeerFault parse(String text) {
+      String[] parts = text.split(": ", 2);
+      return new PeerFault(parts[0], parts.length == 2 ? parts[1] : "");
+    }
+
     @JsonValue
     String text() {
       return peer + ": " + last;

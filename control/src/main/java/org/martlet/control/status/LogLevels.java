@@ -43,7 +43,7 @@ public final class LogLevels {
       throws IOException {
     String target = LogPage.setting(logger, level);
     LogPage.Levels levels = ask(server, "POST", target);
-    LOG.info("{} set the level of logger {} at {} in the web console", user, logger, server);
+    LOG.info("{} set the level of logger {} at {} by the admin API", user, logger, server);
     return levels;
   }
 

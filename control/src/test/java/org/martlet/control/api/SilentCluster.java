@@ -80,6 +80,11 @@ public final class SilentCluster implements ClusterFacts {
   }
 
   @Override
+  public AccountSurvey.Report allAccounts() {
+    return accounts();
+  }
+
+  @Override
   public AccountSurvey.Report someAccounts() {
     return accounts();
   }

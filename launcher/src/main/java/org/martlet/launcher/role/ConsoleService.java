@@ -65,7 +65,6 @@ public final class ConsoleService {
                 ConsoleEndpoints.of(file)),
             proxy.api(),
             users,
-            started.control(),
             cluster.secret(),
             new Console.Environment(
                 runtime.clock(),

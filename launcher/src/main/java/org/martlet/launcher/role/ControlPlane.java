@@ -92,6 +92,11 @@ public record ControlPlane(
   }
 
   @Override
+  public AccountSurvey.Report allAccounts() throws IOException {
+    return accountSurvey.all();
+  }
+
+  @Override
   public AccountSurvey.Report someAccounts() {
     return accountSurvey.glance();
   }

@@ -18,8 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigReader;
+import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -32,7 +34,11 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.console.ClientEndpoints;
 import org.martlet.console.Console;
 import org.martlet.console.ConsoleSettings;
+import org.martlet.control.api.SilentCluster;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.proxyserver.admin.AdminErrors;
+import org.martlet.proxyserver.admin.AdminRouter;
+import org.martlet.proxyserver.admin.AdminTable;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
@@ -41,10 +47,22 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.proxyserver.cluster.RingRequests;
+import org.martlet.proxyserver.cluster.StatusRequests;
+import org.martlet.proxyserver.front.CatchErrors;
+import org.martlet.proxyserver.front.Filter;
+import org.martlet.proxyserver.front.JsonApi;
+import org.martlet.proxyserver.front.Pipeline;
+import org.martlet.proxyserver.front.TransactionIds;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.PolicyRequest;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.rights.Authorizer;
+import org.martlet.storageservice.rights.Verdict;
 import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -80,13 +98,16 @@ final class ConsoleRig {
             new FederatedUsers(federation, ConsoleRig::policies, keys, random),
             new PasswordGuesses(clock, random),
             id -> Optional.empty());
+    HttpHandler admin = adminApi(clock);
     HttpHandler api =
         server ->
-            CompletableFuture.completedFuture(
-                users
-                    .holder(server.request().headers().getOr("X-Auth-Token", ""))
-                    .map(user -> Response.text(200, user.login()))
-                    .orElse(Response.empty(401)));
+            server.request().rawPath().startsWith(JsonApi.ROOT + "/cluster/")
+                ? admin.handle(server)
+                : CompletableFuture.completedFuture(
+                    users
+                        .holder(server.request().headers().getOr("X-Auth-Token", ""))
+                        .map(user -> Response.text(200, user.login()))
+                        .orElse(Response.empty(401)));
     ConsoleSettings settings =
         new ConsoleSettings(
             TrustedProxies.NONE,
@@ -101,10 +122,55 @@ final class ConsoleRig {
                 settings,
                 api,
                 users,
-                null,
                 secret,
                 new Console.Environment(
                     clock, Runnable::run, entry -> audited.add(entry.fields())));
+  }
+
+  /// The real operations on a cluster, for external users.
+  private HttpHandler adminApi(InstantSource clock) {
+    SilentCluster cluster = new SilentCluster();
+    AdminTable table =
+        new AdminTable(
+            Stream.concat(
+                    new StatusRequests(cluster).routes().stream(),
+                    new RingRequests(cluster).routes().stream())
+                .toList());
+    Authorizer rights =
+        new Authorizer() {
+          @Override
+          public Verdict decide(
+              Optional<Principal> who,
+              Effect effect,
+              ContainerInfo container,
+              PolicyRequest.Facts facts) {
+            return Verdict.Rule.NOTHING.verdict();
+          }
+
+          @Override
+          public Attached attached(Principal who) {
+            return policies(who);
+          }
+        };
+    Filter sender =
+        (request, next) -> {
+          federation
+              .holder(request.headers().getOr("X-Auth-Token", ""))
+              .ifPresent(holder -> request.authenticated(holder.principal(), rights));
+          return next.handle(request);
+        };
+    Filter.Next router =
+        Filter.chain(
+            List.of(new CatchErrors(new AdminErrors(table)::response)),
+            new AdminRouter(table, sender));
+    return BlockingHandlers.on(
+        Runnable::run,
+        new Pipeline(
+            new TransactionIds(() -> 1, ""),
+            clock,
+            TrustedProxies.NONE,
+            entry -> audited.add(entry.fields()),
+            router));
   }
 
   /// The policy `deny` is for the group of contractors.

@@ -74,6 +74,13 @@ public record AdminRouter(AdminTable table, Filter authentication) implements Fi
   private static Optional<Principal> entitled(
       RequestContext request, Operation<?, ?, ?> operation) {
     Right right = operation.head().right();
+    if (right == Right.OBSERVER
+        && request
+            .principal()
+            .filter(who -> who.role() == Principal.Role.RESELLER_READER && !who.isLimited())
+            .isPresent()) {
+      return request.principal();
+    }
     String realm = operation.path().part();
     Principal sender =
         right == Right.GRANTEE
