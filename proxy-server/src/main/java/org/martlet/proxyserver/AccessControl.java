@@ -12,6 +12,7 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
+import org.martlet.proxyserver.auth.manage.Administration;
 import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
@@ -41,7 +42,8 @@ record AccessControl(
     TemporaryKeys temporary,
     Authenticator providers,
     Authorizer authorizer,
-    Filter filter) {
+    Filter filter,
+    InstantSource clock) {
   static AccessControl of(
       ProxyServerConfig config,
       ClusterSettings cluster,
@@ -74,7 +76,19 @@ record AccessControl(
         temporary,
         providers,
         decider,
-        new SignedByCluster(cluster.secret(), byToken, decider, around.clock(), around.random()));
+        new SignedByCluster(cluster.secret(), byToken, decider, around.clock(), around.random()),
+        around.clock());
+  }
+
+  Administration administration() {
+    return Administration.of(
+        stored.users(),
+        users(),
+        stored.keys(),
+        stored.policies(),
+        sessions.federation()::isExternal,
+        authorizer,
+        clock);
   }
 
   /// Martlet's own users.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.admin.AdminSignature;
+import org.martlet.proxyserver.auth.manage.Administration;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
@@ -34,17 +35,8 @@ record SignedByKey(Signatures signatures, Filter usual, Authorizer authorizer, R
     request.wrapBody(read -> Body.of(body));
     // Nobody has checked a token beside the signature.
     request.headers().remove("X-Auth-Token").remove("X-Storage-Token");
-    request.authenticated(signer.principal(), authorizer);
-    request.audit().signedWith(signer.accessKeyId());
-    if (!administers()) {
-      throw new ApiException(403, "This access key is not marked to administer.");
-    }
+    Administration.admit(request, signer, authorizer);
     return next.handle(request);
-  }
-
-  /// No key has the mark yet.
-  private static boolean administers() {
-    return false;
   }
 
   private Credential signer(RequestContext request, byte[] body) {

@@ -126,10 +126,15 @@ public final class UserApi implements AutoCloseable {
 
   /// Makes an access key.
   public KeyPair createKey(String login, String description) throws Refused {
+    return createKey(login, description, false);
+  }
+
+  /// @param admin whether the key may administer
+  public KeyPair createKey(String login, String description, boolean admin) throws Refused {
     NewKey key =
         new NewKey(
             Optional.of(login), description, Optional.empty(), false, Optional.empty(), false);
-    return pair(ask("POST", KEYS, key, KeyRequests.Made.class));
+    return pair(ask("POST", KEYS, key.withAdmin(admin), KeyRequests.Made.class));
   }
 
   static KeyPair pair(KeyRequests.Made made) {
@@ -155,7 +160,8 @@ public final class UserApi implements AutoCloseable {
             key.pair().id(),
             key.pair().secret(),
             key.replace(),
-            key.dryRun());
+            key.dryRun(),
+            wanted.admin());
     String change = ask("POST", KEYS, asked, KeyRequests.Imported.class).change();
     return Enums.getIfPresent(AccessKeys.Change.class, change.toUpperCase(Locale.ROOT))
         .toJavaUtil()

@@ -32,7 +32,8 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
 
   private static final String RANDOM = "shown at the first start";
 
-  /// Stores the key of the variables, whose secret is also the user's password.
+  /// Stores the key of the variables, whose secret is also the user's password. So it gains nothing
+  /// by being an admin key.
   void give(KeyPair key) throws Refused {
     Optional<Signing> present = stored.apply(key.id());
     Optional<AccessKey> limited = present.map(Signing::key).filter(FirstKey::isLimited);
@@ -59,14 +60,14 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
     Wanted wanted =
         limited
             .map(old -> new Wanted(login, GIVEN, old.expires(), old.readOnly(), old.policy()))
-            .orElse(new Wanted(login, GIVEN, Optional.empty(), false));
+            .orElse(new Wanted(login, GIVEN, Optional.empty(), false).withAdmin(true));
     api.importKey(new AccessKeys.Import(key, wanted, true, false));
   }
 
   /// Makes a random key. An earlier one exists only if its start ended before the key was shown.
   KeyPair make() throws Refused {
     addUser(Optional.empty());
-    KeyPair key = api.createKey(login, RANDOM);
+    KeyPair key = api.createKey(login, RANDOM, true);
     endOthers(api.keys(""), key.id());
     api.setKey(login, key.secret());
     return key;
@@ -79,10 +80,7 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
   }
 
   private static boolean isLimited(AccessKey key) {
-    return key.disabled()
-        || key.readOnly()
-        || key.expires().isPresent()
-        || key.policy().isPresent();
+    return key.disabled() || key.isLimited();
   }
 
   private static boolean isOfAStart(String description) {

@@ -81,11 +81,13 @@ public interface Authenticator {
     ///
     /// @param account the account with the principal's own buckets
     /// @param used the API runs it if the signature is right
-    record KeyPair(Principal principal, String account, String secret, Runnable used)
+    /// @param administers whether it is an admin key
+    record KeyPair(
+        Principal principal, String account, String secret, Runnable used, boolean administers)
         implements Result {
       /// For a key whose use is not recorded.
       public KeyPair(Principal principal, String account, String secret) {
-        this(principal, account, secret, Runnables.doNothing());
+        this(principal, account, secret, Runnables.doNothing(), false);
       }
 
       /// Leaves out the secret.

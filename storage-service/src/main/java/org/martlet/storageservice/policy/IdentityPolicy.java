@@ -17,6 +17,7 @@ public final class IdentityPolicy {
   private static final int LONGEST_BUCKET = 256;
 
   private final String text;
+  private final Optional<String> sent;
   private final List<String> warnings;
   private final Supplier<Parsed> parsed;
 
@@ -31,7 +32,16 @@ public final class IdentityPolicy {
   }
 
   IdentityPolicy(String text, Supplier<List<Statement>> statements, List<String> warnings) {
+    this(text, Optional.empty(), statements, warnings);
+  }
+
+  private IdentityPolicy(
+      String text,
+      Optional<String> sent,
+      Supplier<List<Statement>> statements,
+      List<String> warnings) {
     this.text = text;
+    this.sent = sent;
     this.warnings = warnings;
     this.parsed = Suppliers.memoize(() -> Parsed.of(statements.get()));
   }
@@ -44,7 +54,12 @@ public final class IdentityPolicy {
   /// A stored policy, which is parsed when it first judges: lists need only its text. One that
   /// cannot be read, perhaps from a newer release, denies everything.
   public static IdentityPolicy stored(String json) {
-    return new IdentityPolicy(json, () -> statementsOf(json), List.of());
+    return stored(json, Optional.empty());
+  }
+
+  /// The same with the text of [#sent].
+  public static IdentityPolicy stored(String json, Optional<String> sent) {
+    return new IdentityPolicy(json, sent, () -> statementsOf(json), List.of());
   }
 
   private static List<Statement> statementsOf(String stored) {
@@ -57,7 +72,7 @@ public final class IdentityPolicy {
 
   /// Its weight in caches, in bytes.
   public int memory() {
-    return PolicySyntax.memory(text);
+    return PolicySyntax.memory(text) + sent.map(String::length).orElse(0);
   }
 
   /// Decides about a request. Denials take precedence. Empty if no statement applies.
@@ -144,8 +159,28 @@ public final class IdentityPolicy {
   public IdentityPolicy warningOf(Collection<String> more) {
     return new IdentityPolicy(
         text,
+        sent,
         () -> parsed.get().statements,
         Stream.concat(warnings.stream(), more.stream()).distinct().toList());
+  }
+
+  /// The same policy, which its author has written in another way, such as MinIO's.
+  public IdentityPolicy sentAs(String original) {
+    return new IdentityPolicy(
+        text,
+        Optional.of(original).filter(other -> !other.equals(text)),
+        () -> parsed.get().statements,
+        warnings);
+  }
+
+  /// The author's text, if it differs from [#text]. It is only shown.
+  public Optional<String> sent() {
+    return sent;
+  }
+
+  /// The author's text.
+  public String asSent() {
+    return sent.orElse(text);
   }
 
   /// The document as JSON in one line.

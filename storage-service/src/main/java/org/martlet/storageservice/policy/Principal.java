@@ -55,9 +55,13 @@ public record Principal(
   /// @param policies the names of policies of the principal's account
   /// @param facts values for conditions and variables, by keys in lower case such as `jwt:sub`
   /// @param pair present if a service token has added groups
+  /// @param left the groups of its account that are not to count, see [Principal#without]
   public record Grants(
-      List<String> policies, Map<String, List<String>> facts, Optional<Pair> pair) {
-    static final Grants NONE = new Grants(List.of(), Map.of(), Optional.empty());
+      List<String> policies,
+      Map<String, List<String>> facts,
+      Optional<Pair> pair,
+      Set<String> left) {
+    static final Grants NONE = new Grants(List.of(), Map.of(), Optional.empty(), Set.of());
   }
 
   /// The holders of a request's two tokens, each by itself.
@@ -95,7 +99,8 @@ public record Principal(
   /// The same principal with further policies and facts, see [Grants].
   public Principal with(List<String> policyNames, Map<String, List<String>> facts) {
     if (grants.equals(Grants.NONE)) {
-      return with(new Grants(List.copyOf(policyNames), Map.copyOf(facts), Optional.empty()));
+      return with(
+          new Grants(List.copyOf(policyNames), Map.copyOf(facts), Optional.empty(), Set.of()));
     }
     Map<String, List<String>> all = new HashMap<>(grants.facts());
     all.putAll(facts);
@@ -103,7 +108,8 @@ public record Principal(
         new Grants(
             Stream.concat(grants.policies().stream(), policyNames.stream()).distinct().toList(),
             Map.copyOf(all),
-            grants.pair()));
+            grants.pair(),
+            grants.left()));
   }
 
   private Principal with(Grants others) {
@@ -113,7 +119,11 @@ public record Principal(
   /// The same principal, whose groups are those of a user and a service together.
   public Principal madeOf(Principal user, Principal service) {
     return with(
-        new Grants(grants.policies(), grants.facts(), Optional.of(new Pair(user, service))));
+        new Grants(
+            grants.policies(),
+            grants.facts(),
+            Optional.of(new Pair(user, service)),
+            grants.left()));
   }
 
   /// The same principal if it were not in these groups, which decide nothing about ownership.
@@ -132,7 +142,14 @@ public record Principal(
         owned,
         role,
         limit,
-        new Grants(grants.policies(), grants.facts(), pair));
+        new Grants(
+            grants.policies(), grants.facts(), pair, Set.copyOf(Sets.union(grants.left(), left))));
+  }
+
+  /// The same principal with further groups, which decide nothing about ownership.
+  public Principal alsoIn(Set<String> more) {
+    return new Principal(
+        provider, id, tenant, name, Sets.union(groups, more), accounts, owned, role, limit, grants);
   }
 
   /// The same principal as a plain user.

@@ -87,11 +87,12 @@ public final class AccessDecider implements Authorizer {
     if (attached.problem().isPresent()) {
       return new Verdict(Rule.POLICIES_UNUSABLE, attached.problem().get());
     }
-    Verdict verdict = alone(who, attached, effect, container, facts);
+    Optional<Principal> member = who.map(one -> attached.seenIn(effect.path().account(), one));
+    Verdict verdict = alone(member, attached, effect, container, facts);
     if (verdict.isAllowed() || verdict.isExplicitDenial() || effect.otherwise().isEmpty()) {
       return verdict;
     }
-    return alone(who, attached, effect.as(effect.otherwise().get()), container, facts);
+    return alone(member, attached, effect.as(effect.otherwise().get()), container, facts);
   }
 
   private Verdict alone(

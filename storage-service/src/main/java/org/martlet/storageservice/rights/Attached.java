@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.Limit;
 import org.martlet.storageservice.policy.PolicyRequest;
+import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.policy.Ruling;
 
 /// The identity policies of one principal.
@@ -15,9 +17,23 @@ import org.martlet.storageservice.policy.Ruling;
 /// @param policies by name
 /// @param problem why they cannot be applied. Then everything is denied, since a denial might be
 ///     lost
+/// @param groups the account's own groups of which the principal is a member
 public record Attached(
-    String account, Map<String, IdentityPolicy> policies, Optional<String> problem) {
+    String account,
+    Map<String, IdentityPolicy> policies,
+    Optional<String> problem,
+    Set<String> groups) {
   public static final Attached NONE = new Attached("", Map.of(), Optional.empty());
+
+  public Attached(String account, Map<String, IdentityPolicy> policies, Optional<String> problem) {
+    this(account, policies, problem, Set.of());
+  }
+
+  /// The principal as the ACLs and policies of an account see it. Owners choose the names of their
+  /// groups, so these count nowhere else.
+  Principal seenIn(String other, Principal who) {
+    return groups.isEmpty() || !other.equals(account) ? who : who.alsoIn(groups);
+  }
 
   public static Attached unusable(String problem) {
     return new Attached("", Map.of(), Optional.of(problem));

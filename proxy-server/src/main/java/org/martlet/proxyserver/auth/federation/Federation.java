@@ -216,4 +216,11 @@ public final class Federation implements Authenticator, DirectoryLogIn, Temporar
                 (name.startsWith(rule.account() + ":") && now.providerOf(name).isPresent())
                     || users.identity(rule.account(), rule.groups()).groups().contains(name));
   }
+
+  /// Whether a login ends with the name of a provider, in whatever case.
+  public boolean isExternal(String login) {
+    String lower = login.toLowerCase(Locale.ROOT);
+    return providers.rules().keySet().stream()
+        .anyMatch(name -> lower.endsWith("@" + name.toLowerCase(Locale.ROOT)));
+  }
 }

@@ -16,6 +16,7 @@ import org.martlet.storageservice.policy.Limit;
 /// @param policy what it allows at most
 /// @param session that of an external user, sealed; see [KeySessions]
 /// @param disabled whether it is refused until somebody enables it
+/// @param admin whether it may administer, as far as its user may
 public record AccessKey(
     String id,
     String user,
@@ -25,7 +26,8 @@ public record AccessKey(
     boolean readOnly,
     Optional<IdentityPolicy> policy,
     Optional<String> session,
-    boolean disabled) {
+    boolean disabled,
+    boolean admin) {
   static final int MAX_DESCRIPTION = 256;
 
   public AccessKey {
@@ -33,6 +35,10 @@ public record AccessKey(
       throw new IllegalArgumentException("an access key has no id or no user");
     }
     checkedDescription(description);
+    if (admin && (readOnly || policy.isPresent() || expires.isPresent() || session.isPresent())) {
+      throw new IllegalArgumentException(
+          "an admin key could make keys without its limits, so it cannot be read-only, have a policy, expire, or belong to an external user");
+    }
   }
 
   public AccessKey(
@@ -53,16 +59,36 @@ public record AccessKey(
       Optional<Instant> expires,
       boolean readOnly,
       Optional<IdentityPolicy> policy) {
-    this(id, user, description, created, expires, readOnly, policy, Optional.empty(), false);
+    this(id, user, description, created, expires, readOnly, policy, Optional.empty(), false, false);
   }
 
   AccessKey inSession(String sealed) {
     return new AccessKey(
-        id, user, description, created, expires, readOnly, policy, Optional.of(sealed), disabled);
+        id,
+        user,
+        description,
+        created,
+        expires,
+        readOnly,
+        policy,
+        Optional.of(sealed),
+        disabled,
+        admin);
   }
 
   AccessKey withDisabled(boolean state) {
-    return new AccessKey(id, user, description, created, expires, readOnly, policy, session, state);
+    return new AccessKey(
+        id, user, description, created, expires, readOnly, policy, session, state, admin);
+  }
+
+  AccessKey marked() {
+    return new AccessKey(
+        id, user, description, created, expires, readOnly, policy, session, disabled, true);
+  }
+
+  /// Whether it allows less than its user may, or ends.
+  public boolean isLimited() {
+    return readOnly || policy.isPresent() || expires.isPresent();
   }
 
   /// How far it has the rights of its user.

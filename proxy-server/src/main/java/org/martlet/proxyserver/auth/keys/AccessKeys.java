@@ -1,6 +1,8 @@
 package org.martlet.proxyserver.auth.keys;
 
 import com.google.common.base.Ticker;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,11 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -34,6 +39,9 @@ public final class AccessKeys implements Authenticator {
   public static final String CONTAINER = "keys";
 
   private static final int MANY = 1000;
+
+  /// The ids of Keystone's EC2 credentials, which a stored key would hide.
+  private static final Pattern OF_KEYSTONE = Pattern.compile("[0-9a-f]{32}");
 
   private final KeyStore store;
   private final KnownEntries<Opened> known;
@@ -95,13 +103,25 @@ public final class AccessKeys implements Authenticator {
   /// @param expires empty for never
   /// @param policy what the key allows at most
   /// @param disabled false leaves an existing key as it is: no import enables one
+  /// @param admin whether the key may administer
   public record Wanted(
       String user,
       String description,
       Optional<Instant> expires,
       boolean readOnly,
       Optional<IdentityPolicy> policy,
-      boolean disabled) {
+      boolean disabled,
+      boolean admin) {
+    public Wanted(
+        String user,
+        String description,
+        Optional<Instant> expires,
+        boolean readOnly,
+        Optional<IdentityPolicy> policy,
+        boolean disabled) {
+      this(user, description, expires, readOnly, policy, disabled, false);
+    }
+
     public Wanted(
         String user,
         String description,
@@ -115,8 +135,39 @@ public final class AccessKeys implements Authenticator {
       this(user, description, expires, readOnly, Optional.empty());
     }
 
-    private Wanted until(Instant end) {
-      return new Wanted(user, description, Optional.of(end), readOnly, policy, disabled);
+    public static Wanted like(AccessKey key) {
+      return new Wanted(
+          key.user(),
+          key.description(),
+          key.expires(),
+          key.readOnly(),
+          key.policy(),
+          key.disabled(),
+          key.admin());
+    }
+
+    /// Whether it cannot be an admin key.
+    public boolean isLimited() {
+      return readOnly || policy.isPresent() || expires.isPresent();
+    }
+
+    public Wanted withAdmin(boolean state) {
+      return new Wanted(user, description, expires, readOnly, policy, disabled, state);
+    }
+
+    public Wanted withDescription(String text) {
+      return new Wanted(user, text, expires, readOnly, policy, disabled, admin);
+    }
+
+    /// With an end, it is no admin key.
+    public Wanted withExpiry(Optional<Instant> end) {
+      return new Wanted(user, description, end, readOnly, policy, disabled, admin && end.isEmpty());
+    }
+
+    /// With a policy, it is no admin key.
+    public Wanted withPolicy(Optional<IdentityPolicy> limit) {
+      return new Wanted(
+          user, description, expires, readOnly, limit, disabled, admin && limit.isEmpty());
     }
   }
 
@@ -129,12 +180,12 @@ public final class AccessKeys implements Authenticator {
     }
   }
 
-  int maxPerUser() {
+  public int maxPerUser() {
     return maxPerUser;
   }
 
   /// How long a user's own keys may last; empty for ever.
-  Optional<Duration> maxLife(Principal user) {
+  public Optional<Duration> maxLife(Principal user) {
     return sessions.maxLife(user);
   }
 
@@ -153,7 +204,10 @@ public final class AccessKeys implements Authenticator {
           "The key of an external user must expire by %s (max_key_life): choose an earlier time."
               .formatted(latest.truncatedTo(ChronoUnit.SECONDS)));
     }
-    AccessKey key = key(ids.next(around.random()), wanted.until(expires));
+    AccessKey key =
+        key(
+            ids.next(around.random()),
+            wanted.withExpiry(Optional.of(expires)).withAdmin(wanted.admin()));
     return add(
         key.inSession(
             sessions
@@ -164,6 +218,79 @@ public final class AccessKeys implements Authenticator {
 
   /// Makes a key for a local user.
   public Made create(Principal by, Wanted wanted) throws InterruptedException {
+    mustMake(by, wanted);
+    return add(key(ids.next(around.random()), wanted));
+  }
+
+  /// Makes a key with a chosen id and secret for a local user.
+  public AccessKey create(Principal by, Wanted wanted, KeyPair pair) throws InterruptedException {
+    mustMake(by, wanted);
+    mustBeFree(by, pair.id());
+    AccessKey key = key(pair.id(), notOfVariables(wanted));
+    mustHaveRoom(key.user());
+    if (!put(key, pair.secret(), Optional.empty())) {
+      throw taken(key.id());
+    }
+    return key;
+  }
+
+  /// Refuses an id that is taken, without telling by whom, or that could be given to somebody else.
+  public void mustBeFree(Principal by, String id) throws InterruptedException {
+    if (KeyPair.isId(id) && store.find(id).isPresent()) {
+      throw taken(id);
+    }
+    if (!by.isResellerAdmin() && (AccessKeyIds.hasShape(id) || OF_KEYSTONE.matcher(id).matches())) {
+      throw ApiException.badRequest(
+          "The id has the form of those that Martlet or Keystone make: choose another.");
+    }
+  }
+
+  private static ApiException taken(String id) {
+    return new ApiException(
+        ApiCode.ALREADY_EXISTS, "The access key id " + id + " is taken: choose another.");
+  }
+
+  private static Wanted notOfVariables(Wanted wanted) {
+    if (wanted.description().equals(KeyGuard.OF_VARIABLES)) {
+      throw ApiException.badRequest(
+          "That description is reserved for the key of the server's variables.");
+    }
+    return wanted;
+  }
+
+  /// Gives the key of a local user other properties, and perhaps another secret.
+  public AccessKey update(
+      Principal by, String id, Optional<String> secret, UnaryOperator<Wanted> change)
+      throws InterruptedException {
+    Opened found = intact(by, id);
+    AccessKey old = found.key();
+    if (old.session().isPresent()) {
+      throw new ApiException(409, "The key of an external user cannot be changed: make a new one.");
+    }
+    mustMake(by, Wanted.like(old));
+    AccessKey stated = key(id, notOfVariables(change.apply(Wanted.like(old))));
+    AccessKey next =
+        new AccessKey(
+            id,
+            old.user(),
+            stated.description(),
+            old.created(),
+            stated.expires(),
+            stated.readOnly(),
+            stated.policy(),
+            Optional.empty(),
+            old.disabled(),
+            stated.admin());
+    if (!put(
+        next,
+        KeyPair.sent(id, secret.or(found::secret).orElseThrow()).secret(),
+        Optional.of(found))) {
+      throw contested(id);
+    }
+    return next;
+  }
+
+  private void mustMake(Principal by, Wanted wanted) {
     if (!OwnUsers.isOwn(by) && (!by.isResellerAdmin() || by.id().equals(wanted.user()))) {
       throw new ApiException(
           403,
@@ -178,17 +305,17 @@ public final class AccessKeys implements Authenticator {
             .orElseThrow(
                 () ->
                     ApiException.badRequest(
-                        "There is no user "
-                            + wanted.user()
-                            + "."
-                            + (wanted.user().contains("@")
-                                ? " External users make their keys themselves."
-                                : "")));
+                            "There is no user "
+                                + wanted.user()
+                                + "."
+                                + (wanted.user().contains("@")
+                                    ? " External users make their keys themselves."
+                                    : ""))
+                        .as(ApiCode.NO_SUCH_USER));
     if (!users.mayActAs(by, user)) {
       throw new ApiException(
           403, wanted.user() + " has rights that you lack: only that user can make such keys.");
     }
-    return add(key(ids.next(around.random()), wanted));
   }
 
   private Made add(AccessKey key) throws InterruptedException {
@@ -202,7 +329,8 @@ public final class AccessKeys implements Authenticator {
   private void mustHaveRoom(String user) throws InterruptedException {
     if (store.count(user, maxPerUser) >= maxPerUser) {
       throw new ApiException(
-          409, user + " has " + maxPerUser + " access keys: revoke one that is not used.");
+          ApiCode.LIMIT_EXCEEDED,
+          user + " has " + maxPerUser + " access keys: revoke one that is not used.");
     }
   }
 
@@ -222,28 +350,37 @@ public final class AccessKeys implements Authenticator {
   /// The key after an import.
   public record Imported(AccessKey key, Change change) {}
 
-  /// Stores a key that programs have already. Only operators may: ids are the same for all
-  /// accounts, so a tenant could take the id of a key that another one has yet to bring.
+  /// Stores a key that programs have already. Only operators may: a refusal tells whose key
+  /// has the id. An admin key stays one while it keeps its secret and gets no limit.
   public Imported importKey(Principal by, Import given) throws InterruptedException {
     if (!by.isResellerAdmin()) {
       throw new ApiException(403, "Only operators, members of .reseller_admin, may import keys.");
     }
     AccessKey stated = key(given.pair().id(), given.wanted());
     Optional<Opened> found = store.find(stated.id());
+    boolean staysAdmin =
+        !stated.isLimited()
+            && found
+                .filter(old -> old.key().admin())
+                .flatMap(Opened::secret)
+                .equals(Optional.of(given.pair().secret()));
     AccessKey key =
-        found.filter(old -> old.key().disabled()).isPresent() ? stated.withDisabled(true) : stated;
+        (staysAdmin ? stated.marked() : stated)
+            .withDisabled(
+                stated.disabled() || found.filter(old -> old.key().disabled()).isPresent());
     Change change = found.map(old -> change(old, key, given)).orElse(Change.CREATED);
     if (change == Change.UNCHANGED) {
       return new Imported(found.orElseThrow().key(), change);
     }
     if (users.user(key.user()).isEmpty()) {
-      throw new ApiException(404, "There is no user " + key.user() + ": create the user first.");
+      throw new ApiException(
+          ApiCode.NO_SUCH_USER, "There is no user " + key.user() + ": create the user first.");
     }
     if (change == Change.CREATED) {
       mustHaveRoom(key.user());
     }
-    if (!given.dryRun()) {
-      put(key, given.pair().secret(), found);
+    if (!given.dryRun() && !put(key, given.pair().secret(), found)) {
+      throw contested(key.id());
     }
     return new Imported(key, change);
   }
@@ -259,7 +396,8 @@ public final class AccessKeys implements Authenticator {
         && old.description().equals(key.description())
         && old.expires().equals(key.expires())
         && old.limit().equals(key.limit())
-        && old.disabled() == key.disabled()) {
+        && old.disabled() == key.disabled()
+        && old.admin() == key.admin()) {
       return Change.UNCHANGED;
     }
     if (!given.replace()) {
@@ -271,12 +409,10 @@ public final class AccessKeys implements Authenticator {
     return Change.REPLACED;
   }
 
-  private void put(AccessKey key, String secret, Optional<Opened> found)
+  private boolean put(AccessKey key, String secret, Optional<Opened> found)
       throws InterruptedException {
     try {
-      if (!store.put(key, secret, found)) {
-        throw contested(key.id());
-      }
+      return store.put(key, secret, found);
     } finally {
       forgetEverywhere(List.of(key.id()));
     }
@@ -308,7 +444,8 @@ public final class AccessKeys implements Authenticator {
           wanted.readOnly(),
           wanted.policy(),
           Optional.empty(),
-          wanted.disabled());
+          wanted.disabled(),
+          wanted.admin());
     } catch (IllegalArgumentException e) {
       throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
@@ -341,14 +478,14 @@ public final class AccessKeys implements Authenticator {
   ///
   /// @param lastUse empty if none is recorded
   /// @param hasEnded whether the session of its external user has
-  record State(
+  public record State(
       AccessKey key, Optional<Instant> lastUse, boolean hasEnded, boolean isUserDisabled) {}
 
-  List<State> states(Page page) throws InterruptedException {
+  public List<State> states(Page page) throws InterruptedException {
     return FewAtOnce.found(page.keys(), KeyStore.AT_ONCE, key -> Optional.of(state(key)));
   }
 
-  private State state(AccessKey key) throws InterruptedException {
+  public State state(AccessKey key) throws InterruptedException {
     Optional<KnownUser> user = userOf(key).map(KeySessions.User::known);
     return new State(
         key,
@@ -359,19 +496,10 @@ public final class AccessKeys implements Authenticator {
 
   /// Disables or enables a key, and returns when all proxies follow. To enable a key takes the
   /// right to make it.
-  AccessKey setDisabled(Principal by, String id, boolean disabled) throws InterruptedException {
-    Opened found = managed(by, id);
+  public AccessKey setDisabled(Principal by, String id, boolean disabled)
+      throws InterruptedException {
+    Opened found = intact(by, id);
     AccessKey next = found.key().withDisabled(disabled);
-    if (!next.isValid(around.clock().instant())) {
-      throw noSuchKey();
-    }
-    if (found.secret().isEmpty()) {
-      throw new ApiException(
-          409,
-          id
-              + " was changed on a disk, or sealed with a key that is not in cluster.toml: revoke"
-              + " it.");
-    }
     if (!disabled
         && !by.isResellerAdmin()
         && userOf(next).filter(user -> users.mayActAs(by, user.known())).isEmpty()) {
@@ -396,6 +524,37 @@ public final class AccessKeys implements Authenticator {
     remove(List.of(managed(by, id).key()));
   }
 
+  public AccessKey get(Principal by, String id) throws InterruptedException {
+    return managed(by, id).key();
+  }
+
+  /// Whether a user has a key with this id and secret.
+  public boolean hasSecret(String user, String id, String secret) {
+    return find(id)
+        .filter(
+            found ->
+                found.key().user().equals(user)
+                    && MessageDigest.isEqual(
+                        found.secret().getBytes(StandardCharsets.UTF_8),
+                        secret.getBytes(StandardCharsets.UTF_8)))
+        .isPresent();
+  }
+
+  /// A managed key that can be sealed again.
+  private Opened intact(Principal by, String id) throws InterruptedException {
+    Opened found = managed(by, id);
+    if (!found.key().isValid(around.clock().instant())) {
+      throw noSuchKey();
+    }
+    if (found.secret().isEmpty()) {
+      throw new ApiException(
+          409,
+          id
+              + " was changed on a disk, or sealed with a key that is not in cluster.toml: revoke it.");
+    }
+    return found;
+  }
+
   /// A key of the caller, or of an account that the caller owns.
   Opened managed(Principal by, String id) throws InterruptedException {
     Optional<Opened> key = KeyPair.isId(id) ? store.find(id) : Optional.empty();
@@ -404,8 +563,8 @@ public final class AccessKeys implements Authenticator {
         .orElseThrow(AccessKeys::noSuchKey);
   }
 
-  private static ApiException noSuchKey() {
-    return new ApiException(404, "You have no such access key.");
+  public static ApiException noSuchKey() {
+    return new ApiException(ApiCode.NO_SUCH_KEY, "You have no such access key.");
   }
 
   /// A removal that fails may have taken effect, and its repetition would not find the key.
@@ -430,7 +589,7 @@ public final class AccessKeys implements Authenticator {
     return !ids.isGenuine(key.id());
   }
 
-  boolean hasAny(String user, Predicate<AccessKey> test) throws InterruptedException {
+  public boolean hasAny(String user, Predicate<AccessKey> test) throws InterruptedException {
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
       SmallObjects.Page<Opened> page = store.list(one(user), after.get(), MANY);
@@ -475,7 +634,11 @@ public final class AccessKeys implements Authenticator {
 
   private Result pair(Signing found) {
     return new Result.KeyPair(
-        found.principal(), found.user().account(), found.secret(), () -> uses.note(found.key()));
+        found.principal(),
+        found.user().account(),
+        found.secret(),
+        () -> uses.note(found.key()),
+        found.key().admin());
   }
 
   private Optional<KeySessions.User> userOf(AccessKey key) {

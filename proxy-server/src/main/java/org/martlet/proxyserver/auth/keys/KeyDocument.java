@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -34,6 +35,10 @@ final class KeyDocument {
   /// Stands before the user of a disabled key. No account has a slash in its name.
   private static final String DISABLED = "disabled/";
 
+  /// The mark of an admin key is its sealed secret, sealed again in this context. So it fits no
+  /// other key, and earlier releases, for which no key administers, still accept the key.
+  private static final String ADMIN = "admin key";
+
   private final SealingKeys keys;
 
   KeyDocument(SealingKeys keys) {
@@ -52,7 +57,9 @@ final class KeyDocument {
       @OrEmpty boolean readOnly,
       Optional<String> policy,
       Optional<String> session,
-      @OrEmpty String secret) {}
+      @OrEmpty String secret,
+      Optional<String> policyAsSent,
+      Optional<String> admin) {}
 
   byte[] write(AccessKey key, String secret, RandomGenerator random) {
     byte[] sealed = keys.seal(secret.getBytes(StandardCharsets.UTF_8), context(key), random);
@@ -67,7 +74,11 @@ final class KeyDocument {
             key.readOnly(),
             key.policy().map(IdentityPolicy::text),
             key.session(),
-            Base64.getEncoder().encodeToString(sealed)));
+            Base64.getEncoder().encodeToString(sealed),
+            key.policy().flatMap(IdentityPolicy::sent),
+            key.admin()
+                ? Optional.of(Base64.getEncoder().encodeToString(keys.seal(sealed, ADMIN, random)))
+                : Optional.empty()));
   }
 
   private static String storedUser(AccessKey key) {
@@ -110,12 +121,19 @@ final class KeyDocument {
               Instant.ofEpochSecond(stored.created),
               stored.expires.map(Instant::ofEpochSecond),
               stored.readOnly,
-              stored.policy.map(IdentityPolicy::stored),
+              stored.policy.map(text -> IdentityPolicy.stored(text, stored.policyAsSent)),
               stored.session,
-              disabled);
+              disabled,
+              false);
       byte[] sealed = Base64.getDecoder().decode(stored.secret);
+      boolean isMarked =
+          stored
+              .admin
+              .flatMap(mark -> keys.open(Base64.getDecoder().decode(mark), ADMIN))
+              .filter(marked -> Arrays.equals(marked, sealed))
+              .isPresent();
       return new Opened(
-          key,
+          isMarked ? key.marked() : key,
           keys.open(sealed, context(key)).map(bytes -> new String(bytes, StandardCharsets.UTF_8)));
     } catch (JacksonException | DateTimeException e) {
       throw new IllegalArgumentException("it is damaged", e);

@@ -2,14 +2,12 @@ package org.martlet.proxyserver.auth.keys;
 
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import org.martlet.common.http.QueryString;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.policy.Principal;
 
 /// Refuses to end a key or a user in vain: if the next start of `martlet serve` would bring it
-/// back, or if the key's secret would still log in. `force=true` in the query overrides that.
+/// back, or if the key's secret would still log in. Requests can override that by force.
 ///
 /// - Errors: an [ApiException] that says what to do instead.
 /// - Threads: any; blocks.
@@ -31,28 +29,12 @@ public final class KeyGuard {
     this.isPassword = isPassword;
   }
 
-  private static boolean isForced(RequestContext request) {
-    return switch (QueryString.parse(request.received().rawQuery()).getOr("force", "false")) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw ApiException.badRequest("force must be true or false.");
-    };
-  }
-
   /// Runs before a key is revoked or disabled.
-  void mayEnd(RequestContext request, Principal by, String id) throws InterruptedException {
-    if (isForced(request)) {
-      return;
-    }
+  public void mayEnd(Principal by, String id) throws InterruptedException {
     Opened found = keys.managed(by, id);
     String user = found.key().user();
     if (isOfVariables(found.key())) {
-      throw new ApiException(
-          409,
-          "Every start of the server applies the key %s again, and its secret as the password of %s."
-                  .formatted(id, user)
-              + CHANGE
-              + OR_FORCE);
+      throw new ApiException(409, appliedAgain(found.key()) + OR_FORCE);
     }
     if (found.secret().filter(secret -> isPassword.test(user, secret)).isPresent()) {
       throw new ApiException(
@@ -63,9 +45,22 @@ public final class KeyGuard {
     }
   }
 
+  /// Runs before a key gets another secret or other properties.
+  public void mayChange(AccessKey key) {
+    if (isOfVariables(key)) {
+      throw new ApiException(409, appliedAgain(key));
+    }
+  }
+
+  private static String appliedAgain(AccessKey key) {
+    return "Every start of the server applies the key %s again, and its secret as the password of %s."
+            .formatted(key.id(), key.user())
+        + CHANGE;
+  }
+
   /// Runs before a user is removed.
-  public void mayRemove(RequestContext request, String login) throws InterruptedException {
-    if (!isForced(request) && hasKeyOfVariables(login)) {
+  public void mayRemove(String login) throws InterruptedException {
+    if (hasKeyOfVariables(login)) {
       throw new ApiException(
           409,
           "Every start of the server creates %s again, for the key of MARTLET_ACCESS_KEY."
@@ -89,7 +84,7 @@ public final class KeyGuard {
     return keys.hasAny(login, this::isOfVariables);
   }
 
-  /// Users choose descriptions, but only operators import.
+  /// Users choose descriptions, but only an operator's import gives this one to a chosen id.
   private boolean isOfVariables(AccessKey key) {
     return key.description().equals(OF_VARIABLES) && keys.isImported(key);
   }

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.auth.keys;
 
 import java.util.regex.Pattern;
+import org.martlet.proxyserver.front.ApiException;
 
 /// An access key id with its secret, in a form that the cluster can import.
 ///
@@ -26,6 +27,15 @@ public record KeyPair(String id, String secret) {
       throw new IllegalArgumentException(
           "a secret key must have %d to %d characters, in one line, and no space at either end"
               .formatted(MIN_SECRET, MAX_SECRET));
+    }
+  }
+
+  /// @throws ApiException if what a client has sent is no such pair
+  public static KeyPair sent(String id, String secret) {
+    try {
+      return new KeyPair(id, secret);
+    } catch (IllegalArgumentException e) {
+      throw ApiException.badRequest(String.valueOf(e.getMessage()));
     }
   }
 

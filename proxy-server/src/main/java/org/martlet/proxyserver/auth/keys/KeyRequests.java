@@ -54,7 +54,8 @@ public final class KeyRequests implements Filter.Next {
       boolean readOnly,
       @OrEmpty boolean disabled,
       @JsonInclude(Include.NON_ABSENT) Optional<String> policy,
-      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings) {}
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean admin) {}
 
   @JsonPropertyOrder("key")
   public record Made(@JsonUnwrapped KeyInfo key, String secretAccessKey) {}
@@ -95,7 +96,8 @@ public final class KeyRequests implements Filter.Next {
       @OrEmpty String accessKeyId,
       @OrEmpty String secretAccessKey,
       @OrEmpty boolean replace,
-      @OrEmpty boolean dryRun) {
+      @OrEmpty boolean dryRun,
+      @OrEmpty boolean admin) {
     /// For a key that the proxy makes.
     public NewKey(
         Optional<String> user,
@@ -104,7 +106,22 @@ public final class KeyRequests implements Filter.Next {
         boolean readOnly,
         Optional<String> policy,
         boolean disabled) {
-      this(user, description, expires, readOnly, policy, disabled, "", "", false, false);
+      this(user, description, expires, readOnly, policy, disabled, "", "", false, false, false);
+    }
+
+    public NewKey withAdmin(boolean state) {
+      return new NewKey(
+          user,
+          description,
+          expires,
+          readOnly,
+          policy,
+          disabled,
+          accessKeyId,
+          secretAccessKey,
+          replace,
+          dryRun,
+          state);
     }
   }
 
@@ -154,7 +171,9 @@ public final class KeyRequests implements Filter.Next {
       throw JsonApi.notAllowed("DELETE");
     }
     request.audit().changes("key:Revoke", id);
-    guard.mayEnd(request, by, id);
+    if (!QueryString.parse(request.received().rawQuery()).getOr("force", "").equals("true")) {
+      guard.mayEnd(by, id);
+    }
     keys.revoke(by, id);
     return Response.empty(204);
   }
@@ -167,7 +186,9 @@ public final class KeyRequests implements Filter.Next {
     request.audit().changes(disabled ? "key:Disable" : "key:Enable", id);
     JsonApi.body(request, Set.of(), "no fields");
     if (disabled) {
-      guard.mayEnd(request, by, id);
+      if (!QueryString.parse(request.received().rawQuery()).getOr("force", "").equals("true")) {
+        guard.mayEnd(by, id);
+      }
     }
     AccessKey key = keys.setDisabled(by, id, disabled);
     request.audit().detail("user", key.user());
@@ -260,7 +281,8 @@ public final class KeyRequests implements Filter.Next {
         asked.expires.map(KeyRequests::moment),
         asked.readOnly,
         asked.policy.map(KeyRequests::policy),
-        asked.disabled);
+        asked.disabled,
+        asked.admin);
   }
 
   /// Reads a policy that a client has sent.
@@ -295,6 +317,7 @@ public final class KeyRequests implements Filter.Next {
         key.readOnly(),
         key.disabled(),
         key.policy().map(IdentityPolicy::text),
-        key.policy().map(IdentityPolicy::warnings).orElse(List.of()));
+        key.policy().map(IdentityPolicy::warnings).orElse(List.of()),
+        key.admin());
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
@@ -34,15 +35,18 @@ public final class DisabledGroups {
 
   private final SmallObjects objects;
   private final AccountEntries entries;
+  private final Function<Principal, Set<String>> ofAccount;
   private final KnownEntries<Set<String>> known;
 
   DisabledGroups(
       AccessKeyConfig config,
       SmallObjects objects,
       AccountEntries entries,
+      Function<Principal, Set<String>> ofAccount,
       AccessKeys.Environment around) {
     this.objects = objects;
     this.entries = entries;
+    this.ofAccount = ofAccount;
     this.known =
         new KnownEntries<>(
             account -> Optional.of(read(account)),
@@ -64,16 +68,18 @@ public final class DisabledGroups {
       return Set.of();
     }
     Set<String> disabled = entries.cached(known, who.tenant()).orElse(Set.of());
-    return disabled.isEmpty() ? disabled : Set.copyOf(Sets.intersection(who.groups(), disabled));
+    return disabled.isEmpty()
+        ? disabled
+        : Set.copyOf(Sets.intersection(Sets.union(who.groups(), ofAccount.apply(who)), disabled));
   }
 
   /// The newest state, sorted.
-  Set<String> read(String account) throws InterruptedException {
+  public Set<String> read(String account) throws InterruptedException {
     return entry(account).read().orElse(Set.of());
   }
 
   /// Disables or enables a group, and returns when all proxies follow.
-  void set(String account, String group, boolean disabled) throws InterruptedException {
+  public void set(String account, String group, boolean disabled) throws InterruptedException {
     entry(account)
         .guardedBy(entries.changesOf(known, account))
         .update(ATTEMPTS, () -> contested(account), old -> next(account, old, group, disabled));

@@ -1,14 +1,24 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.google.common.util.concurrent.Striped;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.Sleeper;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.policy.PoliciesDocument.Opened;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
@@ -28,7 +38,10 @@ public final class IdentityPolicies {
   /// Fits into the cache with its default size.
   private static final int MAX_MEMORY = 6 << 20;
 
-  private static final int ATTEMPTS = 5;
+  private static final int ATTEMPTS = 20;
+  private static final ExponentialBackoff PAUSES =
+      new ExponentialBackoff(Duration.ofMillis(20), Duration.ofSeconds(1));
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Opened NONE = new Opened(Optional.of(AccountPolicies.NONE));
 
   private final SmallObjects objects;
@@ -38,6 +51,10 @@ public final class IdentityPolicies {
   private final AccountEntries entries;
   private final DisabledGroups groups;
   private final RandomGenerator random;
+  private final Sleeper sleeper;
+
+  /// The changes of one account take turns here, so that only proxies compete.
+  private final Striped<Lock> turns = Striped.lazyWeakLock(1 << 16);
 
   /// @param storageAccounts gives the name that an account has in storage URLs
   public IdentityPolicies(
@@ -52,8 +69,9 @@ public final class IdentityPolicies {
     this.storageAccounts = storageAccounts;
     this.document = new PoliciesDocument(sealing);
     this.entries = new AccountEntries(objects, flags, storageAccounts, around, sleeper);
-    this.groups = new DisabledGroups(config, objects, entries, around);
+    this.groups = new DisabledGroups(config, objects, entries, this::groupsOf, around);
     this.random = around.random();
+    this.sleeper = sleeper;
     this.known =
         new KnownEntries<>(
             account -> Optional.of(entry(account).read().orElse(NONE)),
@@ -96,6 +114,10 @@ public final class IdentityPolicies {
     return groups;
   }
 
+  private Set<String> groupsOf(Principal who) {
+    return cached(who.tenant()).policies().map(all -> all.groupsOf(who.id())).orElse(Set.of());
+  }
+
   private Opened cached(String account) {
     return entries.cached(known, account).orElse(NONE);
   }
@@ -123,60 +145,85 @@ public final class IdentityPolicies {
   }
 
   /// The newest state.
-  AccountPolicies read(String account) throws InterruptedException {
+  public AccountPolicies read(String account) throws InterruptedException {
     return readable(account, entry(account).read());
   }
 
   /// Makes a change, and returns when all proxies follow it.
   ///
-  /// @param change runs again if somebody else changes the account's policies at the same time
-  AccountPolicies change(String account, UnaryOperator<AccountPolicies> change)
+  /// @param change runs several times
+  public AccountPolicies change(String account, UnaryOperator<AccountPolicies> change)
       throws InterruptedException {
-    StoredDocument.Change<Opened> next =
-        old -> Optional.of(new Opened(Optional.of(change.apply(readable(account, old)))));
-    return readable(account, update(account, ATTEMPTS, next));
+    return update(account, old -> change.apply(readable(account, old)));
   }
 
   /// Replaces an entry that cannot be read with an empty one.
-  void reset(String account) throws InterruptedException {
+  public void reset(String account) throws InterruptedException {
     update(
         account,
-        1,
         old -> {
           if (old.orElse(NONE).policies().isPresent()) {
             throw new ApiException(
                 409,
                 "The policies of " + account + " can be read: detach and remove them one by one.");
           }
-          return Optional.of(NONE);
+          return AccountPolicies.NONE;
         });
   }
 
-  /// Detaches all policies from a removed user, so that a new one of that name does not get them.
+  /// Takes policies and groups from a removed user, so that a new one of that name lacks them.
   ///
   /// @return whether there were any
   public boolean forgetUser(String login) throws InterruptedException {
     String account = OwnUsers.tenantOf(login);
     boolean hasAny = cached(account).policies().filter(all -> all.hasUser(login)).isPresent();
     if (hasAny) {
-      change(account, all -> all.withoutUser(login));
+      change(account, all -> all.without(Holder.user(login)));
     }
     return hasAny;
   }
 
-  private Optional<Opened> update(
-      String account, int attempts, StoredDocument.Change<Opened> change)
+  private AccountPolicies update(String account, Function<Optional<Opened>, AccountPolicies> change)
       throws InterruptedException {
-    return entry(account)
-        .guardedBy(entries.changesOf(known, account))
-        .update(attempts, () -> contested(account), change);
+    // A change that is refused disturbs no proxy.
+    AtomicReference<AccountPolicies> next =
+        new AtomicReference<>(change.apply(entry(account).read()));
+    StoredDocument.Attempt once =
+        () -> {
+          StoredDocument.Snapshot<Opened> found = entry(account).snapshot();
+          AccountPolicies changed = change.apply(found.value());
+          next.set(changed);
+          return found.replace(new Opened(Optional.of(changed)));
+        };
+    if (!entries.changesOf(known, account).run(() -> inTurn(account, once))) {
+      throw contested(account);
+    }
+    return Objects.requireNonNull(next.get());
+  }
+
+  private boolean inTurn(String account, StoredDocument.Attempt once) throws InterruptedException {
+    Lock turn = turns.get(account);
+    if (!turn.tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      return false;
+    }
+    try {
+      for (int lost = 0; lost < ATTEMPTS; lost++) {
+        if (once.run()) {
+          return true;
+        }
+        sleeper.sleep(Duration.ofNanos(random.nextLong(PAUSES.pause(lost).toNanos())));
+      }
+      return false;
+    } finally {
+      turn.unlock();
+    }
   }
 
   private byte[] bytes(String account, AccountPolicies next) {
     byte[] content = document.write(account, next, random);
     if (content.length > MAX_BYTES || next.memory() > MAX_MEMORY) {
       throw new ApiException(
-          409,
+          ApiCode.LIMIT_EXCEEDED,
           "The policies of an account can take 1 MiB as they are stored, and 6 MiB in memory: remove some, or use groups and variables.");
     }
     return content;

@@ -3,15 +3,23 @@ package org.martlet.proxyserver.auth.policy;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import java.time.Instant;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// An identity policy of an account, and those to whom it is attached.
 ///
 /// @param users `account:user`
-public record NamedPolicy(IdentityPolicy document, Set<String> users, Set<String> groups) {
+public record NamedPolicy(
+    IdentityPolicy document,
+    Set<String> users,
+    Set<String> groups,
+    Labels labels,
+    Revision revision) {
   /// The policies that every account has.
   public static final ImmutableMap<String, IdentityPolicy> BUILT_IN =
       ImmutableMap.of(
@@ -41,13 +49,19 @@ public record NamedPolicy(IdentityPolicy document, Set<String> users, Set<String
 
   private static final Pattern NAME = Pattern.compile("\\w[\\w+=.@-]{0,127}");
 
+  /// @param version counts the documents that the policy has had
+  public record Revision(Instant created, Instant updated, int version) {
+    /// That of built-in policies, and of those that an earlier release has stored.
+    static final Revision UNKNOWN = new Revision(Instant.EPOCH, Instant.EPOCH, 1);
+  }
+
   public NamedPolicy {
     users = ImmutableSortedSet.copyOf(users);
     groups = ImmutableSortedSet.copyOf(groups);
   }
 
   NamedPolicy(IdentityPolicy document) {
-    this(document, Set.of(), Set.of());
+    this(document, Set.of(), Set.of(), Labels.NONE, Revision.UNKNOWN);
   }
 
   private static IdentityPolicy allowing(String... actions) {
@@ -73,16 +87,47 @@ public record NamedPolicy(IdentityPolicy document, Set<String> users, Set<String
     return NAME.matcher(name).matches() && !BUILT_IN.containsKey(name);
   }
 
+  /// Reads a policy that a client has sent.
+  public static IdentityPolicy parse(String text) {
+    try {
+      return IdentityPolicy.read(text);
+    } catch (IllegalArgumentException e) {
+      throw new ApiException(ApiCode.MALFORMED_POLICY, String.valueOf(e.getMessage()));
+    }
+  }
+
+  static NamedPolicy first(IdentityPolicy document, Instant now) {
+    return new NamedPolicy(document, Set.of(), Set.of(), Labels.NONE, new Revision(now, now, 1));
+  }
+
+  NamedPolicy next(IdentityPolicy other, Instant now) {
+    return new NamedPolicy(
+        other, users, groups, labels, new Revision(revision.created, now, revision.version + 1));
+  }
+
+  NamedPolicy relabelled(UnaryOperator<Labels> change) {
+    return new NamedPolicy(document, users, groups, change.apply(labels), revision);
+  }
+
+  public boolean isAttachedTo(Holder holder) {
+    return (holder.isUser() ? users : groups).contains(holder.name());
+  }
+
   boolean isAttached() {
     return !users.isEmpty() || !groups.isEmpty();
   }
 
   NamedPolicy attach(Set<String> moreUsers, Set<String> moreGroups) {
-    return new NamedPolicy(document, Sets.union(users, moreUsers), Sets.union(groups, moreGroups));
+    return new NamedPolicy(
+        document, Sets.union(users, moreUsers), Sets.union(groups, moreGroups), labels, revision);
   }
 
   NamedPolicy detach(Set<String> formerUsers, Set<String> formerGroups) {
     return new NamedPolicy(
-        document, Sets.difference(users, formerUsers), Sets.difference(groups, formerGroups));
+        document,
+        Sets.difference(users, formerUsers),
+        Sets.difference(groups, formerGroups),
+        labels,
+        revision);
   }
 }

@@ -163,7 +163,8 @@ public final class PolicyRequests implements Filter.Next {
         IdentityPolicy document = document(call.request);
         call.changes("policy:Put", name).document(document.text());
         List<String> doubts = warnings.ofDocument(call.account, document, Planned.NOTHING);
-        yield answer(call, name, change(call, all -> all.set(name, document)), doubts);
+        yield answer(
+            call, name, change(call, all -> all.set(name, document, call.request.start())), doubts);
       }
       case "DELETE" -> {
         call.changes("policy:Delete", name);

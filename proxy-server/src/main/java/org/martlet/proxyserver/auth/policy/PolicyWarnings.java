@@ -42,8 +42,8 @@ public final class PolicyWarnings {
   /// What does not exist yet, and counts as if it did.
   ///
   /// @param users their groups by their logins
-  record Planned(Map<String, List<String>> users, Set<String> buckets) {
-    static final Planned NOTHING = new Planned(Map.of(), Set.of());
+  public record Planned(Map<String, List<String>> users, Set<String> buckets) {
+    public static final Planned NOTHING = new Planned(Map.of(), Set.of());
   }
 
   /// @param storedGroups whether an account may have a stored user in a group
@@ -58,7 +58,7 @@ public final class PolicyWarnings {
     this.buckets = buckets;
   }
 
-  List<String> ofDocument(String account, IdentityPolicy document, Planned planned)
+  public List<String> ofDocument(String account, IdentityPolicy document, Planned planned)
       throws InterruptedException {
     List<String> warnings = new ArrayList<>(document.warnings());
     document.claims().stream()
@@ -84,7 +84,7 @@ public final class PolicyWarnings {
                 .formatted(name, account));
   }
 
-  List<String> ofHolders(
+  public List<String> ofHolders(
       String account,
       IdentityPolicy document,
       Set<String> logins,

@@ -11,9 +11,16 @@ import org.martlet.proxyserver.auth.TempAuthUser;
 /// @param groups as in the configuration, e.g. `.admin`; sorted, none twice
 /// @param created in whole seconds
 /// @param keyCreated when the user got the present key, in whole seconds
-/// @param disabled whether every credential of the user is refused, until an operator enables it
+/// @param disabled whether every credential of the user is refused, until it is enabled
+/// @param hasKeyFromOwner whether an owner of the account has set a key since an operator did, and
+///     so may be able to log in
 public record StoredUser(
-    String login, List<String> groups, Instant created, Instant keyCreated, boolean disabled) {
+    String login,
+    List<String> groups,
+    Instant created,
+    Instant keyCreated,
+    boolean disabled,
+    boolean hasKeyFromOwner) {
   /// Percent-encoded, a longer login would not fit into the name of an object.
   private static final int MAX_LOGIN = 256;
 
@@ -39,11 +46,11 @@ public record StoredUser(
 
   /// A user who is enabled.
   public StoredUser(String login, List<String> groups, Instant created, Instant keyCreated) {
-    this(login, groups, created, keyCreated, false);
+    this(login, groups, created, keyCreated, false, false);
   }
 
   /// Whether a user can have that login.
-  static boolean isLogin(String login) {
+  public static boolean isLogin(String login) {
     int colon = login.indexOf(':');
     return colon > 0
         && colon < login.length() - 1
@@ -52,14 +59,14 @@ public record StoredUser(
   }
 
   StoredUser withGroups(List<String> others) {
-    return new StoredUser(login, others, created, keyCreated, disabled);
+    return new StoredUser(login, others, created, keyCreated, disabled, hasKeyFromOwner);
   }
 
-  StoredUser withKeyOf(Instant moment) {
-    return new StoredUser(login, groups, created, moment, disabled);
+  StoredUser withKeyOf(Instant moment, boolean isFromOwner) {
+    return new StoredUser(login, groups, created, moment, disabled, isFromOwner);
   }
 
   StoredUser withDisabled(boolean state) {
-    return new StoredUser(login, groups, created, keyCreated, state);
+    return new StoredUser(login, groups, created, keyCreated, state, hasKeyFromOwner);
   }
 }

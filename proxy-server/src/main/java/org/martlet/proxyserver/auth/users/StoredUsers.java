@@ -4,7 +4,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
@@ -12,12 +16,14 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
 import org.martlet.proxyserver.auth.keys.Secrets;
 import org.martlet.proxyserver.auth.users.UserDocument.Opened;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.seal.SealingKeys;
 
-/// The users that the cluster stores: finds them, and changes them for operators.
+/// The users that the cluster stores: finds them, and changes them.
 ///
 /// - Errors: an [ApiException] with a text for the operator; a [Failure] if the cluster does not
 ///   answer.
@@ -25,6 +31,9 @@ import org.martlet.storageservice.seal.SealingKeys;
 public final class StoredUsers implements ClusterUsers {
   /// The most users that are read to find a group: groups have no index.
   private static final int MOST_SEARCHED = 200;
+
+  /// The most users that owners can give an account.
+  private static final int MAX_OF_ACCOUNT = 5000;
 
   private static final int MIN_KEY = 8;
   private static final int MAX_KEY = 256;
@@ -37,6 +46,7 @@ public final class StoredUsers implements ClusterUsers {
   private final KnownEntries<Opened> known;
   private final LogIns logIns;
   private final Hashing hashing;
+  private final Semaphore hashTurn = new Semaphore(1, true);
   private final AccessKeys.Environment around;
 
   /// How slowly keys are hashed.
@@ -161,23 +171,52 @@ public final class StoredUsers implements ClusterUsers {
   }
 
   /// Refuses names that no user or group can have, and users who exist.
-  void mustBeNew(String login, List<String> groups) throws InterruptedException {
+  public void mustBeNew(String login, List<String> groups) throws InterruptedException {
     checked(login, groups);
     if (store.find(login).isPresent()) {
-      throw new ApiException(409, "There is a user " + login + " already.");
+      throw exists(login);
     }
   }
 
-  /// Adds a user who is new.
+  private static ApiException exists(String login) {
+    return new ApiException(ApiCode.ALREADY_EXISTS, "There is a user " + login + " already.");
+  }
+
+  public void mustHaveRoom(String account) throws InterruptedException {
+    if (store.logins(account, MAX_OF_ACCOUNT).size() >= MAX_OF_ACCOUNT) {
+      throw new ApiException(
+          ApiCode.LIMIT_EXCEEDED,
+          "The account has " + MAX_OF_ACCOUNT + " users: remove one, or ask an operator.");
+    }
+  }
+
+  /// The first [#MAX_OF_ACCOUNT] users of an account, mostly from the cache.
+  public List<Found> ofAccount(String account) throws InterruptedException {
+    return FewAtOnce.found(store.logins(account, MAX_OF_ACCOUNT), 16, this::find);
+  }
+
+  /// A new log-in key.
   ///
-  /// @param given the key; empty to make one
-  Made add(String login, List<String> groups, Optional<String> given, boolean disabled)
+  /// @param given empty to make one
+  /// @param isFromOwner see [StoredUser#hasKeyFromOwner]
+  public record Password(Optional<String> given, boolean isFromOwner) {
+    @Override
+    public String toString() {
+      return "(hidden)";
+    }
+  }
+
+  /// Adds a user, unless somebody else is faster.
+  public Made add(String login, List<String> groups, Password password, boolean disabled)
       throws InterruptedException {
-    StoredUser user = checked(login, groups).withDisabled(disabled);
-    String key = given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
-    store.add(user, hash(key));
+    StoredUser user =
+        checked(login, groups).withDisabled(disabled).withKeyOf(now(), password.isFromOwner);
+    String key = password.given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
+    if (!store.add(user, hash(key))) {
+      throw exists(login);
+    }
     announce(login);
-    return new Made(user, given.isEmpty() ? Optional.of(key) : Optional.empty());
+    return new Made(user, password.given.isEmpty() ? Optional.of(key) : Optional.empty());
   }
 
   private StoredUser checked(String login, List<String> groups) {
@@ -209,8 +248,16 @@ public final class StoredUsers implements ClusterUsers {
     return Secrets.next(around.random());
   }
 
-  private KeyHash hash(String key) {
-    return KeyHash.of(key, hashing.rounds(), around.random());
+  /// Tenants cause this work, so it gets one processor, and none of the requests' threads.
+  private KeyHash hash(String key) throws InterruptedException {
+    hashTurn.acquire();
+    try {
+      return CompletableFuture.supplyAsync(
+              () -> KeyHash.of(key, hashing.rounds(), around.random()), hashing.threads())
+          .join();
+    } finally {
+      hashTurn.release();
+    }
   }
 
   /// A user as operators see it.
@@ -226,10 +273,9 @@ public final class StoredUsers implements ClusterUsers {
 
   /// @param whose `account:user`, an account, or nothing for all users
   /// @param after the position from the previous page; empty for the first
-  Page list(String whose, String after, int limit) throws InterruptedException {
+  public Page list(String whose, String after, int limit) throws InterruptedException {
     if (whose.contains(":")) {
-      return new Page(
-          store.find(whose).map(StoredUsers::listed).stream().toList(), Optional.empty());
+      return new Page(read(whose).stream().toList(), Optional.empty());
     }
     SmallObjects.Page<Opened> page = store.list(whose, after, limit);
     return new Page(page.found().stream().map(StoredUsers::listed).toList(), page.last());
@@ -239,39 +285,56 @@ public final class StoredUsers implements ClusterUsers {
     return new Listed(found.user(), found.key().isPresent());
   }
 
-  /// Whether a user is not in all of these groups yet.
-  boolean gains(String login, List<String> groups) throws InterruptedException {
-    return !store
-        .find(login)
-        .map(found -> found.user().groups())
-        .orElse(List.of())
-        .containsAll(groups);
+  /// The newest state of a user.
+  public Optional<Listed> read(String login) throws InterruptedException {
+    return store.find(login).map(StoredUsers::listed);
   }
 
   /// Replaces the groups of a user.
-  StoredUser changeGroups(String login, List<String> groups) throws InterruptedException {
-    checked(login, groups);
-    return change(login, found -> new Opened(found.user().withGroups(groups), found.key()));
+  public StoredUser changeGroups(String login, Function<StoredUser, List<String>> groups)
+      throws InterruptedException {
+    return change(
+        login,
+        found ->
+            new Opened(
+                found.user().withGroups(checked(login, groups.apply(found.user())).groups()),
+                found.key()));
   }
 
   /// Disables or enables a user, and returns when all proxies follow.
-  StoredUser setDisabled(String login, boolean disabled) throws InterruptedException {
-    return change(login, found -> new Opened(found.user().withDisabled(disabled), found.key()));
+  ///
+  /// @param check throws to refuse the change of the user as found
+  public StoredUser setDisabled(String login, boolean disabled, Consumer<StoredUser> check)
+      throws InterruptedException {
+    return change(
+        login,
+        found -> {
+          check.accept(found.user());
+          return new Opened(found.user().withDisabled(disabled), found.key());
+        });
   }
 
   /// Gives a user a new key. Tokens and sessions with the old one end.
   ///
-  /// @param given the key; empty to make one
-  Made changeKey(String login, Optional<String> given) throws InterruptedException {
-    String key = given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
+  /// @param check throws to refuse the change of the user as found
+  public Made changeKey(String login, Password password, Consumer<StoredUser> check)
+      throws InterruptedException {
+    String key = password.given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
+    KeyHash hash = hash(key);
     StoredUser changed =
-        change(login, found -> new Opened(found.user().withKeyOf(now()), Optional.of(hash(key))));
-    return new Made(changed, given.isEmpty() ? Optional.of(key) : Optional.empty());
+        change(
+            login,
+            found -> {
+              check.accept(found.user());
+              return new Opened(
+                  found.user().withKeyOf(now(), password.isFromOwner), Optional.of(hash));
+            });
+    return new Made(changed, password.given.isEmpty() ? Optional.of(key) : Optional.empty());
   }
 
   /// Replaces the key that a user has just shown, unless an operator has changed or disabled the
   /// user since.
-  void changeOwnKey(Found shown, String key) throws InterruptedException {
+  public void changeOwnKey(Found shown, String key) throws InterruptedException {
     KeyHash hash = hash(checkedKey(key));
     change(
         shown.login(),
@@ -279,7 +342,8 @@ public final class StoredUsers implements ClusterUsers {
           if (entry.user().disabled() || !entry.key().orElseThrow().salt().equals(shown.mark())) {
             throw new Failure(Failure.Kind.CONDITION);
           }
-          return new Opened(entry.user().withKeyOf(now()), Optional.of(hash));
+          return new Opened(
+              entry.user().withKeyOf(now(), entry.user().hasKeyFromOwner()), Optional.of(hash));
         });
   }
 
@@ -313,14 +377,14 @@ public final class StoredUsers implements ClusterUsers {
     return found;
   }
 
-  static ApiException unknown(String login) {
-    return new ApiException(404, "The cluster stores no user " + login + ".");
+  public static ApiException unknown(String login) {
+    return new ApiException(ApiCode.NO_SUCH_USER, "The cluster stores no user " + login + ".");
   }
 
   /// Removes a user, and returns when no proxy knows the user any more.
   ///
   /// @return false if there was no such user
-  boolean remove(String login) throws InterruptedException {
+  public boolean remove(String login) throws InterruptedException {
     try {
       return store.remove(login);
     } finally {

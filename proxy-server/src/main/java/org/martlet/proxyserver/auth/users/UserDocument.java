@@ -40,6 +40,7 @@ final class UserDocument {
       @OrEmpty long created,
       @OrEmpty long keyCreated,
       @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean disabled,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean keyFromOwner,
       @OrEmpty String key) {}
 
   byte[] write(StoredUser user, KeyHash key, RandomGenerator random) {
@@ -52,6 +53,7 @@ final class UserDocument {
             user.created().getEpochSecond(),
             user.keyCreated().getEpochSecond(),
             user.disabled(),
+            user.hasKeyFromOwner(),
             Base64.getEncoder().encodeToString(sealed)));
   }
 
@@ -70,7 +72,8 @@ final class UserDocument {
               stored.groups,
               Instant.ofEpochSecond(stored.created),
               Instant.ofEpochSecond(stored.keyCreated),
-              stored.disabled);
+              stored.disabled,
+              stored.keyFromOwner);
       byte[] sealed = Base64.getDecoder().decode(stored.key);
       return new Opened(
           user,

@@ -34,8 +34,27 @@ final class UserStore {
     this.random = random;
   }
 
-  void add(StoredUser user, KeyHash key) throws InterruptedException {
-    objects.write(name(user.login()), document.write(user, key, random), Optional.empty());
+  /// @return false if the user exists
+  boolean add(StoredUser user, KeyHash key) throws InterruptedException {
+    byte[] content = document.write(user, key, random);
+    try {
+      return objects.replace(name(user.login()), Optional.empty(), content, Optional.empty());
+    } catch (Failure failure) {
+      if (failure.kind() != Failure.Kind.OLD_FORMAT) {
+        throw failure;
+      }
+      // Disks of format 1 have no conditional writes.
+      objects.write(name(user.login()), content, Optional.empty());
+      return true;
+    }
+  }
+
+  /// The first logins of an account.
+  List<String> logins(String account, int limit) throws InterruptedException {
+    String prefix = PercentCoding.encode(account) + "/";
+    return objects.list(prefix, "", limit).stream()
+        .map(name -> account + ":" + PercentCoding.decodeLeniently(name.substring(prefix.length())))
+        .toList();
   }
 
   /// @param login any text

@@ -23,7 +23,13 @@ public interface Credentials {
         switch (providers.authenticate(Authenticator.Proof.ofKey(id, token))) {
           case Authenticator.Result.KeyPair pair ->
               Optional.of(
-                  new Credential(id, pair.secret(), pair.principal(), pair.account(), pair.used()));
+                  new Credential(
+                      id,
+                      pair.secret(),
+                      pair.principal(),
+                      pair.account(),
+                      pair.used(),
+                      pair.administers()));
           case Authenticator.Result.Expired expired ->
               throw new S3Exception(ErrorCode.EXPIRED_TOKEN);
           default -> Optional.empty();

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.auth.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,7 +101,7 @@ class CredentialsSimTest {
           .change(
               "t",
               all ->
-                  all.set("ban", BAN)
+                  all.set("ban", BAN, Instant.EPOCH)
                       .attach("ban", Set.of(), Set.of("banned"))
                       .attach("readonly", Set.of(), Set.of("readers")));
     }

@@ -94,7 +94,8 @@ class IdentityPoliciesTest {
   }
 
   private void denyStaff() throws InterruptedException {
-    one.change("test", all -> all.set("no", DENY).attach("no", Set.of(), Set.of("staff")));
+    one.change(
+        "test", all -> all.set("no", DENY, Instant.EPOCH).attach("no", Set.of(), Set.of("staff")));
   }
 
   @Test
@@ -202,7 +203,7 @@ class IdentityPoliciesTest {
     assertThat(other.groups().of(ANN)).isEmpty();
     one.groups().set("test", "staff", true);
     one.groups().set("test", "interns", true);
-    one.change("test", all -> all.set("none", DENY));
+    one.change("test", all -> all.set("none", DENY, Instant.EPOCH));
 
     assertThat(other.groups().of(ANN)).containsExactly("staff");
     assertThat(other.groups().of(STRANGER)).isEmpty();

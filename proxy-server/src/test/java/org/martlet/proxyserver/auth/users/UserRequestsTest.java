@@ -203,7 +203,11 @@ class UserRequestsTest {
 
   @Test
   void aStoredUserWhomTheConfigurationHasTooCanBeRemovedFromTheCluster() throws Exception {
-    one.stored.add("test:tester", List.of(".reseller_admin"), Optional.empty(), false);
+    one.stored.add(
+        "test:tester",
+        List.of(".reseller_admin"),
+        new StoredUsers.Password(Optional.empty(), false),
+        false);
     assertThat(one.ask("DELETE", USERS + "/test:tester", "").status()).isEqualTo(204);
     assertThat(cluster.users.all).isEmpty();
     refused(409, "proxy-server.toml", () -> one.ask("DELETE", USERS + "/test:tester", ""));
