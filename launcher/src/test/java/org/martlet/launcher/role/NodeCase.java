@@ -131,7 +131,7 @@ abstract class NodeCase {
   Cluster cluster;
   SharedRuntime runtime;
   Backends devices;
-  private String url;
+  String url;
   private String token = "";
 
   /// @param moreOfNode further lines of `replicator.toml`
@@ -155,7 +155,12 @@ abstract class NodeCase {
   void createDevice(String name) throws Exception {
     var id = ServerFiles.cluster(root.resolve("cluster.toml")).id();
     Path device = Files.createDirectories(root.resolve("devices").resolve(name));
-    DeviceIdentity.create(new RealDisk(), device, id, UUID.randomUUID(), 3);
+    DeviceIdentity.create(new RealDisk(), device, id, UUID.randomUUID(), format());
+  }
+
+  /// The disk format of new devices.
+  int format() {
+    return 3;
   }
 
   void startServers() throws Exception {

@@ -159,4 +159,13 @@ class AccessDeciderTest {
         .isTrue();
     assertThat(reports.may(writing, with(policy("Deny", "test:tester", "")))).isFalse();
   }
+
+  @Test
+  void neitherOwnersNorPoliciesAllowWritesWithForeignDates() {
+    Effect copy = Effect.of(Action.REPLICATE_OBJECT, OBJECT);
+    ContainerInfo open = with(policy("Allow", "*", ""));
+
+    assertThat(rule(OWNER, copy, open)).isEqualTo(Rule.NOTHING);
+    assertThat(rule(GUEST, copy, open)).isEqualTo(Rule.NOTHING);
+  }
 }
