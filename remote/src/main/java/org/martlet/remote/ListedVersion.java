@@ -22,6 +22,12 @@ public record ListedVersion(
   /// The id of what was written without versioning.
   public static final String NULL = "null";
 
+  /// The same with another place among its name's versions.
+  public ListedVersion as(Optional<String> otherId, boolean isLatest) {
+    return new ListedVersion(
+        name, otherId, isLatest, deleteMarker, modified, etag, size, storageClass);
+  }
+
   /// Exactly this version: reading it fails if it has been overwritten.
   public ObjectRef in(String bucket) {
     return new ObjectRef(bucket, name, id, Optional.of(etag).filter(tag -> !tag.isEmpty()));

@@ -18,6 +18,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.RowNames;
 import org.martlet.remote.SourceFault.Kind;
 
 /// A source in memory. Tests fill it, and make it fail.
@@ -27,7 +28,7 @@ public final class MemorySource implements Source {
   private final Map<String, MemorySource> accounts;
   private final Headers accountHeaders = new Headers();
   private final NavigableMap<String, Bucket> buckets =
-      new ConcurrentSkipListMap<>(NameOrder::compare);
+      new ConcurrentSkipListMap<>(RowNames::compare);
   public final Map<MinioExport, byte[]> exports = new ConcurrentHashMap<>();
   /// Counts listings, descriptions and downloads.
   public final AtomicInteger requests = new AtomicInteger();
@@ -83,7 +84,7 @@ public final class MemorySource implements Source {
     public final Headers headers = new Headers();
     public final Map<BucketSetting, String> settings = new ConcurrentHashMap<>();
     private final NavigableMap<String, List<Stored>> names =
-        new ConcurrentSkipListMap<>(NameOrder::compare);
+        new ConcurrentSkipListMap<>(RowNames::compare);
 
     /// Adds the newest version, in place of one with the same id.
     @SuppressWarnings("deprecation")
@@ -207,7 +208,7 @@ public final class MemorySource implements Source {
         Stored stored = stack.get(i);
         boolean marker = stored.body == null;
         if ((!all && (i > 0 || marker))
-            || (common != null && NameOrder.compare(common, last.name()) <= 0)) {
+            || (common != null && RowNames.compare(common, last.name()) <= 0)) {
           break;
         }
         if (versions.size() + prefixes.size() == limit) {

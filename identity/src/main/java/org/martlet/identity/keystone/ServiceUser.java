@@ -26,7 +26,7 @@ public record ServiceUser(URI url, ProviderLink link, Credential credential) {
     Map<String, Object> auth();
   }
 
-  record Password(
+  public record Password(
       String user, String userDomain, Secret password, String project, String projectDomain)
       implements Credential {
     @Override
@@ -58,7 +58,7 @@ public record ServiceUser(URI url, ProviderLink link, Credential credential) {
         "system_scope needs username and password: an application credential has its own scope");
   }
 
-  record Application(String id, Secret secret) implements Credential {
+  public record Application(String id, Secret secret) implements Credential {
     @Override
     public Map<String, Object> auth() {
       return Map.of(

@@ -5,7 +5,9 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +41,18 @@ public final class ClientTls {
   public static ClientTls of(ClientTlsConfig config) throws TlsProblem {
     ClientTls made = new ClientTls();
     made.change(config);
+    return made;
+  }
+
+  /// For servers outside the cluster. Never [#change] it.
+  ///
+  /// @param authorities none for those of Java
+  public static ClientTls trusting(List<X509Certificate> authorities) throws SSLException {
+    SslContextBuilder builder =
+        TlsLibrary.prepare(SslContextBuilder.forClient(), "1.2")
+            .endpointIdentificationAlgorithm("HTTPS");
+    ClientTls made = new ClientTls();
+    made.context = (authorities.isEmpty() ? builder : builder.trustManager(authorities)).build();
     return made;
   }
 

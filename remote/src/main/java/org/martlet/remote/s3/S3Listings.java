@@ -1,0 +1,135 @@
+package org.martlet.remote.s3;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.martlet.common.replication.RowNames;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceBucket;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.VersionMarker;
+import org.martlet.remote.VersionPage;
+import org.martlet.remote.wire.Pages;
+import org.martlet.remote.wire.Query;
+import org.martlet.remote.wire.Reply;
+
+/// Lists buckets, objects and versions.
+///
+/// - Threads: any; blocks.
+final class S3Listings {
+  static final Query BUCKETS = Query.NONE.and("max-buckets", "10000");
+  private static final int MAX_BUCKET_PAGES = 1000;
+
+  private final S3Requests requests;
+  private volatile boolean lacksVersions;
+
+  S3Listings(S3Requests requests) {
+    this.requests = requests;
+  }
+
+  /// S3 cannot begin after a name, and promises no order, so this reads all pages.
+  List<SourceBucket> buckets(String after) throws SourceFault {
+    NavigableMap<String, SourceBucket> first = new TreeMap<>(RowNames::compare);
+    String token = "";
+    for (int page = 0; page < MAX_BUCKET_PAGES; page++) {
+      Reply reply = requests.get("", BUCKETS.and("continuation-token", token));
+      if (!reply.isSuccess()) {
+        throw ErrorReply.of(reply).fault();
+      }
+      token =
+          reply.parse(
+              sent -> {
+                Element list = Element.document(sent.content()).one("ListAllMyBucketsResult");
+                list.all("Buckets")
+                    .flatMap(all -> all.all("Bucket"))
+                    .map(S3Listings::bucket)
+                    .forEach(bucket -> first.put(bucket.name(), bucket));
+                return list.text("ContinuationToken").orElse("");
+              });
+      first.headMap(after, true).clear();
+      while (first.size() > Source.MAX_PAGE) {
+        first.pollLastEntry();
+      }
+      if (token.isEmpty()) {
+        return List.copyOf(first.values());
+      }
+    }
+    throw new SourceFault(
+        SourceFault.Kind.UNAVAILABLE, "the source's list of buckets does not end");
+  }
+
+  private static SourceBucket bucket(Element bucket) {
+    return new SourceBucket(
+        bucket.required("Name"),
+        bucket.text("CreationDate").map(Instant::parse),
+        OptionalLong.empty(),
+        OptionalLong.empty());
+  }
+
+  /// @param id that each object gets
+  VersionPage objects(
+      String bucket, String prefix, String delimiter, String after, int limit, Optional<String> id)
+      throws SourceFault {
+    Query all = query(Query.NONE.and("list-type", "2"), prefix, delimiter, limit);
+    return Pages.read(
+        query -> page(requests.get(bucket, query), xml -> ListingXml.objects(xml, all, id)),
+        all.and("start-after", after),
+        VersionMarker.after(after),
+        limit);
+  }
+
+  VersionPage versions(
+      String bucket, String prefix, String delimiter, VersionMarker after, int limit)
+      throws SourceFault {
+    if (!lacksVersions) {
+      Query all = query(Query.flag("versions"), prefix, delimiter, limit);
+      VersionPage page =
+          Pages.read(
+              query -> versions(bucket, query, all), ListingXml.after(all, after), after, limit);
+      if (!lacksVersions) {
+        return page;
+      }
+    }
+    return objects(bucket, prefix, delimiter, after.name(), limit, Optional.of(ListedVersion.NULL));
+  }
+
+  private Pages.Sent versions(String bucket, Query query, Query all) throws SourceFault {
+    Reply reply = requests.get(bucket, query);
+    // A store with versions may refuse only these parameters, and must not lose its history by
+    // that.
+    if (isNotImplemented(reply) && isNotImplemented(requests.get(bucket, Query.flag("versions")))) {
+      lacksVersions = true;
+      return Pages.Sent.NOTHING;
+    }
+    return page(reply, xml -> ListingXml.versions(xml, all));
+  }
+
+  private static boolean isNotImplemented(Reply reply) {
+    return !reply.isSuccess() && ErrorReply.of(reply).code().equals("NotImplemented");
+  }
+
+  static Pages.Sent page(Reply reply, Function<Element, Pages.Sent> parser) throws SourceFault {
+    if (reply.isSuccess()) {
+      return reply.parse(sent -> parser.apply(Element.document(sent.content())));
+    }
+    ErrorReply error = ErrorReply.of(reply);
+    if (error.isImpossibleName()) {
+      return Pages.Sent.NOTHING;
+    }
+    throw error.fault();
+  }
+
+  /// Asks for two keys at least: with one, MinIO ends a listing at an object that equals the
+  /// prefix.
+  static Query query(Query kind, String prefix, String delimiter, int limit) {
+    return kind.and("encoding-type", "url")
+        .and("prefix", prefix)
+        .and("delimiter", delimiter)
+        .and("max-keys", String.valueOf(Math.max(2, limit)));
+  }
+}

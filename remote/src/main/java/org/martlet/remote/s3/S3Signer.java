@@ -1,0 +1,59 @@
+package org.martlet.remote.s3;
+
+import java.net.URI;
+import java.time.Clock;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.martlet.common.http.Headers;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+
+/// Signs requests to an S3 API with Signature Version 4.
+///
+/// - Threads: any.
+public final class S3Signer {
+  public static final String DEFAULT_REGION = "us-east-1";
+
+  private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
+  private final AwsCredentialsIdentity key;
+  private final Clock clock;
+
+  public S3Signer(String accessKey, String secret, InstantSource clock) {
+    this.key = AwsCredentialsIdentity.create(accessKey, secret);
+    this.clock = clock.withZone(ZoneOffset.UTC);
+  }
+
+  /// The given headers, with `Host` and the signature.
+  ///
+  /// @param body empty to leave it unsigned
+  public Headers sign(
+      String method, URI url, String region, Headers headers, Optional<byte[]> body) {
+    SdkHttpRequest.Builder request =
+        SdkHttpRequest.builder()
+            .method(SdkHttpMethod.fromValue(method))
+            .uri(url)
+            .encodedPath(url.getRawPath());
+    headers.forEach(request::appendHeader);
+    var signing =
+        SignRequest.builder(key)
+            .request(request.build())
+            .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+            .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+            .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock)
+            .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+            .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)
+            .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, body.isPresent());
+    body.map(ContentStreamProvider::fromByteArrayUnsafe).ifPresent(signing::payload);
+    Headers signed = new Headers();
+    signer
+        .sign(signing.build())
+        .request()
+        .forEachHeader((name, values) -> values.forEach(value -> signed.add(name, value)));
+    return signed;
+  }
+}

@@ -1,0 +1,370 @@
+package org.martlet.remote.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.martlet.common.http.ByteRange;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.Response;
+import org.martlet.remote.BucketSetting;
+import org.martlet.remote.Download;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.MinioExport;
+import org.martlet.remote.ObjectPage;
+import org.martlet.remote.ObjectRef;
+import org.martlet.remote.Remote;
+import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.RemoteKind;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceAcl;
+import org.martlet.remote.SourceBucket;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.SourcePart;
+import org.martlet.remote.SourceVersion;
+import org.martlet.remote.VersionMarker;
+import org.martlet.remote.VersionPage;
+import org.martlet.remote.wire.Pages;
+import org.martlet.remote.wire.Query;
+import org.martlet.remote.wire.Read;
+import org.martlet.remote.wire.Reply;
+import org.martlet.remote.wire.SourceHttp;
+
+/// A store that is read by the S3 API. It remembers what the store lacks, and does not ask again.
+public final class S3Source implements Source {
+  private static final Pattern MULTIPART = Pattern.compile(".+-([1-9]\\d{0,3}|10000)");
+
+  private static final Pattern UNCLEAN = Pattern.compile("//|/\\.\\.?(/|\\z)");
+
+  private final RemoteKind kind;
+  private final S3Requests requests;
+  private final S3Listings listings;
+  private final Cache<String, Boolean> hasAcls =
+      CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
+  private volatile boolean refusesVersionIds;
+
+  public S3Source(Remote remote, SourceHttp http, InstantSource clock) {
+    this.kind = remote.kind();
+    this.requests = new S3Requests(remote, http, clock);
+    this.listings = new S3Listings(requests);
+  }
+
+  /// Finds out kind and region from the list of buckets.
+  public static Remote discover(RemoteAccess access, SourceHttp http, InstantSource clock)
+      throws SourceFault {
+    String endpoint = RemoteAccess.parse(access.url()).toString();
+    S3Requests requests =
+        new S3Requests(
+            new Remote(
+                RemoteKind.S3, endpoint, access.region().orElse(S3Signer.DEFAULT_REGION), access),
+            http,
+            clock);
+    Reply reply = requests.get("", S3Listings.BUCKETS);
+    if (!reply.isSuccess()) {
+      throw ErrorReply.of(reply).fault();
+    }
+    return new Remote(
+        kindOf(reply),
+        endpoint,
+        reply
+            .header("x-amz-bucket-region")
+            .filter(region -> region.matches(RemoteAccess.REGION))
+            .orElse(requests.region()),
+        access);
+  }
+
+  private static RemoteKind kindOf(Reply buckets) throws SourceFault {
+    Element list =
+        buckets.parse(reply -> Element.document(reply.content()).one("ListAllMyBucketsResult"));
+    String server = buckets.header("Server").orElse("").toLowerCase(Locale.ROOT);
+    if (server.startsWith("martlet")) {
+      return RemoteKind.MARTLET;
+    }
+    if (server.startsWith("seaweedfs")) {
+      return RemoteKind.SEAWEEDFS;
+    }
+    // A reverse proxy replaces the header, but every MinIO names the same owner.
+    boolean ofMinio =
+        list.all("Owner")
+            .anyMatch(
+                owner ->
+                    owner
+                        .text("ID")
+                        .orElse("")
+                        .equals(
+                            "02d6176db174dc93cb1b899f7c6078f08654445fe8cf1b6ce98d8855f66bdbf4"));
+    return ofMinio || server.startsWith("minio") ? RemoteKind.MINIO : RemoteKind.S3;
+  }
+
+  @Override
+  public Api api() {
+    return Api.S3;
+  }
+
+  @Override
+  public List<String> accounts() {
+    return List.of();
+  }
+
+  @Override
+  public Source account(String name) {
+    return this;
+  }
+
+  @Override
+  public Headers accountHeaders() {
+    return new Headers();
+  }
+
+  @Override
+  public List<SourceBucket> buckets(String after) throws SourceFault {
+    return listings.buckets(after);
+  }
+
+  @Override
+  public Headers bucketHeaders(String bucket) throws SourceFault {
+    Reply reply = requests.send(Read.HEAD, bucket, "", Query.NONE, new Headers());
+    if (!reply.isSuccess()) {
+      // Only a GET tells the reason.
+      reply = requests.get(bucket, Query.NONE.and("max-keys", "1"));
+    }
+    if (!reply.isSuccess()) {
+      throw ErrorReply.of(reply).fault();
+    }
+    return reply.headers();
+  }
+
+  @Override
+  public Optional<String> setting(String bucket, BucketSetting setting) throws SourceFault {
+    Reply reply = requests.get(bucket, Query.flag(setting.parameter()));
+    if (reply.isSuccess()) {
+      // A store that does not know the parameter lists the bucket.
+      String text = new String(reply.content(), UTF_8);
+      return text.isBlank() || (text.startsWith("<") && text.contains("<ListBucketResult"))
+          ? Optional.empty()
+          : Optional.of(text);
+    }
+    if (reply.status() == 404 && reply.content().length == 0 && setting == BucketSetting.CORS) {
+      // Garage sends no code here.
+      bucketHeaders(bucket);
+      return Optional.empty();
+    }
+    ErrorReply error = ErrorReply.of(reply);
+    boolean isUnset =
+        (reply.status() == 404 || reply.status() == 405)
+            && !error.code().isEmpty()
+            && !error.code().equals("NoSuchBucket");
+    if (isUnset || error.isNotImplemented()) {
+      return Optional.empty();
+    }
+    throw error.fault();
+  }
+
+  @Override
+  public ObjectPage objects(String bucket, String prefix, String delimiter, String after, int limit)
+      throws SourceFault {
+    if (kind == RemoteKind.SEAWEEDFS) {
+      return new SeaweedListing(requests, bucket, delimiter).objects(prefix, after, limit);
+    }
+    return Pages.ofObjects(
+        listings.objects(bucket, prefix, delimiter, after, limit, Optional.empty()));
+  }
+
+  @Override
+  public VersionPage versions(
+      String bucket, String prefix, String delimiter, VersionMarker after, int limit)
+      throws SourceFault {
+    if (kind == RemoteKind.SEAWEEDFS) {
+      return new SeaweedListing(requests, bucket, delimiter).versions(prefix, after, limit);
+    }
+    return listings.versions(bucket, prefix, delimiter, after, limit);
+  }
+
+  @Override
+  public SourceVersion describe(ObjectRef object) throws SourceFault {
+    Reply head = send(Read.HEAD, object, Query.NONE, pinned(object, Optional.empty()));
+    if (Response.isServerError(head.status())) {
+      throw head.unexpected("the source fails");
+    }
+    // Only a GET tells why a HEAD was refused.
+    try (Download found =
+        head.isSuccess()
+            ? download(head, Read.HEAD, object, Optional.empty())
+            : open(object, Optional.empty())) {
+      return found.version();
+    }
+  }
+
+  @Override
+  public Download open(ObjectRef object, Optional<ByteRange> range) throws SourceFault {
+    return download(
+        send(Read.STREAM, object, Query.NONE, pinned(object, range)), Read.STREAM, object, range);
+  }
+
+  private Download download(Reply reply, Read read, ObjectRef object, Optional<ByteRange> range)
+      throws SourceFault {
+    if (!reply.isSuccess()) {
+      throw ErrorReply.of(reply).fault(object);
+    }
+    if (kind == RemoteKind.SEAWEEDFS && isNoObject(reply, read, object)) {
+      throw reply.fault(
+          SourceFault.Kind.NO_SUCH_KEY, "it is a directory, or another name's object");
+    }
+    if (kind == RemoteKind.S3 && reply.header("Seaweed-X-Amz-ETag").isPresent()) {
+      throw reply.fault(
+          SourceFault.Kind.REFUSED,
+          "this is a SeaweedFS whose Server header is hidden; add the remote again, without the reverse proxy");
+    }
+    return reply.download(object, sent -> ObjectReplies.version(sent, read, object, range));
+  }
+
+  /// SeaweedFS also serves directories, and takes `a//b` and `x/../a/b` for `a/b`.
+  private boolean isNoObject(Reply reply, Read read, ObjectRef object) throws SourceFault {
+    return UNCLEAN.matcher("/" + object.name()).find()
+        || reply.header("ETag").orElse("").endsWith("-0\"")
+        || (read == Read.STREAM
+            && reply.body().length() == 0
+            && send(Read.HEAD, object, Query.NONE, new Headers()).status() == 404);
+  }
+
+  @Override
+  public Map<String, String> tags(SourceVersion version) throws SourceFault {
+    if (version.details() instanceof SourceVersion.S3 s3
+        && s3.tagCount().equals(OptionalInt.of(0))) {
+      return Map.of();
+    }
+    return subresource(version, "tagging", ObjectReplies::tags).orElse(Map.of());
+  }
+
+  @Override
+  public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
+    if (kind == RemoteKind.MINIO || !hasAcls(version.bucket())) {
+      return Optional.empty();
+    }
+    Optional<SourceAcl> acl = subresource(version, "acl", ObjectReplies::acl);
+    if (acl.isEmpty()) {
+      hasAcls.put(version.bucket(), false);
+    }
+    return acl;
+  }
+
+  private boolean hasAcls(String bucket) throws SourceFault {
+    Boolean known = hasAcls.getIfPresent(bucket);
+    if (known == null) {
+      Reply reply = requests.get(bucket, Query.flag(BucketSetting.OWNERSHIP_CONTROLS.parameter()));
+      if (Response.isServerError(reply.status())) {
+        throw ErrorReply.of(reply).fault();
+      }
+      known = !new String(reply.content(), UTF_8).contains("<ObjectOwnership>BucketOwnerEnforced<");
+      hasAcls.put(bucket, known);
+    }
+    return known;
+  }
+
+  /// Empty if the store does not implement it.
+  private <T> Optional<T> subresource(SourceVersion version, String name, Function<Reply, T> parser)
+      throws SourceFault {
+    Reply reply = send(Read.DOCUMENT, version.ref(), Query.flag(name), new Headers());
+    if (reply.isSuccess()) {
+      return Optional.of(reply.parse(parser));
+    }
+    ErrorReply error = ErrorReply.of(reply);
+    if (error.isNotImplemented()) {
+      return Optional.empty();
+    }
+    throw error.fault(version.ref());
+  }
+
+  /// Asks for each part: GetObjectAttributes lists them at Amazon only if they have checksums.
+  @Override
+  public List<SourcePart> parts(SourceVersion version) throws SourceFault {
+    Matcher multipart = MULTIPART.matcher(version.etag());
+    int count = multipart.matches() ? Integer.parseInt(multipart.group(1)) : 0;
+    List<SourcePart> parts = new ArrayList<>();
+    long left = version.size();
+    // SeaweedFS ignores the number in a HEAD.
+    Read read = kind == RemoteKind.SEAWEEDFS ? Read.STREAM : Read.HEAD;
+    while (parts.size() < count && left >= 0) {
+      Reply reply =
+          send(
+              read,
+              version.ref(),
+              Query.NONE.and("partNumber", String.valueOf(parts.size() + 1)),
+              pinned(version.ref(), Optional.empty()));
+      reply.body().close();
+      if (Set.of(400, 404, 412, 416, 501).contains(reply.status())) {
+        // Fails if the reason is the object, and not the part.
+        describe(version.ref());
+        return List.of();
+      }
+      if (!reply.isSuccess()) {
+        throw reply.unexpected("a part cannot be described");
+      }
+      parts.add(reply.parse(ObjectReplies::part));
+      left -= parts.getLast().size();
+    }
+    return left == 0 ? parts : List.of();
+  }
+
+  @Override
+  public Optional<byte[]> export(MinioExport export) throws SourceFault {
+    if (kind != RemoteKind.MINIO) {
+      return Optional.empty();
+    }
+    String path =
+        switch (export) {
+          case IAM -> "admin/v3/export-iam";
+          case BUCKET_METADATA -> "admin/v3/export-bucket-metadata";
+        };
+    Reply reply = requests.send(Read.ARCHIVE, "minio", path, Query.NONE, new Headers());
+    if (reply.status() / 100 == 4 && reply.status() != 429) {
+      throw reply.fault(
+          SourceFault.Kind.REFUSED,
+          "the export needs an administrator's key, and a MinIO that has it");
+    }
+    if (!reply.isSuccess()) {
+      throw reply.unexpected("the export has failed");
+    }
+    return Optional.of(reply.content());
+  }
+
+  private static Headers pinned(ObjectRef object, Optional<ByteRange> range) {
+    Headers headers = SourceHttp.asking(range).set("x-amz-checksum-mode", "ENABLED");
+    // SeaweedFS would compare with the current version. The response's ETag is checked anyway.
+    object
+        .etag()
+        .filter(etag -> object.id().isEmpty())
+        .ifPresent(
+            etag -> headers.set("If-Match", '"' + PercentCoding.encodeLatin1(etag, "+/=:") + '"'));
+    return headers;
+  }
+
+  /// [Reply#download] notices if a store without version ids sends another version.
+  private Reply send(Read read, ObjectRef object, Query query, Headers headers) throws SourceFault {
+    String id =
+        object
+            .id()
+            .filter(given -> !(refusesVersionIds && given.equals(ListedVersion.NULL)))
+            .orElse("");
+    Reply reply =
+        requests.send(read, object.bucket(), object.name(), query.and("versionId", id), headers);
+    if (reply.status() == 501 && id.equals(ListedVersion.NULL) && query.equals(Query.NONE)) {
+      refusesVersionIds = true;
+      return send(read, object, query, headers);
+    }
+    return reply;
+  }
+}

@@ -1,0 +1,37 @@
+package org.martlet.remote.wire;
+
+import java.net.URI;
+import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.Timeouts;
+
+/// Sends one request, and waits for the head of its response. It follows no redirect.
+@FunctionalInterface
+public interface Transport {
+  /// @param server only its scheme, host and port count
+  Response send(URI server, Request request) throws HttpFault;
+
+  static Transport over(HttpClient client, Timeouts timeouts) {
+    return (server, request) -> {
+      boolean plain = server.getScheme().equals("http");
+      int usual = plain ? 80 : 443;
+      String host = server.getHost().replace("[", "").replace("]", "");
+      request.headers().setIfAbsent("Host", server.getRawAuthority());
+      HttpClient.Call call =
+          client.send(
+              new Endpoint(host, server.getPort() < 0 ? usual : server.getPort(), plain),
+              request,
+              timeouts);
+      try {
+        return BlockingHandlers.await(call.response());
+      } catch (HttpFault e) {
+        call.abort();
+        throw e;
+      }
+    };
+  }
+}
