@@ -17,6 +17,7 @@ import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.encryption.EncryptionCommand;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.plan.PlanCommand;
+import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.ring.RingCommand;
 import org.martlet.cli.ring.SecretCommand;
 import org.martlet.cli.segments.SegmentsCommand;
@@ -153,6 +154,7 @@ public final class Martlet implements Runnable {
             new KeysCommand(),
             new PoliciesCommand(),
             new ApplyFileCommand(),
+            new RemoteCommand(),
             new ImportCommand(),
             new AccessCommand(),
             new IdentityCommand(),

@@ -59,6 +59,6 @@ public record ProxyEnvironment(
     UnaryOperator<HttpHandler> front) {
   ServiceEnvironment services() {
     return new ServiceEnvironment(
-        client, clock, timestamps, codecs, StripeBuffers.direct(loops), meters);
+        loops, client, clock, timestamps, codecs, StripeBuffers.direct(loops), meters);
   }
 }

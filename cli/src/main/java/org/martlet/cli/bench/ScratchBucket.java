@@ -79,7 +79,7 @@ final class ScratchBucket implements AutoCloseable {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(proxy + target))
             .method(method, BodyPublishers.ofByteArray(body));
-    signature.of(method, target, "UNSIGNED-PAYLOAD").forEach(request::header);
+    signature.of(method, target).forEach(request::header);
     HttpResponse<String> answer;
     try {
       answer = client.start(request.build(), ScratchBucket::onlyErrors, MAX_BYTES).await(ANSWER);

@@ -11,7 +11,6 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.common.model.Sha256;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
@@ -92,7 +91,7 @@ public final class Account {
     }
     S3Signature signature =
         new S3Signature(key.accessKeyId(), key.secretAccessKey(), api.proxy().host(), now);
-    Headers signed = signature.of(call.method(), call.target(), Sha256.hex(call.bytes()));
+    Headers signed = signature.of(call.method(), call.target(), call.bytes());
     return api.proxy()
         .send(new Call(call.method(), call.target(), signed.addAll(call.headers()), call.body()));
   }

@@ -160,6 +160,7 @@ public final class ProxyService {
         "a storage node",
         view(cluster, runtime),
         new ServiceEnvironment(
+            runtime.loops(),
             new ServiceClient(runtime.client()),
             runtime.clock(),
             runtime.timestamps(),

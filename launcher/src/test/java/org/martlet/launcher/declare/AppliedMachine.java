@@ -16,7 +16,6 @@ import org.martlet.cli.user.S3Signature;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Headers;
-import org.martlet.common.model.Sha256;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.machine.Home;
 import org.martlet.launcher.change.TestMachine;
@@ -87,7 +86,7 @@ public final class AppliedMachine implements AutoCloseable {
   public int signed(String id, String secret, String method, String target) {
     Headers headers =
         new S3Signature(id, secret, api.proxy().host(), Instant.now())
-            .of(method, target, Sha256.hex(new byte[0]));
+            .of(method, target, new byte[0]);
     return api.proxy().send(new Call(method, target, headers, "")).statusCode();
   }
 

@@ -27,6 +27,7 @@ public enum ApiCode {
   TOO_MANY_REQUESTS(429, "There were too many attempts: wait, and try again."),
   INTERNAL_ERROR(500, "The proxy has failed: its log has the request's id."),
   NOT_IMPLEMENTED(501, "This proxy or cluster cannot do that yet."),
+  REMOTE_FAILED(502, "The remote refuses the request, or does not answer."),
   UNAVAILABLE(503, "Too few servers answer: try again."),
   INSUFFICIENT_STORAGE(507, "The disks are full.");
 

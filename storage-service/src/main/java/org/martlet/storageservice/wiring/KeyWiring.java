@@ -73,6 +73,7 @@ record KeyWiring(
                 view, cluster.secret(), cluster.sealing(), Set.of(), cluster.expiry()),
             // The service for clients has metrics of the same names.
             new ServiceEnvironment(
+                process.loops(),
                 process.client(),
                 process.clock(),
                 process.timestamps(),

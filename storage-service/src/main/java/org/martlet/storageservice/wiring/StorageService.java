@@ -25,6 +25,7 @@ import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.remote.connect.Connections;
 import org.martlet.storageservice.AbandonedUploads;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.OpenObjectSearch;
@@ -50,6 +51,7 @@ import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.FinalizedKeys;
 import org.martlet.storageservice.scope.ScopeKeys;
@@ -80,6 +82,7 @@ public record StorageService(
     OpenPartsCache openParts,
     BucketNames names,
     OwnObjects own,
+    Remotes remotes,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
     MisplacedBodies misplaced)
@@ -174,6 +177,7 @@ public record StorageService(
         openParts,
         names,
         own,
+        remotes(own, cluster, process),
         keys,
         encryption,
         misplaced);
@@ -207,6 +211,16 @@ public record StorageService(
   public void close() {
     encryption.ifPresent(KeyServices::close);
     hints.close();
+  }
+
+  /// Their connections end with the process's event loops.
+  private static Remotes remotes(
+      OwnObjects own, ClusterSettings cluster, ServiceEnvironment process) {
+    return new Remotes(
+        own.in(Remotes.ACCOUNT, Remotes.CONTAINER, Remotes.MAX_BYTES),
+        cluster.sealing(),
+        new Connections(process.loops(), Connections.TIMEOUTS).connector(process.clock()),
+        new SecureRandom());
   }
 
   private static LeasedListings leased(StorageCluster storage, ListingPages pages) {

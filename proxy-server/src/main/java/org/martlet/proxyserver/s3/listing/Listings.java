@@ -77,7 +77,11 @@ public final class Listings {
       Caller caller, String account, BucketsQuery query, Owner owner, PageReader.Source rows)
       throws InterruptedException {
     BucketList list = new BucketList(query, tokens, ObjectPath.account(account));
-    return answer(Payer.of(caller, account), reader -> list.write(reader, rows, owner));
+    Response response =
+        answer(Payer.of(caller, account), reader -> list.write(reader, rows, owner));
+    // By this, another cluster knows what kind of remote it has.
+    response.headers().set("Server", "Martlet");
+    return response;
   }
 
   /// ListObjects, and with `list-type=2` ListObjectsV2: `GET /bucket`.

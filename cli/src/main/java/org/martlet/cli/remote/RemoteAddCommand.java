@@ -1,0 +1,139 @@
+package org.martlet.cli.remote;
+
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.GivenFile;
+import org.martlet.cli.user.UserApi;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.remote.RemoteRequests;
+import org.martlet.remote.RemoteAccess;
+import org.martlet.storageservice.remote.Remotes.RemoteCheck;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/// `martlet remote add`.
+@Command(
+    name = "add",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Try another store, and keep it under a name. Martlet only reads it.",
+      "--auth, --as and --ca are about this cluster, as in other commands."
+    },
+    footer = {"", ApiCommand.EXIT_CODES})
+final class RemoteAddCommand extends RemoteSubcommand {
+  private static final String DEFAULT_DOMAIN = "Default";
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "What other commands call it.")
+  private String name = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "URL",
+      description = "Of the S3 API, of Swift's proxy, or of Keystone.")
+  private String url = "";
+
+  @Option(names = "--access-key", paramLabel = "KEY", description = "For S3.")
+  private Optional<String> accessKey = Optional.empty();
+
+  @Option(
+      names = "--swift-user",
+      paramLabel = "USER",
+      description = "ACCOUNT:USER for TempAuth; with --project, a user of Keystone.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(names = "--project", paramLabel = "NAME", description = "The project in Keystone.")
+  private Optional<String> project = Optional.empty();
+
+  @Option(
+      names = "--project-domain",
+      paramLabel = "NAME",
+      description = "The project's domain, if it is not Default.")
+  private Optional<String> projectDomain = Optional.empty();
+
+  @Option(
+      names = "--user-domain",
+      paramLabel = "NAME",
+      description = "The user's domain, if it is not Default.")
+  private Optional<String> userDomain = Optional.empty();
+
+  @Option(
+      names = "--application-credential",
+      paramLabel = "ID",
+      description = "For Keystone, in place of a user.")
+  private Optional<String> application = Optional.empty();
+
+  @Option(
+      names = "--secret-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "A file with the secret or password, in one line; - for standard input.")
+  private String secretFile = "";
+
+  @Option(
+      names = "--region",
+      paramLabel = "NAME",
+      description =
+          "Of S3, if the store does not tell it; or one of several in Keystone's catalog.")
+  private Optional<String> region = Optional.empty();
+
+  @Option(
+      names = "--storage-url",
+      paramLabel = "URL",
+      description = "Swift's account, in place of the URL that the log-in names.")
+  private Optional<String> storageUrl = Optional.empty();
+
+  @Option(
+      names = "--remote-ca",
+      paramLabel = "FILE",
+      description = "The authority of the store's certificate, as PEM. Default: the public ones.")
+  private Optional<String> caFile = Optional.empty();
+
+  @Option(names = "--replace", description = "Replace a remote of this name, as for a new secret.")
+  private boolean replace;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    JsonNode sent =
+        api.callAsSent(RemoteRequests.ADD, new RemoteRequests.Adding(name, replace), access());
+    out.println(
+        json ? sent.toString() : RemoteCommand.line(api.read(sent, RemoteCheck.class), "is added"));
+  }
+
+  private RemoteAccess access() {
+    if (accessKey.isEmpty() && user.isEmpty() && application.isEmpty()) {
+      throw new UserMistake(
+          "who logs in there? Give --access-key, --swift-user or --application-credential");
+    }
+    if (project.isEmpty() && (projectDomain.isPresent() || userDomain.isPresent())) {
+      throw new UserMistake("--project-domain and --user-domain need --project");
+    }
+    RemoteAccess access =
+        new RemoteAccess(
+            url,
+            accessKey,
+            user,
+            project.map(
+                given ->
+                    new RemoteAccess.Project(
+                        given,
+                        projectDomain.orElse(DEFAULT_DOMAIN),
+                        userDomain.orElse(DEFAULT_DOMAIN))),
+            application,
+            GivenFile.text(secretFile, "--secret-file").strip(),
+            region,
+            storageUrl,
+            caFile.map(file -> GivenFile.text(file, "--remote-ca " + file)));
+    try {
+      access.check();
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+    return access;
+  }
+}

@@ -1,0 +1,107 @@
+package org.martlet.proxyserver.remote;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Paging;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.front.ApiCode;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.remote.Remotes;
+import org.martlet.storageservice.remote.Remotes.RemoteCheck;
+import org.martlet.storageservice.remote.Remotes.RemoteInfo;
+
+/// Lets operators name other stores. No response has a secret.
+public record RemoteRequests(Remotes remotes, Remotes.Uses uses) {
+  public static final Operation<Paging, None, RemotePage> LIST =
+      Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
+          .with(Paging.class)
+          .returns(RemotePage.class);
+  public static final Operation<Adding, RemoteAccess, RemoteCheck> ADD =
+      Operation.change(
+              "addRemote",
+              "PUT /remotes/{remote}",
+              Right.OPERATOR,
+              "remote:Add",
+              "Tries another store, and keeps it as a remote.")
+          .with(Adding.class)
+          .takes(RemoteAccess.class)
+          .returns(RemoteCheck.class);
+  public static final Operation<Named, None, RemoteCheck> CHECK =
+      Operation.read(
+              "checkRemote",
+              "POST /remotes/{remote}/check",
+              Right.OPERATOR,
+              "Logs in at a remote, and counts its buckets.")
+          .with(Named.class)
+          .returns(RemoteCheck.class);
+  public static final Operation<Named, None, None> REMOVE =
+      Operation.change(
+              "removeRemote",
+              "DELETE /remotes/{remote}",
+              Right.OPERATOR,
+              "remote:Remove",
+              "Forgets a remote that nothing needs.")
+          .with(Named.class);
+
+  public record Named(String remote) {}
+
+  public record Adding(String remote, @OrEmpty boolean replace) {}
+
+  public record RemotePage(List<RemoteInfo> remotes, Optional<String> next) {}
+
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        LIST.to(this::list), ADD.to(this::add), CHECK.to(this::check), REMOVE.to(this::remove));
+  }
+
+  private RemotePage list(AdminCall<Paging, None> call) throws InterruptedException {
+    var page = remotes.list(call.parameters().after(), call.parameters().size());
+    return new RemotePage(page.found(), page.last());
+  }
+
+  private RemoteCheck add(AdminCall<Adding, RemoteAccess> call)
+      throws IOException, InterruptedException {
+    String name = call.parameters().remote();
+    call.changes(name);
+    try {
+      return remotes
+          .add(name, call.body(), call.parameters().replace(), uses)
+          .orElseThrow(
+              () ->
+                  new ApiException(
+                      ApiCode.ALREADY_EXISTS,
+                      "The remote "
+                          + name
+                          + " exists with other settings: choose another name, or use --replace."));
+    } catch (SourceFault e) {
+      throw failed(e);
+    }
+  }
+
+  private RemoteCheck check(AdminCall<Named, None> call) throws InterruptedException {
+    try {
+      return remotes.check(call.parameters().remote());
+    } catch (SourceFault e) {
+      throw failed(e);
+    }
+  }
+
+  private None remove(AdminCall<Named, None> call) throws InterruptedException {
+    call.changes(call.parameters().remote());
+    remotes.remove(call.parameters().remote(), uses);
+    return None.NONE;
+  }
+
+  public static ApiException failed(SourceFault fault) {
+    return new ApiException(
+        ApiCode.REMOTE_FAILED, "The remote cannot be read: " + fault.getMessage());
+  }
+}
