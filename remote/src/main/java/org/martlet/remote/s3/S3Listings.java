@@ -25,10 +25,13 @@ final class S3Listings {
   static final Query BUCKETS = Query.NONE.and("max-buckets", "10000");
   private static final int MAX_BUCKET_PAGES = 1000;
 
-  private final S3Requests requests;
+  /// MinIO adds this to the marker of a first page.
+  private static final String MINIO_MARK = "[minio_cache:v2,return:]";
+
+  private final S3Requests requests;  private final RemoteKind kind;
   private volatile boolean lacksVersions;
 
-  S3Listings(S3Requests requests) {
+  S3Listings(S3Requests requests, RemoteKind kind) { this.kind = kind;
     this.requests = requests;
   }
 
@@ -76,11 +79,8 @@ final class S3Listings {
       String bucket, String prefix, String delimiter, String after, int limit, Optional<String> id)
       throws SourceFault {
     Query all = query(Query.NONE.and("list-type", "2"), prefix, delimiter, limit);
-    return Pages.read(
-        query -> page(requests.get(bucket, query), xml -> ListingXml.objects(xml, all, id)),
-        all.and("start-after", after),
-        VersionMarker.after(after),
-        limit);
+    return read(query -> page(requests.get(bucket, query), xml -> ListingXml.objects(xml, all, id)), all.and("start-after", after), VersionMarker.after(after), limit,
+ marked -> all.and("continuation-token", Base64.getEncoder().encodeToString(marked.name().getBytes(StandardCharsets.UTF_8))));
   }
 
   VersionPage versions(
@@ -89,8 +89,7 @@ final class S3Listings {
     if (!lacksVersions) {
       Query all = query(Query.flag("versions"), prefix, delimiter, limit);
       VersionPage page =
-          Pages.read(
-              query -> versions(bucket, query, all), ListingXml.after(all, after), after, limit);
+          read(query -> versions(bucket, query, all), ListingXml.after(all, after), after, limit, marked -> ListingXml.after(all, marked));
       if (!lacksVersions) {
         return page;
       }
@@ -107,6 +106,17 @@ final class S3Listings {
       return Pages.Sent.NOTHING;
     }
     return page(reply, xml -> ListingXml.versions(xml, all));
+  }
+
+  /// After a plain name as the marker, MinIO can report the end too early: it counts names that it
+  /// passes over, such as `d-1` before `d/1`. So an end is confirmed with a marker of its own form.
+  private VersionPage read(Pages.Fetch source, Query first, VersionMarker after, int limit, Function<VersionMarker, Query> ofMinio) throws SourceFault {
+    return Pages.read(query -> {
+      Pages.Sent sent = source.fetch(query);
+      if (kind != RemoteKind.MINIO || sent.next().isPresent() || after.name().isEmpty() || !query.equals(first)) { return sent; }
+      VersionMarker last = sent.entries().isEmpty() ? after : sent.entries().getLast().marker();
+      return new Pages.Sent(sent.entries(), Optional.of(ofMinio.apply(new VersionMarker(last.name() + MINIO_MARK, last.id()))));
+    }, first, after, limit);
   }
 
   private static boolean isNotImplemented(Reply reply) {

@@ -59,7 +59,7 @@ public final class S3Source implements Source {
   public S3Source(Remote remote, SourceHttp http, InstantSource clock) {
     this.kind = remote.kind();
     this.requests = new S3Requests(remote, http, clock);
-    this.listings = new S3Listings(requests);
+    this.listings = new S3Listings(requests, kind);
   }
 
   /// Finds out kind and region from the list of buckets.
