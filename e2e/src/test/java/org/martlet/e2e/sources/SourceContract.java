@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -125,15 +127,23 @@ abstract class SourceContract {
   }
 
   /// Stores with directories order such names in another way than S3.
-  @Test void noPageSkipsNamesThatDifferInPunctuation() throws Exception {
+  @Test
+  void noPageSkipsNamesThatDifferInPunctuation() throws Exception {
     create("tangle");
     boolean keeps = enableVersions("tangle");
     Random random = new Random(1);
     List<String> written = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
-      String name = "k" + random.ints(random.nextInt(4), 0, 4).mapToObj(List.of("-k", ".k", "d/k", "d-k")::get).collect(Collectors.joining());
+      String name =
+          "k"
+              + random
+                  .ints(random.nextInt(4), 0, 4)
+                  .mapToObj(List.of("-k", ".k", "d/k", "d-k")::get)
+                  .collect(Collectors.joining());
       put("tangle", name, "x");
-      if (keeps || !written.contains(name)) { written.add(name); }
+      if (keeps || !written.contains(name)) {
+        written.add(name);
+      }
     }
     written.sort(RowNames::compare);
     for (int limit : List.of(2, 7)) {
@@ -158,8 +168,10 @@ abstract class SourceContract {
     for (String after : List.of("b", "d", "d-", "d/", "d/11", "d/e", "d/z", "z")) {
       assertListing(bucket, "", "", after, 1000);
     }
-    for (String after : List.of("a", "d/1", "z")) { assertListing(bucket, "d/", "/", after, 2); }
-for (String name : NAMES) {
+    for (String after : List.of("a", "d/1", "z")) {
+      assertListing(bucket, "d/", "/", after, 2);
+    }
+    for (String name : NAMES) {
       assertThat(text(history(bucket, name, 1000).getFirst().in(bucket))).isEqualTo(name);
     }
   }
@@ -240,6 +252,7 @@ for (String name : NAMES) {
       return;
     }
     put("history", "o", "one");
+    assertThat(text(ObjectRef.current("history", "o"))).isEqualTo("one");
     delete("history", "o");
     put("history", "o", "two");
     delete("history", "o");

@@ -1,6 +1,8 @@
 package org.martlet.remote.s3;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -9,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.martlet.common.replication.RowNames;
 import org.martlet.remote.ListedVersion;
+import org.martlet.remote.RemoteKind;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceBucket;
 import org.martlet.remote.SourceFault;
@@ -28,10 +31,12 @@ final class S3Listings {
   /// MinIO adds this to the marker of a first page.
   private static final String MINIO_MARK = "[minio_cache:v2,return:]";
 
-  private final S3Requests requests;  private final RemoteKind kind;
+  private final S3Requests requests;
+  private final RemoteKind kind;
   private volatile boolean lacksVersions;
 
-  S3Listings(S3Requests requests, RemoteKind kind) { this.kind = kind;
+  S3Listings(S3Requests requests, RemoteKind kind) {
+    this.kind = kind;
     this.requests = requests;
   }
 
@@ -78,18 +83,41 @@ final class S3Listings {
   VersionPage objects(
       String bucket, String prefix, String delimiter, String after, int limit, Optional<String> id)
       throws SourceFault {
+    if (isOutside(after, prefix)) {
+      return RowNames.compare(after, prefix) < 0
+          ? objects(bucket, prefix, delimiter, "", limit, id)
+          : Pages.page(List.of(), limit, false);
+    }
     Query all = query(Query.NONE.and("list-type", "2"), prefix, delimiter, limit);
-    return read(query -> page(requests.get(bucket, query), xml -> ListingXml.objects(xml, all, id)), all.and("start-after", after), VersionMarker.after(after), limit,
- marked -> all.and("continuation-token", Base64.getEncoder().encodeToString(marked.name().getBytes(StandardCharsets.UTF_8))));
+    return read(
+        query -> page(requests.get(bucket, query), xml -> ListingXml.objects(xml, all, id)),
+        all.and("start-after", after),
+        VersionMarker.after(after),
+        limit,
+        marked ->
+            all.and(
+                "continuation-token",
+                Base64.getEncoder()
+                    .encodeToString(marked.name().getBytes(StandardCharsets.UTF_8))));
   }
 
   VersionPage versions(
       String bucket, String prefix, String delimiter, VersionMarker after, int limit)
       throws SourceFault {
+    if (isOutside(after.name(), prefix)) {
+      return RowNames.compare(after.name(), prefix) < 0
+          ? versions(bucket, prefix, delimiter, VersionMarker.START, limit)
+          : Pages.page(List.of(), limit, false);
+    }
     if (!lacksVersions) {
       Query all = query(Query.flag("versions"), prefix, delimiter, limit);
       VersionPage page =
-          read(query -> versions(bucket, query, all), ListingXml.after(all, after), after, limit, marked -> ListingXml.after(all, marked));
+          read(
+              query -> versions(bucket, query, all),
+              ListingXml.after(all, after),
+              after,
+              limit,
+              marked -> ListingXml.after(all, marked));
       if (!lacksVersions) {
         return page;
       }
@@ -110,13 +138,35 @@ final class S3Listings {
 
   /// After a plain name as the marker, MinIO can report the end too early: it counts names that it
   /// passes over, such as `d-1` before `d/1`. So an end is confirmed with a marker of its own form.
-  private VersionPage read(Pages.Fetch source, Query first, VersionMarker after, int limit, Function<VersionMarker, Query> ofMinio) throws SourceFault {
-    return Pages.read(query -> {
-      Pages.Sent sent = source.fetch(query);
-      if (kind != RemoteKind.MINIO || sent.next().isPresent() || after.name().isEmpty() || !query.equals(first)) { return sent; }
-      VersionMarker last = sent.entries().isEmpty() ? after : sent.entries().getLast().marker();
-      return new Pages.Sent(sent.entries(), Optional.of(ofMinio.apply(new VersionMarker(last.name() + MINIO_MARK, last.id()))));
-    }, first, after, limit);
+  private VersionPage read(
+      Pages.Fetch source,
+      Query first,
+      VersionMarker after,
+      int limit,
+      Function<VersionMarker, Query> ofMinio)
+      throws SourceFault {
+    return Pages.read(
+        query -> {
+          Pages.Sent sent = source.fetch(query);
+          if (kind != RemoteKind.MINIO
+              || sent.next().isPresent()
+              || after.name().isEmpty()
+              || !query.equals(first)) {
+            return sent;
+          }
+          VersionMarker last = sent.entries().isEmpty() ? after : sent.entries().getLast().marker();
+          return new Pages.Sent(
+              sent.entries(),
+              Optional.of(ofMinio.apply(new VersionMarker(last.name() + MINIO_MARK, last.id()))));
+        },
+        first,
+        after,
+        limit);
+  }
+
+  /// MinIO refuses such a marker, and Garage lists nothing after it.
+  private static boolean isOutside(String marker, String prefix) {
+    return !marker.isEmpty() && !marker.startsWith(prefix);
   }
 
   private static boolean isNotImplemented(Reply reply) {

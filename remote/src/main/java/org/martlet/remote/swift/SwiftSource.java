@@ -238,7 +238,19 @@ public final class SwiftSource implements Source {
     if (!VERSION_ID.matcher(object.id().orElse(ListedVersion.NULL)).matches()) {
       throw new SourceFault(Kind.NO_SUCH_KEY, "Swift has no version ids of this form");
     }
+    if (range.isPresent() && object.id().isEmpty()) {
+      return read(read, describe(object).ref(), range);
+    }
     Reply reply = send(read, object, AS_STORED, range);
+    Optional<String> current = reply.header("X-Object-Version-Id");
+    if (object.id().isEmpty()
+        && current.isPresent()
+        && reply.header("X-Symlink-Target").isPresent()) {
+      // With versioning, Swift shows its own link to the current version.
+      reply.body().close();
+      return read(
+          read, new ObjectRef(object.bucket(), object.name(), current, object.etag()), range);
+    }
     if (SwiftReplies.isStaticManifest(reply)) {
       // Swift sends a manifest as JSON, which hides the object's own type.
       try {
