@@ -20,6 +20,7 @@ import org.martlet.proxyserver.front.Healthcheck;
 import org.martlet.proxyserver.front.JsonApi;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.proxyserver.minio.MinioAdminApi;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.swift.rules.DomainRemap;
 
@@ -32,13 +33,19 @@ import org.martlet.proxyserver.swift.rules.DomainRemap;
 /// 4. Any other path that can begin with a bucket's name belongs to the S3 API. But a request that
 ///    looks like one for Swift gets Swift's error, unless that bucket is open to others.
 ///
-/// STS shares the addresses of the S3 API, and gets the calls at `/`.
+/// STS shares the addresses of the S3 API, and gets the calls at `/`. [MinioAdminApi] shares them,
+/// too.
 ///
 /// - Threads: any; blocks.
 final class Dispatcher implements Filter.Next {
   /// The handler of each API, with its filters.
   record Apis(
-      Filter.Next s3, Filter.Next sts, Filter.Next swift, Filter.Next json, Filter.Next health) {}
+      Filter.Next s3,
+      Filter.Next sts,
+      Filter.Next minio,
+      Filter.Next swift,
+      Filter.Next json,
+      Filter.Next health) {}
 
   /// The APIs that a port serves.
   enum Port {
@@ -138,6 +145,9 @@ final class Dispatcher implements Filter.Next {
   private Filter.Next apiOf(Request request, RequestAudit audit) {
     if (hasS3 && isS3(request)) {
       audit.cameBy(AuditEntry.Api.S3);
+      if (MinioAdminApi.takes(request) && !marks.hasBucketInHost(request)) {
+        return apis.minio;
+      }
       return marks.isOfSts(request) ? apis.sts : apis.s3;
     }
     if (request.rawPath().equals(Healthcheck.PATH)) {

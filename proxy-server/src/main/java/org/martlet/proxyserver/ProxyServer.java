@@ -43,10 +43,13 @@ import org.martlet.proxyserver.front.Healthcheck;
 import org.martlet.proxyserver.front.Pipeline;
 import org.martlet.proxyserver.front.Tracing;
 import org.martlet.proxyserver.front.TransactionIds;
+import org.martlet.proxyserver.minio.MinioAdminApi;
 import org.martlet.proxyserver.s3.S3Api;
 import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
+import org.martlet.proxyserver.usage.QuotaService;
+import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.keystore.KeyWatch;
@@ -127,7 +130,8 @@ public final class ProxyServer implements AutoCloseable {
             access,
             counted(s3, clients),
             counted(swift, clients),
-            json);
+            json,
+            minioAdmin(config, process, access, services, rules));
     S3Marks marks = new S3Marks(config.s3().domains(), s3);
     Dispatcher shared = new Dispatcher(config, Dispatcher.Port.SHARED, apis, marks);
     Dispatcher onlyS3 = new Dispatcher(config, Dispatcher.Port.ONLY_S3, apis, marks);
@@ -205,14 +209,32 @@ public final class ProxyServer implements AutoCloseable {
       AccessControl access,
       Filter.Next s3,
       Filter.Next swift,
-      Filter.Next json) {
+      Filter.Next json,
+      Filter.Next minio) {
     Filter httpsOnly = httpsOnly(config, process);
     return new Dispatcher.Apis(
         Filter.chain(List.of(log, httpsOnly), s3),
         Filter.chain(List.of(log, httpsOnly, new CatchErrors()), access.query(config.s3())),
+        Filter.chain(List.of(log, httpsOnly, new CatchErrors(MinioAdminApi::error)), minio),
         swift,
         json,
         Filter.chain(List.of(new CatchErrors()), new Healthcheck()));
+  }
+
+  private static MinioAdminApi minioAdmin(
+      ProxyServerConfig config,
+      ProxyEnvironment process,
+      AccessControl access,
+      StorageService services,
+      OperatorRules rules) {
+    return new MinioAdminApi(
+        access.signatures(config.s3()),
+        access.administration(),
+        new QuotaService(services, rules),
+        new UsageService(services),
+        process.cluster(),
+        access.users()::countWrongKey,
+        new SecureRandom());
   }
 
   /// Opens the port for both APIs, and the one for S3 alone if it is configured.

@@ -46,7 +46,7 @@ public record AdminErrors(AdminTable table) {
   }
 
   /// For a failure that the handler has not put into its own words.
-  static ApiException of(Failure failure) {
+  public static ApiException of(Failure failure) {
     ApiCode code =
         switch (failure.kind()) {
           case INVALID -> ApiCode.INVALID_REQUEST;

@@ -45,7 +45,7 @@ final class ForeignApis {
     }
     return new S3Exception(
         ErrorCode.NOT_IMPLEMENTED,
-        "This path belongs to MinIO's own API (mc admin, mc quota), which this"
-            + " server does not have. Use the command martlet, and GET /ready.");
+        "This path belongs to MinIO's own API. Of that, this server has the health checks, and the"
+            + " requests of mc admin, which must be signed with SigV4 and an empty region.");
   }
 }

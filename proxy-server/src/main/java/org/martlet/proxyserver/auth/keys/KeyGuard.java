@@ -85,7 +85,7 @@ public final class KeyGuard {
   }
 
   /// Users choose descriptions, but only an operator's import gives this one to a chosen id.
-  private boolean isOfVariables(AccessKey key) {
+  public boolean isOfVariables(AccessKey key) {
     return key.description().equals(OF_VARIABLES) && keys.isImported(key);
   }
 }

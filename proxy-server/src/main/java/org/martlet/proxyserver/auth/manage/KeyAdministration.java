@@ -51,6 +51,11 @@ public final class KeyAdministration {
     return keys.state(visible(manager, id));
   }
 
+  /// Whether it is the key that every start of the server applies.
+  public boolean isOfVariables(AccessKey key) {
+    return guard.isOfVariables(key);
+  }
+
   /// Makes a random key for a local user.
   public AccessKeys.Made create(Manager manager, Wanted wanted) throws InterruptedException {
     return createInSession(manager, wanted, "");

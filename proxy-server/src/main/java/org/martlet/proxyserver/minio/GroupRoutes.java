@@ -1,0 +1,74 @@
+package org.martlet.proxyserver.minio;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.proxyserver.auth.manage.GroupAdministration;
+import org.martlet.proxyserver.auth.manage.Manager;
+import org.martlet.proxyserver.front.ApiCode;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.storageservice.rights.OwnUsers;
+
+/// `mc admin group`.
+record GroupRoutes(GroupAdministration groups) {
+  record Membership(String group, @OrEmpty List<String> members, @OrEmpty boolean isRemove) {}
+
+  record GroupInfo(
+      String name, String status, List<String> members, String policy, Instant updatedAt) {}
+
+  List<MinioRoute> routes() {
+    return List.of(
+        MinioRoute.forManagers("PUT update-group-members", this::update),
+        MinioRoute.forManagers("PUT set-group-status", this::setStatus),
+        MinioRoute.forManagers("GET group", this::info),
+        MinioRoute.forManagers("GET groups", this::list));
+  }
+
+  private Response update(MinioCall call) throws InterruptedException {
+    Manager manager = call.manager();
+    Membership asked = call.message(Membership.class);
+    Set<String> logins = asked.members.stream().map(manager::login).collect(Collectors.toSet());
+    if (!asked.isRemove) {
+      groups.addMembers(manager, asked.group, logins);
+    } else if (!logins.isEmpty()) {
+      groups.removeMembers(manager, asked.group, logins);
+    } else {
+      try {
+        groups.remove(manager, asked.group);
+      } catch (ApiException problem) {
+        throw MinioException.renamed(problem, ApiCode.IN_USE, "XMinioAdminGroupNotEmpty");
+      }
+    }
+    return MinioCall.done(200);
+  }
+
+  /// Jobs enable every group that they make, and only a change takes an operator.
+  private Response setStatus(MinioCall call) throws InterruptedException {
+    String name = call.parameter("group");
+    boolean disabled = MinioCall.isDisabled(call.parameter("status"));
+    if (groups.get(call.manager(), name).disabled() != disabled) {
+      groups.setDisabled(call.manager(), name, disabled);
+    }
+    return MinioCall.done(200);
+  }
+
+  private Response info(MinioCall call) throws InterruptedException {
+    GroupAdministration.Group group = groups.get(call.manager(), call.parameter("group"));
+    return MinioJson.answer(
+        200,
+        new GroupInfo(
+            group.name(),
+            group.disabled() ? "disabled" : "enabled",
+            group.members().stream().map(OwnUsers::nameOf).toList(),
+            String.join(",", CannedPolicies.shownNames(group.policies())),
+            group.created()));
+  }
+
+  private Response list(MinioCall call) throws InterruptedException {
+    return MinioJson.answer(
+        200, groups.list(call.manager()).stream().map(GroupAdministration.Group::name).toList());
+  }
+}
