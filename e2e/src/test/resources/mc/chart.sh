@@ -20,6 +20,7 @@ fails AccessDenied admin user svcacct add reader console
 
 mc admin user svcacct info root backup || mc admin user svcacct add --access-key backup --secret-key backup-secret root root
 says 'ParentUser: root' admin user svcacct info root backup
+says no-expiry admin user svcacct ls root root
 says backup admin accesskey ls root
 fails AccessDenied admin user svcacct add console root
 

@@ -24,4 +24,4 @@ allow() {
 }
 
 log_in root "${ROOT_SECRET:?}"
-echo miaow >cat
+echo miaow >'cat'

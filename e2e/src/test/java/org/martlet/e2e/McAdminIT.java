@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs with the real `mc admin`, in the styles of public set-ups, against `martlet server` with
-/// the least memory that it takes.
+/// the smallest heap that it takes.
 @Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class McAdminIT {

@@ -86,7 +86,8 @@ record ServiceAccountRoutes(Administration admin) {
       Optional<String> policy,
       @JsonUnwrapped KeyLabel label,
       Optional<Instant> expiration) {
-    static Account of(AccessKey key, String parent, Optional<String> policy) {
+    static Account of(
+        AccessKey key, String parent, Optional<String> policy, Optional<Instant> expiration) {
       return new Account(
           key.id(),
           parent,
@@ -96,7 +97,12 @@ record ServiceAccountRoutes(Administration admin) {
           key.policy().isEmpty(),
           policy,
           KeyLabel.parse(key.description()),
-          key.expires());
+          expiration);
+    }
+
+    /// In a list, `mc` needs an expiration.
+    static Account listed(AccessKey key, String parent) {
+      return of(key, parent, Optional.empty(), Optional.of(key.expires().orElse(Instant.EPOCH)));
     }
   }
 
@@ -163,7 +169,8 @@ record ServiceAccountRoutes(Administration admin) {
             ? key.policy().get().asSent()
             : implied(call, key.user()).toString();
     return call.encrypted(
-        Account.of(key, nameOf(key.user(), keysOf(call, key.user())), Optional.of(policy)));
+        Account.of(
+            key, nameOf(key.user(), keysOf(call, key.user())), Optional.of(policy), key.expires()));
   }
 
   /// The policies of a user and of the user's groups. Members can read only those that bind them.
@@ -281,7 +288,7 @@ record ServiceAccountRoutes(Administration admin) {
     String parent = nameOf(login, own);
     return own.stream()
         .filter(this::isServiceAccount)
-        .map(key -> Account.of(key, parent, Optional.empty()))
+        .map(key -> Account.listed(key, parent))
         .toList();
   }
 

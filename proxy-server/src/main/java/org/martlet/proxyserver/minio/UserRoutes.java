@@ -121,7 +121,7 @@ record UserRoutes(Administration admin) {
     }
   }
 
-  /// It administers only as far as its user may: a member has service accounts made with it.
+  /// It administers only as far as its user may: a member can manage only its own keys.
   static AccessKeys.Wanted adminKey(String login) {
     return new AccessKeys.Wanted(login, "", Optional.empty(), false).withAdmin(true);
   }
