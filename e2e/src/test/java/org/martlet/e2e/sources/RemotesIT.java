@@ -1,0 +1,45 @@
+package org.martlet.e2e.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.Tenant;
+
+/// An operator who has logged in names an account of the same cluster as a remote.
+@ExtendWith(SharedCluster.class)
+class RemotesIT {
+  @Test
+  void theCommandAddsARemoteAndRemovesIt(Tenant tenant, @TempDir Path work) throws IOException {
+    Path secret = Files.writeString(work.resolve("secret"), Tenant.KEY + "\n");
+    assertThat(
+            martlet(
+                tenant,
+                "remote",
+                "add",
+                "itself",
+                tenant.url(),
+                "--access-key",
+                tenant.owner(),
+                "--secret-file",
+                secret.toString()))
+        .contains("itself is added: Martlet at " + tenant.url());
+    assertThat(martlet(tenant, "remote", "remove", "itself")).contains("itself is removed");
+  }
+
+  private static String martlet(Tenant tenant, String... arguments) {
+    var login =
+        Map.of("ST_AUTH", tenant.url() + "/auth/v1.0", "ST_USER", "admin:admin", "ST_KEY", "admin");
+    try (MartletProcess command = MartletProcess.start(login, arguments)) {
+      assertThat(command.exitCode()).as(command.output()).isZero();
+      return command.output();
+    }
+  }
+}
