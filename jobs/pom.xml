@@ -25,6 +25,10 @@
       <artifactId>martlet-storage-service</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -47,6 +51,12 @@
     <dependency>
       <groupId>org.martlet</groupId>
       <artifactId>martlet-storage-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.martlet</groupId>
+      <artifactId>martlet-remote</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -5,12 +5,14 @@ import java.util.function.DoubleSupplier;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.jobs.imports.ImportJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// The jobs of a process, over its storage service. Any process can ask for work; only proxies
 /// [#resume] it.
-public record Jobs(StorageService service, EncryptionJob encryption, BucketMoves moves)
+public record Jobs(
+    StorageService service, EncryptionJob encryption, BucketMoves moves, ImportJobs imports)
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
@@ -33,25 +35,28 @@ public record Jobs(StorageService service, EncryptionJob encryption, BucketMoves
             service.layers().encrypter(),
             most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
             own.clock());
-    return new Jobs(service, encryption, moves);
+    return new Jobs(service, encryption, moves, ImportJobs.over(service));
   }
 
-  /// Has this process take part in the jobs that rewrite stored objects.
+  /// Has this process take part in the jobs that rewrite or import objects.
   ///
   /// @param share of a job's rates that clients leave now: over 0, at most 1
   public void resume(DoubleSupplier share) {
     service.encryption().ifPresent(any -> encryption.resume(share));
     moves.resume(service.storage(), service.layers().mover(), share);
+    imports.resume(share);
   }
 
   /// For the operators' list, by their kind.
   public Map<String, StoredJobs> listed() {
-    return Map.of(EncryptionJob.NAME, encryption, BucketMoves.NAME, moves);
+    return Map.of(
+        EncryptionJob.NAME, encryption, BucketMoves.NAME, moves, ImportJobs.KIND, imports);
   }
 
   @Override
   public void close() {
     encryption.close();
     moves.close();
+    imports.close();
   }
 }

@@ -46,7 +46,7 @@ public record Progress(
       return new Amount(1, entry.bytes());
     }
 
-    Amount plus(Amount other) {
+    public Amount plus(Amount other) {
       return new Amount(objects + other.objects, bytes + other.bytes);
     }
   }

@@ -3,7 +3,8 @@
 ///
 /// Here are also the kinds that go over a `Catalog` with a `Task`: they encrypt what is stored, or
 /// move it to another storage policy. Any step of these may run twice, or in two proxies at once;
-/// see `docs/adr/0035-rewrites.md`. The reports of inventories are in `inventory`.
+/// see `docs/adr/0035-rewrites.md`. The reports of inventories are in `inventory`, and imports in
+/// `imports`.
 @NullMarked
 package org.martlet.jobs;
 

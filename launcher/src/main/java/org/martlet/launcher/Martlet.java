@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.martlet.cli.bench.BenchCommand;
 import org.martlet.cli.declare.ApplyFileCommand;
-import org.martlet.cli.declare.ImportCommand;
 import org.martlet.cli.device.DeviceInfoCommand;
 import org.martlet.cli.device.InitDeviceCommand;
 import org.martlet.cli.device.ObjectInfoCommand;
 import org.martlet.cli.device.RejoinDeviceCommand;
 import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.encryption.EncryptionCommand;
+import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.plan.PlanCommand;
 import org.martlet.cli.remote.RemoteCommand;
@@ -155,7 +155,7 @@ public final class Martlet implements Runnable {
             new PoliciesCommand(),
             new ApplyFileCommand(),
             new RemoteCommand(),
-            new ImportCommand(),
+            new ImportCommands(),
             new AccessCommand(),
             new IdentityCommand(),
             new AccountsCommand(),

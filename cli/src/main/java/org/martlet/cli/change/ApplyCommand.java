@@ -1,13 +1,12 @@
 package org.martlet.cli.change;
 
-import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.Confirmation;
 import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.control.change.DiskSurvey;
@@ -179,14 +178,6 @@ public final class ApplyCommand extends LayoutCommand {
     if (yes || plan.steps() == 0) {
       return;
     }
-    Console console =
-        Optional.ofNullable(System.console())
-            .filter(Console::isTerminal)
-            .orElseThrow(
-                () -> new UserMistake("nothing was changed: without a terminal, add --yes"));
-    String answer = String.valueOf(console.readLine("Go on? [y/N] "));
-    if (!List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
-      throw new UserMistake("nothing was changed");
-    }
+    Confirmation.ask();
   }
 }

@@ -40,9 +40,9 @@ import picocli.CommandLine.Parameters;
       "",
       ApiCommand.EXIT_CODES
     })
-public final class ImportCommand extends PlanCommand {
+public class ImportCommand extends PlanCommand {
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "ARCHIVE",
       description =
           "The ZIP files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'; - for"
@@ -78,6 +78,10 @@ public final class ImportCommand extends PlanCommand {
 
   @Override
   protected void run(PrintWriter out) throws Refused {
+    if (files.isEmpty()) {
+      throw new UserMistake(
+          "give a command, such as 'run REMOTE', or an ARCHIVE of MinIO; see --help");
+    }
     if (account != null && !TempAuthUser.isAccount(account)) {
       throw new UserMistake("--account must be what stands before the colon in the names of users");
     }

@@ -10,6 +10,11 @@ public interface StoredJobs {
   /// No more jobs of one kind are listed, so that the list has a bounded cost.
   int MAX_LISTED = 100;
 
+  /// Whether the second part of a job's name is an account.
+  default boolean namesAccounts() {
+    return true;
+  }
+
   /// The jobs as they are now; [#MAX_LISTED] at most.
   List<ListedJob> list() throws InterruptedException;
 

@@ -147,7 +147,7 @@ public final class JobList {
     if (kind == null) {
       return services.stream().filter(one -> one.status().name().equals(name)).findFirst();
     }
-    if (parts.length > 1) {
+    if (parts.length > 1 && kind.namesAccounts()) {
       parts[1] = accounts.stored(parts[1]);
     }
     return kind.find(String.join("/", parts));

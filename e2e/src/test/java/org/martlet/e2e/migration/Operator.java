@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.martlet.cli.declare.ImportCommand;
+import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
@@ -16,7 +16,7 @@ import picocli.CommandLine;
 /// Runs commands in this process, with the secret of a cluster. Each returns all that it printed.
 record Operator(LocalCluster cluster) {
   String imports(String... arguments) {
-    return run(new ImportCommand(), 0, arguments);
+    return run(new ImportCommands(), 0, arguments);
   }
 
   String users(String... arguments) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.declare.Account;
-import org.martlet.cli.declare.ImportCommand;
+import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Headers;
@@ -244,6 +244,6 @@ class ImportIT {
     }
     Stream<String> words = Stream.of(archive.toString(), "--account", account);
     return machine.run(
-        0, new ImportCommand(), Stream.concat(words, Stream.of(options)).toList(), account);
+        0, new ImportCommands(), Stream.concat(words, Stream.of(options)).toList(), account);
   }
 }

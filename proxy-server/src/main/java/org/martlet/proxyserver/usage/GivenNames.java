@@ -13,7 +13,7 @@ import org.martlet.proxyserver.swift.Constraints;
 ///
 /// @param prefixes those of accounts in storage URLs; a request may leave out the first
 public record GivenNames(Supplier<List<String>> prefixes, Constraints constraints) {
-  String account(String name) {
+  public String account(String name) {
     ObjectPath path = ObjectPath.account(new AccountNames(prefixes.get()).stored(checked(name)));
     constraints.checkNames(path);
     return path.account();

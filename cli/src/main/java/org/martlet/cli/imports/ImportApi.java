@@ -1,0 +1,162 @@
+package org.martlet.cli.imports;
+
+import com.google.common.collect.Comparators;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.cli.user.UserApi;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.json.Json;
+import org.martlet.common.runtime.Failures;
+import org.martlet.control.operator.Pause;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
+import org.martlet.jobs.imports.BucketPair;
+import org.martlet.jobs.imports.Finding;
+import org.martlet.jobs.imports.ImportStatus;
+import org.martlet.jobs.imports.Limits;
+import org.martlet.jobs.imports.RemoteImport;
+import org.martlet.jobs.imports.RemoteImport.OpenBucket;
+import org.martlet.jobs.imports.RemoteImport.OpenBuckets;
+import org.martlet.jobs.imports.Selection;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.jobs.ImportRequests;
+import org.martlet.proxyserver.jobs.ImportRequests.BucketsAfter;
+import org.martlet.proxyserver.jobs.ImportRequests.OfRemote;
+
+/// The operations on one remote's import, with their pages.
+record ImportApi(UserApi proxy, String remote) {
+  private static final Duration FIRST_LOOK = Duration.ofMillis(100);
+  private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final Duration LINE = Duration.ofSeconds(10);
+  private static final int MAX_REQUEST_BYTES = 60_000;
+
+  void open(List<BucketPair> pairs, boolean attach) throws Refused {
+    var opening = new ImportRequests.Opening(pairs, attach);
+    if (pairs.size() > RemoteImport.MAX_BUCKETS
+        || (pairs.size() > 1 && Json.bytes(opening).length > MAX_REQUEST_BYTES)) {
+      open(pairs.subList(0, pairs.size() / 2), attach);
+      open(pairs.subList(pairs.size() / 2, pairs.size()), attach);
+    } else {
+      proxy.call(ImportRequests.OPEN, new OfRemote(remote), opening);
+    }
+  }
+
+  ImportStatus copy(Selection selection, Limits.LimitChange limits) throws Refused {
+    return proxy.call(
+        ImportRequests.COPY,
+        new OfRemote(remote),
+        new ImportRequests.CopyOrder(Optional.of(selection), Optional.of(limits)));
+  }
+
+  ImportStatus verify(Selection selection, Limits.LimitChange limits, boolean bytes)
+      throws Refused {
+    return proxy.call(
+        ImportRequests.VERIFY,
+        new OfRemote(remote),
+        new ImportRequests.VerifyOrder(Optional.of(selection), Optional.of(limits), bytes));
+  }
+
+  Optional<ImportStatus> status() throws Refused {
+    return proxy.call(ImportRequests.SHOW, new OfRemote(remote)).last();
+  }
+
+  List<OpenBucket> buckets() throws Refused {
+    return all(ImportRequests.BUCKETS, None.NONE);
+  }
+
+  <B> List<OpenBucket> all(Operation<BucketsAfter, B, OpenBuckets> operation, B body)
+      throws Refused {
+    List<OpenBucket> all = new ArrayList<>();
+    for (Optional<String> next = Optional.of(""); next.isPresent(); ) {
+      OpenBuckets page = proxy.call(operation, new BucketsAfter(remote, next.get()), body);
+      all.addAll(page.buckets());
+      next = page.next();
+    }
+    return all;
+  }
+
+  /// Prints the progress until the pass ends. The job waits for storage servers, and so does this.
+  ImportStatus awaitEnd(ImportStatus begun, PrintWriter progress) throws Refused {
+    ImportStatus status = begun;
+    Duration waited = Duration.ZERO;
+    for (long lines = 0; !status.hasEnded(); ) {
+      Duration pause = Comparators.min(LOOK, FIRST_LOOK.plus(waited.dividedBy(50)));
+      Pause.of(pause);
+      waited = waited.plus(pause);
+      try {
+        status =
+            status()
+                .filter(now -> now.pass() == begun.pass())
+                .orElseThrow(
+                    () ->
+                        new Refused(
+                            409,
+                            "Another command has replaced this pass. See 'martlet import status "
+                                + remote
+                                + "'."));
+      } catch (Refused e) {
+        if (e.status() != 503) {
+          throw e;
+        }
+      } catch (UserMistake e) {
+        throw new UserMistake(e.getMessage() + ". The job goes on. " + howToFollow(), e);
+      }
+      if (waited.dividedBy(LINE) > lines) {
+        lines++;
+        progress.println(ImportSheet.line(status));
+        progress.flush();
+      }
+    }
+    return status;
+  }
+
+  String howToFollow() {
+    return "Follow it with 'martlet import status " + remote + " --wait'.";
+  }
+
+  /// Writes lines of JSON: the status, and then each finding.
+  void report(ImportStatus status, Path file, PrintWriter told) throws Refused {
+    long named = 0;
+    try (var lines = Files.newBufferedWriter(file)) {
+      lines.write(Json.text(status) + "\n");
+      for (Optional<Long> next = Optional.of(0L); next.isPresent(); ) {
+        var page =
+            proxy.call(
+                ImportRequests.REPORT,
+                new ImportRequests.FindingsAfter(remote, status.pass(), next.get()));
+        for (Finding finding : page.findings()) {
+          lines.write(Json.text(finding) + "\n");
+          named++;
+        }
+        next = page.next();
+      }
+    } catch (IOException e) {
+      throw new UserMistake(
+          "cannot write %s: %s. The cluster keeps the report: 'martlet import status %s --report FILE'"
+              .formatted(file, Failures.inWords(e), remote),
+          e);
+    }
+    told.println(
+        "The report is in "
+            + file
+            + (named < status.tally().problems()
+                ? "; it names " + Words.count(named) + " of the problems."
+                : "."));
+  }
+
+  void mustBeComplete(ImportStatus status) throws Refused {
+    if (status.tally().problems() > 0) {
+      throw new Refused(
+          409,
+          "Not everything is here. 'martlet import status %s --report FILE' has the names, and 'martlet import run' tries them again."
+              .formatted(remote));
+    }
+  }
+}

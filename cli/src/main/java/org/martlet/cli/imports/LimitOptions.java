@@ -1,0 +1,41 @@
+package org.martlet.cli.imports;
+
+import java.util.Optional;
+import org.martlet.common.model.ByteSize;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.jobs.imports.Limits;
+import picocli.CommandLine.Option;
+
+/// The limits of a pass. They stay for the import's later passes.
+final class LimitOptions {
+  @Option(
+      names = "--transfers",
+      paramLabel = "N",
+      description = "Objects at once, in each proxy; at first 16.")
+  private Optional<Integer> transfers = Optional.empty();
+
+  @Option(
+      names = "--bytes-per-second",
+      paramLabel = "SIZE",
+      description = "For the whole cluster, such as 64MiB; at first 0, which is no limit.")
+  private Optional<String> bytes = Optional.empty();
+
+  @Option(names = "--objects-per-second", paramLabel = "N", description = "The same in objects.")
+  private Optional<Long> objects = Optional.empty();
+
+  Limits.LimitChange checked() {
+    var change = new Limits.LimitChange(transfers, bytes.map(LimitOptions::size), objects);
+    if (change.mistake().isPresent()) {
+      throw new UserMistake(change.mistake().get());
+    }
+    return change;
+  }
+
+  private static long size(String text) {
+    try {
+      return ByteSize.parse(text).bytes();
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--bytes-per-second: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package org.martlet.cli.imports;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.jobs.imports.ImportStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `martlet import verify`.
+@Command(
+    name = "verify",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Compare each version of the source with its copy, and write a report.",
+      "It compares size, ETag, checksum, metadata, tags, ACL and locks, and changes nothing."
+    },
+    footer = {"", ImportSubcommand.CODES})
+final class VerifyCommand extends ImportSubcommand {
+  @Mixin private SelectionOptions buckets = new SelectionOptions();
+  @Mixin private LimitOptions limits = new LimitOptions();
+
+  @Option(names = "--bytes", description = "Also read all bytes on both sides.")
+  private boolean bytes;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "For the result and the problems, as lines of JSON; default: import-REMOTE-PASS.jsonl.")
+  private Optional<Path> report = Optional.empty();
+
+  @Override
+  void run(ImportApi api, PrintWriter out) throws Refused {
+    ImportStatus status =
+        api.awaitEnd(api.verify(buckets.checked(api), limits.checked(), bytes), out);
+    out.print(ImportSheet.of(status));
+    api.report(
+        status,
+        report.orElse(Path.of("import-" + api.remote() + "-" + status.pass() + ".jsonl")),
+        out);
+    out.flush();
+    api.mustBeComplete(status);
+  }
+}

@@ -1,0 +1,86 @@
+package org.martlet.jobs.imports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.copy.Comparison;
+import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.NameCopy;
+import org.martlet.storageservice.wiring.StorageService;
+
+/// This cluster, and its remotes.
+record ClusterSides(StorageService service) implements Sides {
+  private Caller caller() {
+    return new ClusterCaller("import-" + UUID.randomUUID(), service.own().clock().instant());
+  }
+
+  @Override
+  public Optional<BucketImport> open(String remote, ObjectPath bucket) {
+    return service.imports().of(bucket).filter(of -> of.isOpen() && of.remote().equals(remote));
+  }
+
+  @Override
+  public void begin(String remote, BucketPair pair, BucketImport.State state)
+      throws InterruptedException {
+    if (!service.containers().known(pair.path()).exists()) {
+      throw new Failure(
+          Failure.Kind.MISSING,
+          "There is no bucket " + ImportStore.key(pair.path()) + " here. Create it first.");
+    }
+    service
+        .imports()
+        .begin(caller(), pair.path(), remote, pair.sourceAccount(), pair.sourceBucket(), state);
+  }
+
+  @Override
+  public void change(ObjectPath bucket, BucketImport.State state) throws InterruptedException {
+    service.imports().change(caller(), bucket, state);
+  }
+
+  @Override
+  public Source source(BucketImport of) throws SourceFault {
+    Source source = service.remotes().source(of.remote());
+    return of.account().isEmpty() ? source : source.account(of.account());
+  }
+
+  @Override
+  public List<S3Row> rows(ObjectPath bucket, String afterName, int limit)
+      throws InterruptedException {
+    List<S3Row> rows = new ArrayList<>();
+    try {
+      service
+          .containers()
+          .versionRows(caller(), bucket, ListingPart.first(limit).after(afterName), "")
+          .read(rows::add);
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.UNAVAILABLE && !(failure instanceof KeyFailure)) {
+        throw failure;
+      }
+    }
+    return rows;
+  }
+
+  @Override
+  public Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException {
+    NameCopy copy = service.copies().into(caller(), name.bucket(), source);
+    return name.isWhole() ? copy.copy(name.versions()) : copy.copy(name.name());
+  }
+
+  @Override
+  public Comparison compare(ObjectPath bucket, Source source, ListedVersion version, boolean bytes)
+      throws SourceFault, InterruptedException {
+    return service.copies().into(caller(), bucket, source).compare(version, bytes);
+  }
+}

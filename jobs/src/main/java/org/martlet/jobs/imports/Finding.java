@@ -1,0 +1,45 @@
+package org.martlet.jobs.imports;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.common.base.Ascii;
+import java.util.Locale;
+import org.martlet.remote.ListedVersion;
+
+/// Something of the source that is not here as it is there.
+///
+/// @param bucket `ACCOUNT/BUCKET` here
+/// @param name empty if it concerns the whole bucket
+/// @param version the source's id; empty if it concerns the whole name
+public record Finding(Kind kind, String bucket, String name, String version, String detail) {
+  private static final int MAX_CHARS = 2048;
+
+  public enum Kind {
+    /// It could not be listed, copied or compared.
+    @JsonProperty("failed")
+    FAILED,
+    @JsonProperty("missing")
+    MISSING,
+    @JsonProperty("different")
+    DIFFERENT
+  }
+
+  public Finding {
+    name = bounded(name);
+    version = bounded(version);
+    detail = bounded(detail);
+  }
+
+  /// A source chooses these texts.
+  static String bounded(String text) {
+    return Ascii.truncate(text, MAX_CHARS, "...");
+  }
+
+  public String inWords() {
+    return kind.name().toLowerCase(Locale.ROOT)
+        + ": "
+        + bucket
+        + (name.isEmpty() ? "" : "/" + name)
+        + (version.isEmpty() || version.equals(ListedVersion.NULL) ? "" : ", version " + version)
+        + (detail.isEmpty() ? "" : ": " + detail);
+  }
+}

@@ -1,0 +1,166 @@
+package org.martlet.jobs.imports;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import org.martlet.common.job.ListedJob;
+import org.martlet.common.job.StoredJobs;
+import org.martlet.jobs.Runner;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.copy.Pins;
+import org.martlet.storageservice.wiring.StorageService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// The jobs of imports, one for each remote. Only proxies [#resume] to do the work.
+///
+/// - Cost: without imports, one request every few beats.
+/// - Threads: any; calls block.
+public final class ImportJobs implements StoredJobs, AutoCloseable {
+  public static final String KIND = "import";
+  private static final Logger LOG = LoggerFactory.getLogger(ImportJobs.class);
+  private static final int REST_BEATS = 5;
+  private static final int READ_AT_ONCE = 8;
+
+  private final SmallObjects objects;
+  private final Sides sides;
+  private final InstantSource clock;
+  private final Duration beat;
+  private final Map<String, Shift> shifts = new ConcurrentHashMap<>();
+  private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(KIND).factory());
+
+  ImportJobs(SmallObjects objects, Sides sides, InstantSource clock, Duration beat) {
+    this.objects = objects;
+    this.sides = sides;
+    this.clock = clock;
+    this.beat = beat;
+  }
+
+  public static ImportJobs over(StorageService service) {
+    return new ImportJobs(
+        service.own().in(Pins.ACCOUNT, ImportStore.CONTAINER, ImportStore.MAX_BYTES),
+        new ClusterSides(service),
+        service.own().clock(),
+        Runner.BEAT);
+  }
+
+  /// @param remote a name that a remote can have
+  public RemoteImport from(String remote) {
+    return new RemoteImport(new ImportStore(objects, remote, clock), sides, this::wake);
+  }
+
+  /// What needs a remote, in words.
+  public Optional<String> useOf(String remote) throws InterruptedException {
+    return from(remote).anyOpen(Selection.ALL).map("the import of "::concat);
+  }
+
+  @Override
+  public boolean namesAccounts() {
+    return false;
+  }
+
+  @Override
+  public List<ListedJob> list() throws InterruptedException {
+    return FewAtOnce.found(remotes(""), READ_AT_ONCE, this::listed);
+  }
+
+  @Override
+  public Optional<ListedJob> find(String name) throws InterruptedException {
+    return name.matches(KIND + "/[\\w-]{1,63}")
+        ? listed(name.substring(KIND.length() + 1))
+        : Optional.empty();
+  }
+
+  private Optional<ListedJob> listed(String remote) throws InterruptedException {
+    RemoteImport one = from(remote);
+    return one.status().map(status -> new ListedImport(one, status));
+  }
+
+  private List<String> remotes(String after) throws InterruptedException {
+    return objects.list(ImportStore.JOBS, ImportStore.JOBS + after, MAX_LISTED).stream()
+        .map(name -> name.substring(ImportStore.JOBS.length()))
+        .toList();
+  }
+
+  /// From now on, this proxy takes part in all imports. Call it once.
+  ///
+  /// @param share of the transfers that clients leave now: over 0, at most 1
+  public void resume(DoubleSupplier share) {
+    threads.execute(
+        () -> {
+          try {
+            while (!threads.isShutdown()) {
+              calls.poll(beat.toNanos() * REST_BEATS, TimeUnit.NANOSECONDS);
+              goRound(share);
+            }
+          } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  private void wake() {
+    shifts.values().forEach(Shift::wake);
+    calls.offer(true);
+  }
+
+  private void goRound(DoubleSupplier share) throws InterruptedException {
+    try {
+      for (List<String> page = remotes("");
+          !page.isEmpty();
+          page = page.size() < MAX_LISTED ? List.of() : remotes(page.getLast())) {
+        for (String remote : page) {
+          join(new ImportStore(objects, remote, clock), share);
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.atLevel(e instanceof Failure || threads.isShutdown() ? Level.DEBUG : Level.ERROR)
+          .setCause(e)
+          .log("cannot list the imports");
+    }
+  }
+
+  private void join(ImportStore store, DoubleSupplier share) throws InterruptedException {
+    Optional<ImportJob> job;
+    try {
+      job =
+          shifts.containsKey(store.remote())
+              ? Optional.empty()
+              : store.job().read().filter(ImportJob::hasWork);
+    } catch (Failure failure) {
+      LOG.debug("cannot read the import from {}", store.remote(), failure);
+      return;
+    }
+    if (job.isPresent()) {
+      Shift shift = new Shift(store, sides, job.get().pass(), beat, share);
+      shifts.put(store.remote(), shift);
+      threads.execute(
+          () -> {
+            shift.run();
+            shifts.remove(store.remote());
+            wake();
+          });
+    }
+  }
+
+  /// Gives up the work. The jobs stay, for other proxies or the next start.
+  @Override
+  public void close() {
+    shifts.values().forEach(Shift::stop);
+    threads.shutdownNow();
+  }
+}

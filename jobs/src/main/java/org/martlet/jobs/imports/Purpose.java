@@ -1,0 +1,29 @@
+package org.martlet.jobs.imports;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/// What a pass does with each name.
+public enum Purpose {
+  /// Copies what the listing here lacks, and checks the result.
+  @JsonProperty("copy")
+  COPY,
+  /// The same, but does not trust the listing. It follows a verification that has found something.
+  @JsonProperty("repair")
+  REPAIR,
+  /// Compares all attributes.
+  @JsonProperty("verify")
+  VERIFY,
+  @JsonProperty("verify_bytes")
+  VERIFY_BYTES,
+  /// No bucket is open. The pass only removes the records of earlier ones.
+  @JsonProperty("end")
+  END;
+
+  public boolean copies() {
+    return this == COPY || this == REPAIR;
+  }
+
+  public boolean verifies() {
+    return this == VERIFY || this == VERIFY_BYTES;
+  }
+}

@@ -1,0 +1,189 @@
+package org.martlet.jobs.imports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.martlet.jobs.Progress.Amount;
+import org.martlet.jobs.Run;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceFault;
+
+/// One turn at a range. One thread lists its names and starts their transfers. Another takes the
+/// results in the same order, checks batches of copies against the listing here, and advances.
+///
+/// - Bound: [#AHEAD] names, and a batch.
+final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
+  private static final int AHEAD = 1000;
+  private static final int BATCH = 500;
+
+  /// @param copied the name, if its copy is still to be checked
+  private record Step(Position position, Tally tally, Optional<SourceName> copied) {
+    static final Step LAST = new Step(Position.START, Tally.ZERO, Optional.empty());
+  }
+
+  private final ImportStore store;
+  private final ImportJob.Pass pass;
+  private final NameWork work;
+  private final Runnable hasRoom;
+  private final LocalRows before;
+  private final BlockingQueue<Future<Step>> steps = new ArrayBlockingQueue<>(AHEAD);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private volatile NameRange range;
+
+  /// @param hasRoom hears that this range can no longer keep all transfers busy
+  RangeWork(
+      ImportStore store, ImportJob.Pass pass, NameRange range, NameWork work, Runnable hasRoom) {
+    this.store = store;
+    this.pass = pass;
+    this.range = range;
+    this.work = work;
+    this.hasRoom = hasRoom;
+    this.before = new LocalRows(work.sides(), pageFor(range.size().objects()));
+  }
+
+  private static int pageFor(long versions) {
+    return Math.clamp(versions + 1, 100, Source.MAX_PAGE);
+  }
+
+  @Override
+  public NameRange beat(NameRange stored, String worker) {
+    return range.heldBy(worker, stored.beat());
+  }
+
+  @Override
+  public void run() {
+    Future<?> listing = threads.submit(this::list);
+    try {
+      collect();
+    } catch (ExecutionException failed) {
+      waitFor(Objects.requireNonNull(failed.getCause()));
+    } catch (InterruptedException | RuntimeException problem) {
+      waitFor(problem);
+    } finally {
+      listing.cancel(true);
+      threads.close();
+    }
+  }
+
+  private synchronized void waitFor(Throwable problem) {
+    range =
+        range.waitingFor(problem instanceof InterruptedException ? "" : Obstacle.inWords(problem));
+  }
+
+  private boolean list() throws InterruptedException {
+    Future<Step> last = CompletableFuture.completedFuture(Step.LAST);
+    try {
+      if (pass.purpose() != Purpose.END) {
+        new SourceWalk(
+                store,
+                work.sides(),
+                pass.selection(),
+                range.end(),
+                pageFor(range.size().objects()),
+                this)
+            .after(range.reached());
+      }
+      hasRoom.run();
+    } catch (InterruptedException | RuntimeException problem) {
+      last = CompletableFuture.failedFuture(problem);
+    }
+    add(last);
+    return true;
+  }
+
+  @Override
+  public void visit(SourceName name) throws InterruptedException {
+    work.throttle().check();
+    if (pass.purpose() == Purpose.COPY && before.has(name)) {
+      add(
+          CompletableFuture.completedFuture(
+              new Step(name.position(), Tally.of(name.amount()), Optional.empty())));
+    } else {
+      Amount moved =
+          pass.purpose() == Purpose.VERIFY ? new Amount(name.amount().objects(), 0) : name.amount();
+      add(work.throttle().start(moved, threads, () -> transfer(name)));
+    }
+  }
+
+  @Override
+  public void refused(Position at, SourceFault fault) throws InterruptedException {
+    Finding finding =
+        new Finding(Finding.Kind.FAILED, at.bucket(), "", "", Obstacle.inWords(fault));
+    add(CompletableFuture.completedFuture(new Step(at, Tally.of(finding), Optional.empty())));
+  }
+
+  /// The queue stays full behind a long transfer.
+  private void add(Future<Step> step) throws InterruptedException {
+    while (!steps.offer(step, work.pause().toNanos(), TimeUnit.NANOSECONDS)) {
+      if (threads.isShutdown()) {
+        throw new InterruptedException();
+      }
+      hasRoom.run();
+    }
+  }
+
+  private Step transfer(SourceName name) throws InterruptedException {
+    boolean copies = pass.purpose().copies();
+    Tally tally =
+        copies ? work.copy(name) : work.compare(name, pass.purpose() == Purpose.VERIFY_BYTES);
+    return new Step(
+        name.position(),
+        Tally.of(name.amount()).plus(tally),
+        Optional.of(name).filter(any -> copies && tally.problems() == 0));
+  }
+
+  private void collect() throws InterruptedException, ExecutionException {
+    List<Step> batch = new ArrayList<>();
+    long due = System.nanoTime() + work.pause().toNanos();
+    while (true) {
+      Future<Step> next = steps.take();
+      if (batch.size() == BATCH || !succeedsBy(due, next)) {
+        advance(batch, false);
+        batch.clear();
+        due = System.nanoTime() + work.pause().toNanos();
+      }
+      if (next.get().equals(Step.LAST)) {
+        advance(batch, true);
+        return;
+      }
+      batch.add(next.get());
+    }
+  }
+
+  private static boolean succeedsBy(long due, Future<Step> step) throws InterruptedException {
+    try {
+      step.get(due - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return due - System.nanoTime() > 0;
+    } catch (ExecutionException | TimeoutException no) {
+      return false;
+    }
+  }
+
+  /// A copy whose rows are not the source's is compared in full.
+  private synchronized void advance(List<Step> batch, boolean isLast)
+      throws InterruptedException, ExecutionException {
+    Tally tally = batch.stream().map(Step::tally).reduce(Tally.ZERO, Tally::plus);
+    LocalRows after = new LocalRows(work.sides(), pageFor(tally.seen().objects()));
+    List<Future<Tally>> doubts = new ArrayList<>();
+    for (SourceName name : batch.stream().flatMap(step -> step.copied.stream()).toList()) {
+      if (!after.has(name)) {
+        doubts.add(work.throttle().start(Amount.ZERO, threads, () -> work.compare(name, false)));
+      }
+    }
+    for (Future<Tally> doubt : doubts) {
+      tally = tally.plus(doubt.get());
+    }
+    NameRange further = batch.isEmpty() ? range : range.at(batch.getLast().position, tally);
+    range = isLast ? further.ended() : further;
+  }
+}

@@ -1,0 +1,35 @@
+package org.martlet.jobs.imports;
+
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.Source;
+import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.copy.Comparison;
+import org.martlet.storageservice.copy.Copied;
+
+/// The two sides of imports, as the job needs them.
+///
+/// - Errors: a `Failure` for what is wrong here.
+/// - Threads: any; blocks.
+interface Sides {
+  /// The bucket's import, if it is open for this remote.
+  Optional<BucketImport> open(String remote, ObjectPath bucket);
+
+  void begin(String remote, BucketPair pair, BucketImport.State state) throws InterruptedException;
+
+  void change(ObjectPath bucket, BucketImport.State state) throws InterruptedException;
+
+  Source source(BucketImport of) throws SourceFault;
+
+  /// The versions that are stored here. None if the bucket is gone, or its key is.
+  List<S3Row> rows(ObjectPath bucket, String afterName, int limit) throws InterruptedException;
+
+  Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException;
+
+  Comparison compare(ObjectPath bucket, Source source, ListedVersion version, boolean bytes)
+      throws SourceFault, InterruptedException;
+}

@@ -1,0 +1,71 @@
+package org.martlet.jobs.imports;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.martlet.common.json.Json;
+import org.martlet.jobs.Progress.Amount;
+import org.martlet.storageservice.copy.Copied;
+
+/// What has become of the source's versions and delete markers.
+///
+/// @param changedHere how many a client has replaced, changed or removed here, which is no fault
+/// @param problems counts all findings
+/// @param findings the first ones
+/// @param notes sentences about what did not come along
+public record Tally(
+    Amount seen,
+    Amount copied,
+    long changedHere,
+    long problems,
+    List<Finding> findings,
+    List<String> notes) {
+  static final Tally ZERO = of(Amount.ZERO);
+  static final Tally CHANGED_HERE = new Tally(Amount.ZERO, Amount.ZERO, 1, 0, List.of(), List.of());
+
+  /// Of a range.
+  static final int MAX_FINDINGS = 1000;
+
+  private static final int MAX_NOTES = 20;
+
+  static Tally of(Amount seen) {
+    return new Tally(seen, Amount.ZERO, 0, 0, List.of(), List.of());
+  }
+
+  static Tally of(Finding finding) {
+    return new Tally(Amount.ZERO, Amount.ZERO, 0, 1, List.of(finding), List.of());
+  }
+
+  static Tally of(Copied copied) {
+    return new Tally(
+        Amount.ZERO,
+        new Amount(copied.stored(), copied.bytes()),
+        0,
+        0,
+        List.of(),
+        List.copyOf(copied.lost()));
+  }
+
+  Tally plus(Tally other) {
+    return new Tally(
+        seen.plus(other.seen),
+        copied.plus(other.copied),
+        changedHere + other.changedHere,
+        problems + other.problems,
+        joined(findings, other.findings, MAX_FINDINGS),
+        joined(notes, other.notes, MAX_NOTES));
+  }
+
+  private static <T> List<T> joined(List<T> first, List<T> more, int most) {
+    return more.isEmpty() || first.size() >= most
+        ? first
+        : Stream.concat(first.stream(), more.stream()).distinct().limit(most).toList();
+  }
+
+  /// With so many findings at most, and fewer if they would not fit into a record.
+  Tally naming(int most) {
+    List<Finding> kept = findings.stream().limit(most).toList();
+    return !kept.isEmpty() && Json.bytes(kept).length > ImportStore.MAX_BYTES / 2
+        ? naming(kept.size() * 3 / 4)
+        : new Tally(seen, copied, changedHere, problems, kept, notes);
+  }
+}

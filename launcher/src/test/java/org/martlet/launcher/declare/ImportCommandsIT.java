@@ -1,0 +1,132 @@
+package org.martlet.launcher.declare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.imports.ImportCommands;
+import org.martlet.cli.remote.RemoteCommand;
+import org.martlet.cli.status.JobsCommand;
+import org.martlet.cli.user.UserApi.Refused;
+
+/// A machine imports one of its accounts into another one. Each test has a remote and a bucket of
+/// its own.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ImportCommandsIT {
+  private static final String PASSWORD = "a-long-enough-password";
+  private Path root;
+  private AppliedMachine machine;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    root = directory;
+    machine = new AppliedMachine(root);
+    machine.api.createUser("old:owner", List.of(".admin"), Optional.of(PASSWORD));
+    machine.api.createUser("new:owner", List.of(".admin"), Optional.of(PASSWORD));
+  }
+
+  @AfterAll
+  void stop() {
+    machine.close();
+  }
+
+  private String run(int exitCode, Object command, String line) {
+    return machine.run(exitCode, command, List.of(line.split(" ")), line);
+  }
+
+  private String imports(int exitCode, String line) {
+    return run(exitCode, new ImportCommands(), line).replaceAll(" +", " ");
+  }
+
+  private void put(String path, String body) throws Refused {
+    machine.api.ask("PUT", "/v1/AUTH_" + path, body);
+  }
+
+  private String get(String path) throws Refused {
+    return machine.api.ask("GET", "/v1/AUTH_" + path, "");
+  }
+
+  /// @return the arguments of `run` and `attach`
+  private String prepare(String name) throws Exception {
+    put("old/" + name, "");
+    put("old/" + name + "/a", "one");
+    put("old/" + name + "/b", "two");
+    put("new/" + name, "");
+    run(
+        0,
+        new RemoteCommand(),
+        "add %s http://%s --swift-user old:owner --secret-file %s"
+            .formatted(
+                name,
+                machine.api.proxy().host(),
+                Files.writeString(root.resolve("secret"), PASSWORD)));
+    return name + " --account new --bucket " + name;
+  }
+
+  @Test
+  void anImportIsRunRepeatedVerifiedAndFinished() throws Exception {
+    String run = "run " + prepare("photos");
+    imports(0, run + " --dry-run");
+    assertThat(imports(2, run)).contains("add --yes");
+    assertThat(imports(0, "status photos")).contains("No bucket is open.");
+    assertThat(imports(0, run + " --yes --bytes-per-second 1MiB"))
+        .contains("new here 2 objects, 6 B", "martlet import finish photos");
+    assertThat(run(1, new RemoteCommand(), "remove photos"))
+        .contains("the import of AUTH_new/photos");
+    assertThat(run(0, new JobsCommand(), "--json")).contains("\"import/photos\"");
+    assertThat(imports(1, "finish photos --verified")).contains("Verify them first");
+
+    put("new/photos/a", "mine");
+    put("old/photos/late", "three");
+    Path report = root.resolve("report");
+    imports(1, "verify photos --bytes --report " + report);
+    assertThat(Files.readAllLines(report))
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("\"missing\"", "\"late\"");
+    assertThat(imports(1, "finish photos")).contains("missing: AUTH_new/photos/late", "stays open");
+
+    assertThat(imports(0, run + " --yes")).contains("new here 1 object,", "changed here 1 object,");
+    assertThat(imports(0, "finish photos")).endsWith("The import of 1 bucket is finished.\n");
+    assertThat(get("new/photos/a") + get("new/photos/b") + get("new/photos/late"))
+        .isEqualTo("minetwothree");
+    run(0, new RemoteCommand(), "remove photos");
+  }
+
+  @Test
+  @Tag("import")
+  void bucketsAreAttachedStartedAndCancelled() throws Exception {
+    String arguments = prepare("live");
+    assertThat(imports(1, "start live")).contains("import attach live");
+    imports(0, "attach " + arguments + " --yes");
+    assertThat(imports(0, "status live")).contains("AUTH_new live attached");
+    assertThat(imports(1, "start live --bucket live --bucket typo")).contains("typo");
+    imports(0, "start live");
+    assertThat(imports(0, "status live --wait --buckets"))
+        .contains("new here 2 objects", "AUTH_new live started");
+    imports(2, "cancel live");
+    assertThat(imports(0, "cancel live --yes")).contains("1 bucket");
+    assertThat(get("new/live/a")).isEqualTo("one");
+  }
+
+  @Test
+  void mistakesAreNamed() {
+    assertThat(imports(1, "status none")).contains("There is no remote none");
+    assertThat(imports(2, "--dry-run cancel none --yes")).contains("after 'import cancel'");
+    assertThat(imports(2, "start none --transfers 0")).contains("from 1 to 128");
+    assertThat(imports(2, "start none --bytes-per-second 1KiB")).contains("1 MiB");
+    assertThat(imports(2, "--dry-run")).contains("ARCHIVE");
+    assertThat(imports(2, root.resolve("none.zip") + " --dry-run"))
+        .contains("none.zip")
+        .doesNotContain("Unmatched");
+  }
+}

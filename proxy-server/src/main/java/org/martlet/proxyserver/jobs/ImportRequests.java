@@ -1,0 +1,217 @@
+package org.martlet.proxyserver.jobs;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.jobs.imports.BucketPair;
+import org.martlet.jobs.imports.ImportJobs;
+import org.martlet.jobs.imports.ImportStatus;
+import org.martlet.jobs.imports.Limits.LimitChange;
+import org.martlet.jobs.imports.Purpose;
+import org.martlet.jobs.imports.RemoteImport;
+import org.martlet.jobs.imports.RemoteImport.OpenBuckets;
+import org.martlet.jobs.imports.RemoteImport.ReportPage;
+import org.martlet.jobs.imports.Selection;
+import org.martlet.proxyserver.admin.AdminCall;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Right;
+import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.usage.GivenNames;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.remote.Remotes;
+
+/// Lets operators open buckets for an import, copy and verify them, and end it.
+public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names) {
+  public static final Operation<OfRemote, None, ImportState> SHOW =
+      Operation.read(
+              "getImport",
+              "GET /imports/{remote}",
+              Right.READER,
+              "Shows the present or last pass of an import.")
+          .with(OfRemote.class)
+          .returns(ImportState.class);
+  public static final Operation<BucketsAfter, None, OpenBuckets> BUCKETS =
+      Operation.read(
+              "listImportBuckets",
+              "GET /imports/{remote}/buckets",
+              Right.READER,
+              "Lists the buckets that are open for an import.")
+          .with(BucketsAfter.class)
+          .returns(OpenBuckets.class);
+  public static final Operation<FindingsAfter, None, ReportPage> REPORT =
+      Operation.read(
+              "getImportReport",
+              "GET /imports/{remote}/report",
+              Right.READER,
+              "Lists what has failed, is missing or differs.")
+          .with(FindingsAfter.class)
+          .returns(ReportPage.class);
+  public static final Operation<OfRemote, Opening, None> OPEN =
+      Operation.change(
+              "openImportBuckets",
+              "POST /imports/{remote}/buckets",
+              Right.OPERATOR,
+              "import:Open",
+              "Opens up to 100 existing buckets for an import, or attaches them.")
+          .with(OfRemote.class)
+          .takes(Opening.class);
+  public static final Operation<OfRemote, CopyOrder, ImportStatus> COPY =
+      Operation.change(
+              "copyImport",
+              "POST /imports/{remote}/copy",
+              Right.OPERATOR,
+              "import:Copy",
+              "Begins a pass that copies what is missing.")
+          .with(OfRemote.class)
+          .takes(CopyOrder.class)
+          .returns(ImportStatus.class);
+  public static final Operation<OfRemote, VerifyOrder, ImportStatus> VERIFY =
+      Operation.change(
+              "verifyImport",
+              "POST /imports/{remote}/verify",
+              Right.OPERATOR,
+              "import:Verify",
+              "Begins a pass that compares both sides.")
+          .with(OfRemote.class)
+          .takes(VerifyOrder.class)
+          .returns(ImportStatus.class);
+  public static final Operation<BucketsAfter, Selection, OpenBuckets> ALLOW_WRITES =
+      onBuckets("start", "import:Start", "Lets clients write to a page of attached buckets.");
+  public static final Operation<BucketsAfter, Selection, OpenBuckets> FINISH =
+      onBuckets(
+          "finish",
+          "import:Finish",
+          "Ends the import of a page of buckets, if the last pass has verified them.");
+  public static final Operation<BucketsAfter, Selection, OpenBuckets> CANCEL =
+      onBuckets(
+          "cancel", "import:Cancel", "Ends the import of a page of buckets, whatever is missing.");
+
+  public record OfRemote(String remote) {}
+
+  public record BucketsAfter(String remote, @OrEmpty String after) {}
+
+  public record FindingsAfter(String remote, long pass, @OrEmpty long after) {}
+
+  /// @param last empty before the first pass
+  public record ImportState(Optional<ImportStatus> last) {}
+
+  public record Opening(List<BucketPair> buckets, @OrEmpty boolean attach) {}
+
+  public record CopyOrder(Optional<Selection> selection, Optional<LimitChange> limits) {}
+
+  public record VerifyOrder(
+      Optional<Selection> selection, Optional<LimitChange> limits, @OrEmpty boolean bytes) {}
+
+  private static Operation<BucketsAfter, Selection, OpenBuckets> onBuckets(
+      String verb, String audit, String summary) {
+    return Operation.change(
+            verb + "Import", "POST /imports/{remote}/" + verb, Right.OPERATOR, audit, summary)
+        .with(BucketsAfter.class)
+        .takes(Selection.class)
+        .returns(OpenBuckets.class);
+  }
+
+  public List<Route<?, ?, ?>> routes() {
+    return List.of(
+        SHOW.to(call -> new ImportState(from(call.parameters().remote).status())),
+        BUCKETS.to(
+            call -> from(call.parameters().remote).buckets(Selection.ALL, call.parameters().after)),
+        REPORT.to(
+            call ->
+                from(call.parameters().remote)
+                    .report(call.parameters().pass, call.parameters().after)),
+        OPEN.to(this::open),
+        COPY.to(call -> start(call, Purpose.COPY, call.body().selection, call.body().limits)),
+        VERIFY.to(
+            call ->
+                start(
+                    call,
+                    call.body().bytes ? Purpose.VERIFY_BYTES : Purpose.VERIFY,
+                    call.body().selection,
+                    call.body().limits)),
+        ALLOW_WRITES.to(
+            call ->
+                changed(call, call.parameters().remote)
+                    .allowWrites(stored(call.body()), call.parameters().after)),
+        FINISH.to(
+            call ->
+                changed(call, call.parameters().remote)
+                    .finish(stored(call.body()), call.parameters().after)),
+        CANCEL.to(
+            call ->
+                changed(call, call.parameters().remote)
+                    .cancel(stored(call.body()), call.parameters().after)));
+  }
+
+  private RemoteImport from(String remote) throws InterruptedException {
+    return jobs.from(remotes.get(remote).name());
+  }
+
+  private RemoteImport changed(AdminCall<?, ?> call, String remote) throws InterruptedException {
+    call.changes(remote);
+    return from(remote);
+  }
+
+  private None open(AdminCall<OfRemote, Opening> call) throws IOException, InterruptedException {
+    Opening given = call.body();
+    List<BucketPair> pairs =
+        few(given.buckets, RemoteImport.MAX_BUCKETS).stream().map(this::stored).toList();
+    if (pairs.stream().map(pair -> List.of(pair.account(), pair.bucket())).distinct().count()
+        < pairs.size()) {
+      throw ApiException.badRequest("A bucket can have only one source.");
+    }
+    changed(call, call.parameters().remote)
+        .open(pairs, given.attach ? BucketImport.State.ATTACHED : BucketImport.State.COPYING);
+    return None.NONE;
+  }
+
+  private ImportStatus start(
+      AdminCall<OfRemote, ?> call,
+      Purpose purpose,
+      Optional<Selection> selection,
+      Optional<LimitChange> limits)
+      throws InterruptedException {
+    return changed(call, call.parameters().remote)
+        .start(purpose, stored(selection.orElse(Selection.ALL)), limits.orElse(LimitChange.NONE));
+  }
+
+  private BucketPair stored(BucketPair given) {
+    return new BucketPair(
+        given.sourceAccount().isEmpty() ? "" : name(given.sourceAccount()),
+        name(given.sourceBucket()),
+        account(given.account()),
+        name(given.bucket()));
+  }
+
+  private Selection stored(Selection given) {
+    return new Selection(
+        given.account().isEmpty() ? "" : account(given.account()),
+        few(given.buckets(), Selection.MAX_BUCKETS).stream().map(ImportRequests::name).toList());
+  }
+
+  private String account(String given) {
+    if (given.startsWith(".")) {
+      throw ApiException.badRequest("Name a tenant's account.");
+    }
+    return names.account(name(given));
+  }
+
+  private static String name(String given) {
+    if (!given.matches("[^/\\x00\\p{Cs}]{1,256}")) {
+      throw ApiException.badRequest(
+          "The name of an account or bucket has 1 to 256 characters, and no slash or NUL.");
+    }
+    return given;
+  }
+
+  private static <T> List<T> few(List<T> buckets, int most) {
+    if (buckets.size() > most || buckets.stream().anyMatch(Objects::isNull)) {
+      throw ApiException.badRequest("Name up to " + most + " buckets at once.");
+    }
+    return buckets;
+  }
+}
