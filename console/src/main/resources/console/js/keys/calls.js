@@ -7,6 +7,7 @@ import { json } from '../page/json.js';
  * @property {string} access_key_id
  * @property {string} user
  * @property {string} description
+ * @property {boolean} [admin]
  * @property {string} created
  * @property {string | null} expires
  * @property {boolean} read_only

@@ -12,7 +12,8 @@ const moment = (time, otherwise) => (time
   : html`<span class="soft">${otherwise}</span>`);
 
 /** @param {Key} key */
-function limits({ read_only: readOnly, policy, warnings = [] }) {
+function limits({ read_only: readOnly, policy, admin, warnings = [] }) {
+  if (admin) return 'none, may administer';
   const bucket = bucketOf(policy), reads = readOnly ? 'read only, ' : '';
   if (!policy) return readOnly ? 'read only' : html`<span class="soft">none</span>`;
   const text = JSON.stringify(JSON.parse(policy), null, 1).split('\n').map(shown).join('\n');

@@ -26,6 +26,7 @@ export async function explained(method, url, options) {
   const text = (await response.text()).trim();
   if (response.ok) return text ? JSON.parse(text) : null;
   const type = response.headers.get('content-type') ?? '';
-  const sentence = type.startsWith('application/json') ? JSON.parse(text).message : type.startsWith('text/plain') && text;
+  const sentence =
+    type.startsWith('application/json') ? JSON.parse(text).message : type.startsWith('text/plain') && text;
   throw new Refusal(response.status, sentence ? shown(sentence.replaceAll('\n', ' ')) : inWords(response.status));
 }

@@ -14,7 +14,8 @@ import { byBytes, shown } from '../words.js';
  * @typedef {{user: string, groups: string[], created?: string, key_created?: string, valid?: boolean,
  *   disabled?: boolean}} User
  * @typedef {{name: string, built_in: boolean, users: string[], groups: string[]}} Policy
- * @typedef {{me: Me, account: string, users: User[], policies: Policy[]}} Directory of one account
+ * @typedef {{group: string, members: string[]}} Group
+ * @typedef {{me: Me, account: string, users: User[], policies: Policy[], groups?: Group[]}} Directory of one account
  * @typedef {{me: Me, place: import('../page/menu.js').Place}} Page
  * @typedef {{policy: string, kind: 'users' | 'groups', name: string, wanted: boolean}} Attachment
  */
@@ -82,10 +83,21 @@ export const policiesOf = async account => (await json('GET', policyPath(account
 export const groupPath = (account, ...parts) =>
   `${['groups', ...parts].map(encodeURIComponent).join('/')}?${new URLSearchParams({ account })}`;
 
+/** @param {string} account @returns {Promise<Group[]>} */
+export async function groupsIn(account) {
+  const groups = [];
+  for (let after = ''; after !== undefined;) {
+    const page = await json('GET', 'groups?' + new URLSearchParams({ account, members: 'true', after }));
+    groups.push(...page.groups);
+    after = page.next;
+  }
+  return groups;
+}
+
 /** @param {Me} me @param {string} account @returns {Promise<Directory>} */
 export async function directoryOf(me, account) {
-  const [users, policies] = await Promise.all([usersOf(account), policiesOf(account)]);
-  return { me, account, users, policies };
+  const [users, policies, groups] = await Promise.all([usersOf(account), policiesOf(account), groupsIn(account)]);
+  return { me, account, users, policies, groups };
 }
 
 export const MOST_CONTAINERS = 1000;
@@ -120,10 +132,18 @@ export function namedGroups(all) {
 
 /** With the two that every account has. @param {Directory} all */
 export const groupsOf = all =>
-  [...new Set([all.account, OWNER, ...namedGroups(all), ...all.policies.flatMap(policy => policy.groups)])];
+  [...new Set([all.account, OWNER, ...namedGroups(all), ...all.policies.flatMap(policy => policy.groups),
+    ...(all.groups ?? []).map(one => one.group)])];
+
+/** A user's cluster groups, and those of the account. @param {Directory} all @param {User} user */
+export const memberOf = ({ groups = [] }, user) =>
+  [...new Set([...user.groups, ...groups.filter(one => one.members.includes(user.user)).map(one => one.group)])];
 
 /** @param {Directory} all @param {string} group */
-export const membersOf = (all, group) => all.users.filter(one => group === all.account || one.groups.includes(group));
+export function membersOf(all, group) {
+  const members = new Set(all.groups?.find(one => one.group === group)?.members);
+  return all.users.filter(one => group === all.account || one.groups.includes(group) || members.has(one.user));
+}
 
 /** @param {Directory} all @param {'users' | 'groups'} kind @param {string} name */
 export const attachedTo = (all, kind, name) =>

@@ -26,8 +26,10 @@ import { useKeptKeys } from './user-forms.js';
 /** @param {Directory} all @param {string[]} first */
 function useMembers(all, first) {
   const { chosen, touched, set } = usePicked(first), keys = useKeptKeys();
-  const options = all.users.map(one =>
-    ({ name: one.user, disabled: !isStored(one), about: isStored(one) ? '' : 'Change it in proxy-server.toml.' }));
+  const isOperator = all.me.role === 'operator';
+  const options = all.users.map(one => (isStored(one) || !isOperator
+    ? { name: one.user }
+    : { name: one.user, disabled: true, about: 'Change it in proxy-server.toml.' }));
   return {
     chosen,
     field: html`<${Picker} legend="Members" options=${options} chosen=${chosen} set=${set} />${keys.field}`,
@@ -35,8 +37,11 @@ function useMembers(all, first) {
     async send(group) {
       let answer;
       for (const login of touched) {
-        const [before, after] = chosen.includes(login) ? [[], [group]] : [[group], []];
-        answer = await keys.send(login, keeps => regroup(login, before, after, keeps));
+        const joins = chosen.includes(login), [before, after] = joins ? [[], [group]] : [[group], []];
+        // Operators give cluster groups.
+        answer = group === OWNER || (isOperator && joins)
+          ? await keys.send(login, keeps => regroup(login, before, after, keeps))
+          : await json(joins ? 'PUT' : 'DELETE', groupPath(all.account, group, 'members', login));
       }
       return answer;
     },
@@ -55,7 +60,9 @@ function NewGroup({ close, all }) {
   };
   return html`<${Change} title=${`New group in ${shown(all.account)}`} act="Create" close=${close} send=${send}>
     <${Field} label="Name" value=${typed} set=${type} required />
-    <p>In ACLs, this name means the members of such groups in all accounts.</p>${policies.field}${members.field}<//>`;
+    <p>${all.me.role === 'operator'
+    ? 'In ACLs, this name means the members of such groups in all accounts.'
+    : 'The group counts only in this account.'}</p>${policies.field}${members.field}<//>`;
 }
 
 /** @param {{close: Function, all: Directory, name: string}} props */
@@ -91,7 +98,7 @@ function State({ all, name, reload }) {
 /** @param {{all: Listed, name: string, reload: () => Promise<void>}} props */
 const Group = ({ all, name, reload }) => html`<${State} all=${all} name=${name} reload=${reload} />
   <${Section} title="Members" onAct=${() => edit(ChooseMembers, { all, name }, reload)}
-    act=${all.me.role === 'operator' && (name === OWNER || isPlain(all, name)) && all.users.length > 0
+    act=${managesPolicies(all) && (name === OWNER || isPlain(all, name)) && all.users.length > 0
       && 'Choose members'}>
     <p>${listed([...membersOf(all, name).map(one => toUser(one.user)), ...externals(all, name)])}</p><//>
   <${Section} title="Policies" act=${managesPolicies(all) && 'Choose policies'}
@@ -118,10 +125,9 @@ export function Groups({ me, place }) {
       <${Loaded} state=${state} what="the group">
         ${() => html`<${Group} all=${all} name=${name} reload=${reload} />`}<//>`;
   }
-  return html`<${Head} title=${`Groups of ${shown(account)}`}>A group gives its policies to its members.
-      ${me.role === 'owner' && ' Operators choose the members.'}<//>
+  return html`<${Head} title=${`Groups of ${shown(account)}`}>A group gives its policies to its members.<//>
     <div class="controls">${seesAll(me) && html`<${AccountChoice} me=${me} place=${place} />`}
-      ${me.role === 'operator' && html`<button class="main" disabled=${!all}
+      ${managesPolicies({ me, account }) && html`<button class="main" disabled=${!all}
         onClick=${() => edit(NewGroup, { all }, reload)}><${Icon} name="plus" />New group</button>`}</div>
     <${Loaded} state=${state} what="groups">${table}<//>`;
 }

@@ -57,10 +57,10 @@ function useGroups(all, first) {
     const policies = attachedTo(all, 'groups', name).join(', ');
     return { name, about: policies && 'Policies: ' + policies };
   });
+  const inAccount = html`<${Roles} legend="Role in the account" roles=${IN_ACCOUNT} groups=${groups} set=${set} />`;
   return {
     chosen: () => (typed ? [...new Set([...groups, newGroup(all, typed)])] : groups),
-    fields: html`<div class="abreast">
-        <${Roles} legend="Role in the account" roles=${IN_ACCOUNT} groups=${groups} set=${set} />
+    fields: all.me.role !== 'operator' ? inAccount : html`<div class="abreast">${inAccount}
         <${Roles} legend="Role in the cluster" roles=${IN_CLUSTER} groups=${groups} set=${set} /></div>
       <${Picker} legend="Groups" options=${options} chosen=${groups} set=${set} />
       <${Field} label="New group (optional)" value=${typed} set=${type} />`,
@@ -85,11 +85,12 @@ export function NewUser({ close, me, users }) {
   };
   return html`<${Change} title="New user" act="Create" close=${close} send=${send}>
     <div class="abreast"><${Field} label="Name" value=${name} set=${setName} required />
-      <${Field} label="Account" value=${typed} set=${type} list="accounts" required /></div>
+      ${me.role === 'operator'
+        && html`<${Field} label="Account" value=${typed} set=${type} list="accounts" required />`}</div>
     <datalist id="accounts">${accounts.map(one => html`<option value=${one} />`)}</datalist>
     <p>${account && name
     ? html`Signs in as <b>${shown(user)}</b>.${!isKnown && ' The account has no users yet, so it may need an owner.'}`
-    : 'An account has the buckets of a team. Choose one, or name a new one.'}</p>
+    : me.role === 'operator' && 'An account has the buckets of a team. Choose one, or name a new one.'}</p>
     ${groups.fields}<${Tick} title="Disabled" about="The user is refused until you enable it." checked=${disabled}
       onChange=${() => disable(!disabled)} />${keys.field}<//>`;
 }
@@ -99,7 +100,7 @@ export function RoleAndGroups({ close, all, user }) {
   const groups = useGroups(all, user.groups), keys = useKeptKeys();
   const send = () => keys.send(user.user, keeps => regroup(user.user, user.groups, groups.chosen(), keeps));
   return html`<${Change} title=${`Role and groups of ${shown(user.user)}`} act="Save" close=${close} send=${send}>
-    ${user.user === all.me.user && html`<p><b>This is you.</b> Only another operator can give a role back.</p>`}
+    ${user.user === all.me.user && html`<p><b>This is you.</b> Only somebody else can give a role back.</p>`}
     ${groups.fields}${keys.field}<//>`;
 }
 

@@ -12,8 +12,8 @@ import { shown, when } from '../words.js';
 import { ChoosePolicies } from './attachments.js';
 import { auditOf } from './audit.js';
 import {
-  accountOf, isOfKeystone, isStored, linkTo, managesPolicies, OPERATOR, OWNER, policiesOf, roleOf, seesAll,
-  userPath, usersOf, withoutRoles,
+  accountOf, groupsIn, isOfKeystone, isStored, linkTo, managesPolicies, memberOf, OPERATOR, OWNER, policiesOf, roleOf,
+  seesAll, userPath, usersOf, withoutRoles,
 } from './directory.js';
 import { stayIn, toGroup, toPolicy } from './links.js';
 import { edit, Head, listed, saved, Section } from './parts.js';
@@ -77,11 +77,11 @@ function Facts({ all, user, reload }) {
     ${user.valid === false && html`<p class="wrong">This user cannot sign in: the entry was changed on a disk,
       or its sealing key is gone. Remove the user, and create it again.</p>`}
     <dl class="facts-list"><dt>Role</dt><dd>${roleOf(user.groups)}</dd>
-      <dt>Groups</dt><dd>${listed(withoutRoles(user.groups).map(group => toGroup(group, all.account)))}</dd>
+      <dt>Groups</dt><dd>${listed(withoutRoles(memberOf(all, user)).map(group => toGroup(group, all.account)))}</dd>
       <dt>Log-in key</dt><dd>${user.key_created
     ? `made ${when(new Date(user.key_created))}`
     : 'in proxy-server.toml, with the role and the groups: change them there'}</dd></dl>
-    ${all.me.role === 'operator' && isStored(user) && html`<div class="controls">
+    ${managesPolicies(all) && isStored(user) && html`<div class="controls">
       <button onClick=${() => edit(RoleAndGroups, { all, user }, reload)}>Change role and groups</button>
       <button onClick=${replaceKey}>New log-in key</button>
       ${login !== all.me.user && html`<button onClick=${user.disabled ? enable : disable}>
@@ -90,7 +90,8 @@ function Facts({ all, user, reload }) {
 }
 
 /** @param {Part} props */
-function PoliciesOf({ all, user: { user: name, groups }, reload }) {
+function PoliciesOf({ all, user, reload }) {
+  const name = user.user, groups = memberOf(all, user);
   const owned = all.me.account_prefix + all.account, isOwner = groups.includes(OWNER) || groups.includes(owned);
   const own = [all.account, name, ...groups, ...isOwner ? [OWNER, owned] : []];
   const rows = all.policies.flatMap(policy => {
@@ -111,8 +112,10 @@ export function UserPage({ me, login }) {
   const account = stayIn(me, accountOf(login));
   const state = useLoaded(async () => {
     // Damaged policies must not keep an operator from removing a user.
-    const [users, policies] = await Promise.all([usersOf(account), policiesOf(account).catch(messageOf)]);
-    return { me, account, users, ...Array.isArray(policies) ? { policies } : { policies: [], fault: policies } };
+    const [users, policies, groups] =
+      await Promise.all([usersOf(account), policiesOf(account).catch(messageOf), groupsIn(account).catch(() => [])]);
+    return { me, account, users, groups,
+      ...Array.isArray(policies) ? { policies } : { policies: [], fault: policies } };
   });
   /** @param {Directory & {fault?: string}} all */
   const page = all => {

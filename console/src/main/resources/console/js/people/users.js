@@ -35,9 +35,8 @@ function List({ me }) {
   };
   return html`<${Head} title=${seesAll(me) ? 'Users' : `Users of ${shown(me.account)}`}>
       A log-in key opens this console and Swift’s API. For S3, a user makes access keys.
-      ${me.role === 'owner' && ' Operators make and remove users; you give them policies.'}
       ${me.role === 'reader' && ' As a read-only operator, you cannot change users.'}<//>
-    <${Loaded} state=${state} what="users">${() => html`<div class="controls">${field}${me.role === 'operator'
+    <${Loaded} state=${state} what="users">${() => html`<div class="controls">${field}${me.role !== 'reader'
       && html`<button class="main" onClick=${create}><${Icon} name="plus" />New user</button>`}</div>
       <${Table} label="Users" rows=${found.map(row)}
         columns=${[['User'], ['Role'], ['Groups', 'name wide'], ['Created', 'wide soft']]} />${rest}

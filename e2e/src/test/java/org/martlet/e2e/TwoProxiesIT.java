@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
@@ -196,6 +198,39 @@ class TwoProxiesIT {
     mustRefuse(one, last);
     mustRefuse(other, last);
     assertThat(send(other, "GET", "/v1/AUTH_new/c", "", "").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  @Tag("features")
+  @Tag("gate")
+  void anOwnerManagesMembersThroughBothAtOnce() throws Exception {
+    String key = user(one, "POST", "", "{\"user\": \"team:boss\", \"groups\": [\".admin\"]}");
+    String token = SwiftClient.login(one, "team:boss", key).token();
+    assertThat(tenAtOnce("POST", "users", "{\"user\": \"team:ann\"}", token))
+        .containsOnly(201, 409)
+        .containsOnlyOnce(201);
+    assertThat(tenAtOnce("PUT", "groups/g#/members/team:ann", "", token)).containsOnly(204);
+    assertThat(tenAtOnce("PUT", "keys/team#", "{\"secret_access_key\": \"a secret key\"}", token))
+        .containsOnly(201);
+    assertThat(tenAtOnce("DELETE", "keys/team#", "", token)).containsOnly(204);
+    martlet("groups", "drop", "g0", "team:ann");
+    assertThat(martlet("groups", "list", "--account", "team").lines())
+        .anyMatch(line -> line.contains("g0"))
+        .filteredOn(line -> line.contains("team:ann"))
+        .hasSize(9);
+  }
+
+  /// @param path `#` stands for the number of the request
+  private List<Integer> tenAtOnce(String method, String path, String body, String token) {
+    List<Future<Integer>> statuses = new ArrayList<>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 10; i++) {
+        String url = i % 2 == 0 ? one : other;
+        String target = "/api/v1/" + path.replace("#", Integer.toString(i));
+        statuses.add(threads.submit(() -> send(url, method, target, body, token).statusCode()));
+      }
+    }
+    return statuses.stream().map(Future::resultNow).toList();
   }
 
   @Test

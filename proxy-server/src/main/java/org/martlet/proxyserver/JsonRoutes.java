@@ -2,7 +2,6 @@ package org.martlet.proxyserver;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.martlet.jobs.Jobs;
@@ -11,21 +10,24 @@ import org.martlet.proxyserver.admin.AdminRouter;
 import org.martlet.proxyserver.admin.AdminTable;
 import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.ReloadableAuth;
+import org.martlet.proxyserver.auth.api.GroupRequests;
+import org.martlet.proxyserver.auth.api.InlinePolicyRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests;
+import org.martlet.proxyserver.auth.api.PasswordRequests;
+import org.martlet.proxyserver.auth.api.PolicyRequests;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
+import org.martlet.proxyserver.auth.manage.Administration;
 import org.martlet.proxyserver.auth.operator.AuditRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.TraceRequests;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer;
-import org.martlet.proxyserver.auth.policy.GroupRequests;
-import org.martlet.proxyserver.auth.policy.PolicyRequests;
 import org.martlet.proxyserver.auth.policy.PolicyWarnings;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
-import org.martlet.proxyserver.auth.users.PasswordRequests;
-import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.bucket.StorageCheck;
 import org.martlet.proxyserver.front.CatchErrors;
@@ -54,11 +56,12 @@ final class JsonRoutes {
     var warnings =
         new PolicyWarnings(
             access.users(),
-            access.stored().users()::mayHaveMember,
+            access.stored()::mayHaveMember,
             access.sessions().federation(),
             services.cache());
     List<Route<?, ?, ?>> routes = new ArrayList<>(ofBuckets(services, jobs, process));
     routes.addAll(ofAccess(services, access, warnings, threads));
+    routes.addAll(ofCredentials(access, warnings));
     GivenNames names = new GivenNames(access.users()::accountPrefixes, config.constraints());
     routes.addAll(ClusterRoutes.of(process.cluster(), services, reloadable.rules(), names));
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
@@ -67,22 +70,13 @@ final class JsonRoutes {
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(config.s3()));
-    Map<String, Filter.Next> parts = ofCredentials(access, warnings);
+
     return Filter.chain(
         List.of(
             reloadable.accessLog(),
             new CatchErrors(new AdminErrors(table)::response),
             new Gatekeeper()),
-        request ->
-            parts.entrySet().stream()
-                .filter(
-                    part ->
-                        (request.rawPath() + "/").startsWith(part.getKey() + "/")
-                            && !router.has(request))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(router)
-                .handle(request));
+        router);
   }
 
   /// The operations about who somebody is, and what they may do.
@@ -133,35 +127,21 @@ final class JsonRoutes {
         .toList();
   }
 
-  /// The parts that manage users, groups and keys.
-  private static Map<String, Filter.Next> ofCredentials(
-      AccessControl access, PolicyWarnings warnings) {
-    List<Filter> front = List.of();
-    List<Filter> withSender = List.of(access.filter());
-    StoredIdentities stored = access.stored();
-    Sessions sessions = access.sessions();
+  /// The operations on users, groups, keys and policies.
+  private static List<Route<?, ?, ?>> ofCredentials(AccessControl access, PolicyWarnings warnings) {
+    Administration admin = access.administration();
     ReloadableAuth users = access.users();
-    Filter sender = access.filter();
-    return Map.ofEntries(
-        route(
-            PolicyRequests.PATH,
-            withSender,
-            new PolicyRequests(stored.policies(), users, sessions.federation(), warnings)),
-        route(GroupRequests.PATH, withSender, new GroupRequests(stored.policies().groups(), users)),
-        route(KeyRequests.PATH, front, new KeyRequests(stored.keys(), stored.guard(), sender)),
-        route(
-            PasswordRequests.PATH,
-            withSender,
-            new PasswordRequests(stored.users(), users, stored.guard(), sessions.guesses())),
-        route(
-            UserRequests.PATH,
-            front,
-            new UserRequests(
-                stored.users(), stored.keys(), stored.policies()::forgetUser, users, sender)));
-  }
-
-  private static Map.Entry<String, Filter.Next> route(
-      String path, List<Filter> filters, Filter.Next end) {
-    return Map.entry(path, Filter.chain(filters, end));
+    Federation federation = access.sessions().federation();
+    return Stream.of(
+            new UserRequests(admin.users(), admin.rights(), users).routes(),
+            new PasswordRequests(
+                    admin.users(), access.stored().users(), users, access.sessions().guesses())
+                .routes(),
+            new GroupRequests(admin.groups(), users, federation::spelling).routes(),
+            new KeyRequests(admin.keys()).routes(),
+            new PolicyRequests(admin, users, federation, warnings).routes(),
+            new InlinePolicyRequests(admin.policies(), admin.rights(), users, federation).routes())
+        .flatMap(List::stream)
+        .toList();
   }
 }

@@ -5,7 +5,6 @@ import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.federation.FederatedKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
 import org.martlet.proxyserver.auth.policy.PolicyFlags;
@@ -68,7 +67,8 @@ record StoredIdentities(
             Thread::sleep));
   }
 
-  KeyGuard guard() {
-    return new KeyGuard(keys, users::hasKey);
+  /// Whether a group may have a stored member, or one that the account has given it.
+  boolean mayHaveMember(String account, String group) {
+    return policies.hasMembers(account, group) || users.mayHaveMember(account, group);
   }
 }

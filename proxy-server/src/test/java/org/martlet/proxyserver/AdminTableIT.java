@@ -178,6 +178,10 @@ class AdminTableIT {
     if (FOR_ALL.contains(operation.path())) {
       return;
     }
+    if (operation.path().contains("/keys/{id}")) {
+      anotherUsersKeyCountsAsMissing(operation);
+      return;
+    }
     for (String user : LACKING.get(operation.text("x-martlet-right"))) {
       proxy.audited.clear();
       HttpResponse<String> response = ask(user, operation.method(), target, body);
@@ -185,6 +189,21 @@ class AdminTableIT {
           .as("%s to %s: %s", operation, user, response.body())
           .isEqualTo("AccessDenied");
       assertThat(proxy.audited).anyMatch(entry -> user.equals(entry.get("user")));
+    }
+  }
+
+  private void anotherUsersKeyCountsAsMissing(DescribedOperation operation) throws Exception {
+    String id =
+        Json.MAPPER
+            .readTree(ask(OWNER, "POST", "/api/v1/keys", "").body())
+            .required("access_key_id")
+            .asString();
+    boolean creates = operation.method().equals("PUT");
+    String body =
+        creates ? Json.text(Map.of("user", OWNER, "secret_access_key", "a secret key")) : "";
+    for (String user : LACKING.get(operation.text("x-martlet-right"))) {
+      assertThat(code(ask(user, operation.method(), path(operation, name -> id), body)))
+          .isEqualTo(creates ? "AccessDenied" : "NoSuchKey");
     }
   }
 

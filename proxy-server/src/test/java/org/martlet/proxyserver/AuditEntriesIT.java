@@ -151,14 +151,19 @@ class AuditEntriesIT {
   void anotherTenantIsRefusedByName() throws Exception {
     String other = proxy.token("test2:tester2", "testing2");
     proxy.ask("POST", "/v1/AUTH_test", "", "X-Auth-Token", other);
-    proxy.ask("POST", "/api/v1/users", "{\"key\": \"hush\"}", "X-Auth-Token", other);
+    proxy.ask(
+        "POST",
+        "/api/v1/users",
+        "{\"user\": \"test:new\", \"key\": \"hush\"}",
+        "X-Auth-Token",
+        other);
 
     assertThat(entries("kind api user actions"))
         .containsExactly(
             "login swift test2:tester2 [auth:LogIn]",
             "refusal swift test2:tester2 [s3:ChangeAccount]",
-            "refusal json test2:tester2 []");
-    assertThat(entries("reason").getLast()).contains(".reseller_admin");
+            "refusal json test2:tester2 [user:Create]");
+    assertThat(entries("reason").getLast()).contains("owners of test");
   }
 
   @Test

@@ -14,19 +14,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.Body;
 import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
+import org.martlet.proxyserver.auth.api.GroupRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests.NewKey;
+import org.martlet.proxyserver.auth.api.PasswordRequests;
+import org.martlet.proxyserver.auth.api.PolicyRequests;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
 import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
-import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
-import org.martlet.proxyserver.auth.policy.GroupRequests;
-import org.martlet.proxyserver.auth.policy.PolicyRequests;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
-import org.martlet.proxyserver.auth.users.PasswordRequests;
-import org.martlet.proxyserver.auth.users.UserRequests;
-import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
 import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.JsonApi;
@@ -41,14 +41,14 @@ class JsonMessagesTest {
           Map.entry("user-page", UserRequests.Page.class),
           Map.entry("key-check", UserRequests.KeyCheck.class),
           Map.entry("made-key", KeyRequests.Made.class),
-          Map.entry("imported-key", KeyRequests.Imported.class),
+          Map.entry("imported-key", KeyRequests.Made.class),
           Map.entry("key-page", KeyRequests.Page.class),
           Map.entry("key-page-used", KeyRequests.Page.class),
           Map.entry("lent-key", AccountKeys.Lent.class),
           Map.entry("policy", PolicyRequests.Policy.class),
           Map.entry("policies", PolicyRequests.Listing.class),
           Map.entry("warnings", WarningRequests.Warnings.class),
-          Map.entry("disabled-groups", GroupRequests.Disabled.class),
+          Map.entry("disabled-groups", GroupRequests.GroupPage.class),
           Map.entry("explanation", Explanation.class),
           Map.entry("receivers", BucketRequests.Receivers.class),
           Map.entry("identity-of-owner", IdentityOverview.class),

@@ -58,8 +58,8 @@ class JsonRolesIT {
           GET, users?of=test, '', 200, 200
           GET, users?of=test2, '', 403, 200
           GET, users?of=test&of=test2:tester2, '', 403, 200
-          POST, users?of=test, {"user": "test:new"}, 403, 403
-          DELETE, users/test:member?of=test, '', 403, 403
+          POST, users?of=test, {"user": "test2:new"}, 403, 403
+          DELETE, users/test2:tester2?of=test, '', 403, 403
           GET, policies/readonly?account=test2, '', 403, 200
           POST, policies/readonly/attach?account=test2, {"groups": ["a"]}, 403, 403
           POST, identity/check, {"user": "test:member"}, 403, 403

@@ -10,8 +10,8 @@ import org.martlet.cli.declare.Plan.Phase;
 import org.martlet.cli.declare.Plan.Step;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.proxyserver.auth.api.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
-import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// Who has which policies of one account, and the steps that change it.

@@ -10,11 +10,11 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Change;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 
 /// A table `[[key]]`.
 record DeclaredKey(int line, String user, String id, Secret secret, KeyProperties stated)

@@ -8,9 +8,9 @@ import org.martlet.cli.declare.Plan.Step;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.proxyserver.auth.api.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
-import org.martlet.proxyserver.auth.policy.PolicyRequests;
-import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
+import org.martlet.proxyserver.auth.policy.PolicyNames;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// A table `[[policy]]`.
@@ -54,7 +54,7 @@ record DeclaredPolicy(
 
   private static Optional<List<String>> names(ConfigTable table, String key) {
     Optional<List<String>> names = Checks.names(table, key);
-    if (!names.orElse(List.of()).stream().allMatch(PolicyRequests::isName)) {
+    if (!names.orElse(List.of()).stream().allMatch(PolicyNames::isName)) {
       table.problem(key, "has a name that is empty, too long, or not in one line");
     }
     return names.map(all -> all.stream().distinct().toList());

@@ -9,11 +9,11 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
-import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.martlet.storageservice.rights.OwnUsers;
 
 /// A table `[[user]]`.

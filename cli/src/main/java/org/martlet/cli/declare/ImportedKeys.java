@@ -15,9 +15,9 @@ import org.martlet.cli.minio.IamExport.Status;
 import org.martlet.cli.minio.IamExport.User;
 import org.martlet.cli.minio.Policies;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// Plans the access keys of an archive: its service accounts, and the name and password of each

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import org.martlet.cli.minio.Policies;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.proxyserver.auth.api.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
-import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
 

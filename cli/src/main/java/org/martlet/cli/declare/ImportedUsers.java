@@ -18,10 +18,10 @@ import org.martlet.cli.minio.IamExport.Status;
 import org.martlet.cli.minio.IamExport.User;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.Secret;
+import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
 import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.users.StoredUser;
 import org.martlet.proxyserver.auth.users.StoredUsers;
-import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.rights.OwnUsers;
 

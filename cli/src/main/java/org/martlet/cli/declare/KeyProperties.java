@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// What a table `[[key]]` says about a key besides its secret. What is empty stays as it is.

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.minio.MinioPolicy;
 import tools.jackson.databind.JsonNode;

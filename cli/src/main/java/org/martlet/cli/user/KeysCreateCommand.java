@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.DurationText;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
-import org.martlet.proxyserver.auth.keys.KeyRequests.Made;
-import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.auth.api.KeyRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.KeyRequests.Made;
+import org.martlet.proxyserver.auth.api.KeyRequests.NewKey;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
@@ -50,6 +51,12 @@ final class KeysCreateCommand extends LoginCommand {
   private boolean readOnly;
 
   @Option(
+      names = "--admin",
+      description =
+          "The key may administer as far as its user may: with mc admin, aws iam or the admin API. It cannot be limited, or expire.")
+  private boolean admin;
+
+  @Option(
       names = "--policy",
       paramLabel = "NAME|FILE",
       description =
@@ -71,7 +78,7 @@ final class KeysCreateCommand extends LoginCommand {
     if (user != null) {
       user = new DefaultAccount(api).login(user);
     }
-    JsonNode answer = api.ask("POST", KeyRequests.PATH, wanted(api), JsonNode.class);
+    JsonNode answer = api.callAsSent(KeyRequests.CREATE, None.NONE, wanted(api).withAdmin(admin));
 
     if (json) {
       out.println(answer);
@@ -81,8 +88,9 @@ final class KeysCreateCommand extends LoginCommand {
     KeyInfo key = made.key();
     warn("--policy", key.warnings());
     out.printf(
-        "# key of %s%s%s%s%s; the secret is shown only this once%n",
+        "# key of %s%s%s%s%s%s; the secret is shown only this once%n",
         Sheet.shown(key.user()),
+        key.admin() ? ", may administer" : "",
         key.readOnly() ? ", read-only" : "",
         disabled ? ", disabled" : "",
         key.policy().isPresent() ? ", limited by a policy" : "",

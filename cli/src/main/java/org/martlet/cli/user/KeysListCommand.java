@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
-import org.martlet.proxyserver.auth.keys.KeyRequests.Listed;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.KeyRequests.Listed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -72,6 +72,9 @@ final class KeysListCommand extends LoginCommand {
     }
     if (listed.userDisabled()) {
       return "nothing, user disabled";
+    }
+    if (key.admin()) {
+      return "all, administer";
     }
     if (key.readOnly()) {
       return key.policy().isPresent() ? "read, by policy" : "read";

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.cli.user.UserApi.Refused;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.auth.api.PolicyRequests;
+import org.martlet.proxyserver.auth.api.PolicyRequests.Holders;
+import org.martlet.proxyserver.auth.api.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
-import org.martlet.proxyserver.auth.policy.PolicyRequests;
-import org.martlet.proxyserver.auth.policy.PolicyRequests.Holders;
-import org.martlet.proxyserver.auth.policy.PolicyRequests.Policy;
 import org.martlet.proxyserver.auth.policy.WarningRequests;
 import org.martlet.proxyserver.auth.policy.WarningRequests.Question;
 import org.martlet.proxyserver.front.ApiException;
@@ -33,34 +33,35 @@ public record PolicyApi(UserApi api, Optional<String> account) {
   }
 
   JsonNode listAsSent() throws Refused {
-    return api.get(target(""), JsonNode.class);
+    return api.callAsSent(
+        PolicyRequests.LIST, new PolicyRequests.Query(account, "", Optional.empty()), None.NONE);
   }
 
   /// A policy with its attachments.
   public Policy get(String name) throws Refused {
-    return api.get(target(path(name)), Policy.class);
+    return api.call(PolicyRequests.GET, named(name));
   }
 
   public Policy set(String name, IdentityPolicy policy) throws Refused {
-    return api.read(api.json(api.ask("PUT", target(path(name)), policy.text())), Policy.class);
+    return api.call(PolicyRequests.PUT, named(name), policy.text());
   }
 
   void remove(String name) throws Refused {
-    api.ask("DELETE", target(path(name)), "");
+    api.call(PolicyRequests.DELETE, named(name));
   }
 
   void reset() throws Refused {
-    api.ask("DELETE", target(""), "");
+    api.call(PolicyRequests.RESET, new PolicyRequests.Scope(account));
   }
 
   public Policy attach(String name, Collection<String> users, Collection<String> groups)
       throws Refused {
-    return api.ask("POST", target(path(name) + "/attach"), holders(users, groups), Policy.class);
+    return api.call(PolicyRequests.ATTACH, named(name), holders(users, groups));
   }
 
   public Policy detach(String name, Collection<String> users, Collection<String> groups)
       throws Refused {
-    return api.ask("POST", target(path(name) + "/detach"), holders(users, groups), Policy.class);
+    return api.call(PolicyRequests.DETACH, named(name), holders(users, groups));
   }
 
   /// What does not exist yet, and counts for warnings as if it did.
@@ -129,15 +130,7 @@ public record PolicyApi(UserApi api, Optional<String> account) {
     }
   }
 
-  private static String path(String name) {
-    return "/" + PercentCoding.encode(checkedName(name));
-  }
-
-  private String target(String path) {
-    return PolicyRequests.PATH + path + query();
-  }
-
-  private String query() {
-    return account.map(name -> "?account=" + PercentCoding.encode(name)).orElse("");
+  private PolicyRequests.Name named(String name) {
+    return new PolicyRequests.Name(checkedName(name), account);
   }
 }

@@ -9,6 +9,7 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.auth.api.UserRequests;
 import org.martlet.proxyserver.auth.operator.ClusterSignature;
 
 /// Sends requests with the proof of who sends them.
@@ -63,7 +64,8 @@ sealed interface Sender {
     WithSecret(ProxyClient proxy, ClusterSecret secret) {
       this.secret = secret;
       Call asking =
-          new Call("GET", UserApi.USERS).with(ClusterSignature.HEADER, ClusterSignature.ASKING);
+          new Call("GET", UserRequests.LIST.path().toString())
+              .with(ClusterSignature.HEADER, ClusterSignature.ASKING);
       this.challenge =
           challengeIn(proxy.send(asking))
               .orElseThrow(

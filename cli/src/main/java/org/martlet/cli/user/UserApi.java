@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.control.cluster.Cluster;
@@ -24,22 +23,21 @@ import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.admin.ApiError;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.auth.api.GroupRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.KeyRequests.Listed;
+import org.martlet.proxyserver.auth.api.KeyRequests.NewKey;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.auth.api.UserRequests.LogInKey;
+import org.martlet.proxyserver.auth.api.UserRequests.NewGroups;
+import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import org.martlet.proxyserver.auth.federation.IdentityOverview;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
-import org.martlet.proxyserver.auth.keys.KeyRequests.Listed;
-import org.martlet.proxyserver.auth.keys.KeyRequests.NewKey;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
-import org.martlet.proxyserver.auth.policy.GroupRequests;
-import org.martlet.proxyserver.auth.users.UserRequests;
-import org.martlet.proxyserver.auth.users.UserRequests.KeyCheck;
-import org.martlet.proxyserver.auth.users.UserRequests.LogInKey;
-import org.martlet.proxyserver.auth.users.UserRequests.NewGroups;
-import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -49,8 +47,8 @@ import tools.jackson.databind.JsonNode;
 /// - Errors: [Refused] if the proxy refuses; a [UserMistake] if it does not answer.
 /// - Threads: one.
 public final class UserApi implements AutoCloseable {
-  static final String USERS = UserRequests.PATH;
-  private static final String KEYS = KeyRequests.PATH;
+  /// A thousand keys with policies would not fit into a response.
+  private static final Optional<Integer> PAGE = Optional.of(100);
 
   private final ProxyClient proxy;
   private final Sender sender;
@@ -134,7 +132,7 @@ public final class UserApi implements AutoCloseable {
     NewKey key =
         new NewKey(
             Optional.of(login), description, Optional.empty(), false, Optional.empty(), false);
-    return pair(ask("POST", KEYS, key.withAdmin(admin), KeyRequests.Made.class));
+    return pair(call(KeyRequests.CREATE, None.NONE, key.withAdmin(admin)));
   }
 
   static KeyPair pair(KeyRequests.Made made) {
@@ -162,7 +160,7 @@ public final class UserApi implements AutoCloseable {
             key.replace(),
             key.dryRun(),
             wanted.admin());
-    String change = ask("POST", KEYS, asked, KeyRequests.Imported.class).change();
+    String change = call(KeyRequests.CREATE, None.NONE, asked).change();
     return Enums.getIfPresent(AccessKeys.Change.class, change.toUpperCase(Locale.ROOT))
         .toJavaUtil()
         .orElseThrow(() -> new UserMistake(strange()));
@@ -200,7 +198,7 @@ public final class UserApi implements AutoCloseable {
   /// Whether a stored user logs in with this key.
   public boolean hasKey(String login, String key) throws Refused {
     LogInKey asked = new LogInKey(Optional.of(key));
-    return ask("POST", user(login) + "/check-key", asked, KeyCheck.class).matches();
+    return call(UserRequests.CHECK_KEY, user(login), asked).matches();
   }
 
   /// Gives a stored user this key to log in with.
@@ -232,12 +230,16 @@ public final class UserApi implements AutoCloseable {
   }
 
   List<JsonNode> keysAsSent(@Nullable String whose) throws Refused {
-    return all(KEYS, "keys", whose, page -> read(page, KeyRequests.Page.class).next());
+    return all(
+        KeyRequests.LIST,
+        "keys",
+        after -> new KeyRequests.Query(Optional.ofNullable(whose), after, PAGE),
+        KeyRequests.Page::next);
   }
 
   /// The most keys that a user can have, as far as the proxy tells.
   public int maxKeys(String login) throws Refused {
-    return get(KEYS + "?limit=1&of=" + PercentCoding.encode(login), KeyRequests.Page.class)
+    return call(KeyRequests.LIST, new KeyRequests.Query(Optional.of(login), "", Optional.of(1)))
         .maxPerUser()
         .orElse(Integer.MAX_VALUE);
   }
@@ -250,82 +252,96 @@ public final class UserApi implements AutoCloseable {
   }
 
   List<JsonNode> usersAsSent(@Nullable String whose) throws Refused {
-    return all(USERS, "users", whose, page -> read(page, UserRequests.Page.class).next());
+    return all(
+        UserRequests.LIST,
+        "users",
+        after -> new UserRequests.Query(whose == null ? "" : whose, after, PAGE),
+        UserRequests.Page::next);
   }
 
   /// The page that also tells of the configured users, and of the only account.
   public UserRequests.Page firstUsers() throws Refused {
-    return get(USERS + "?limit=1", UserRequests.Page.class);
+    return call(UserRequests.LIST, new UserRequests.Query("", "", Optional.of(1)));
   }
 
   public User createUser(NewUser user) throws Refused {
-    return ask("POST", USERS, user, User.class);
+    return call(UserRequests.CREATE, None.NONE, user);
   }
 
   /// @param keepAccessKeys whether the user's access keys may get the rights of new groups
   public User changeGroups(String login, List<String> groups, boolean keepAccessKeys)
       throws Refused {
-    return ask("PUT", user(login) + "/groups", new NewGroups(keepAccessKeys, groups), User.class);
+    return call(UserRequests.SET_GROUPS, user(login), new NewGroups(keepAccessKeys, groups));
   }
 
   JsonNode changeKey(String login, Optional<String> key) throws Refused {
-    return ask("POST", user(login) + "/key", new LogInKey(key), JsonNode.class);
+    return callAsSent(UserRequests.SET_KEY, user(login), new LogInKey(key));
   }
 
   /// @param force whether to do it even if the server's variables name the user
   public void removeUser(String login, boolean force) throws Refused {
-    ask("DELETE", user(login) + forced(force), "");
+    call(UserRequests.DELETE, new UserRequests.Removal(login, force));
   }
 
   /// Disables or enables a stored user.
   public void setUserDisabled(String login, boolean disabled) throws Refused {
-    ask("POST", user(login) + verb(disabled), "");
+    call(disabled ? UserRequests.DISABLE : UserRequests.ENABLE, user(login));
   }
 
   /// Disables or enables an access key.
   ///
   /// @param force as for [#revoke(String, boolean)]
   public void setKeyDisabled(String id, boolean disabled, boolean force) throws Refused {
-    ask("POST", KEYS + "/" + PercentCoding.encode(id) + verb(disabled) + forced(force), "");
+    if (disabled) {
+      call(KeyRequests.DISABLE, new KeyRequests.Ending(id, force));
+    } else {
+      call(KeyRequests.ENABLE, new KeyRequests.Id(id));
+    }
   }
 
   /// Disables or enables a group for the users of an account.
   public void setGroupDisabled(String account, String group, boolean disabled) throws Refused {
-    ask("POST", groups("/" + PercentCoding.encode(group) + verb(disabled), account), "");
+    call(
+        disabled ? GroupRequests.DISABLE : GroupRequests.ENABLE,
+        new GroupRequests.Name(group, Optional.of(account)));
   }
 
   public List<String> disabledGroups(String account) throws Refused {
-    return get(groups("", account), GroupRequests.Disabled.class).disabled();
+    return call(
+            GroupRequests.LIST,
+            new GroupRequests.Query(Optional.of(account), false, "", Optional.empty()))
+        .disabled();
   }
 
-  private static String groups(String path, String account) {
-    return GroupRequests.PATH + path + "?account=" + PercentCoding.encode(account);
+  /// None from a proxy of an earlier release.
+  List<GroupRequests.Group> groups(String account) throws Refused {
+    return all(
+            GroupRequests.LIST,
+            "groups",
+            after -> new GroupRequests.Query(Optional.of(account), true, after, PAGE),
+            GroupRequests.GroupPage::next)
+        .stream()
+        .map(group -> read(group, GroupRequests.Group.class))
+        .toList();
   }
 
-  private static String verb(boolean disabled) {
-    return disabled ? "/disable" : "/enable";
+  private static UserRequests.Name user(String login) {
+    return new UserRequests.Name(login);
   }
 
-  private static String forced(boolean force) {
-    return force ? "?force=true" : "";
-  }
-
-  private static String user(String login) {
-    return USERS + "/" + PercentCoding.encode(login);
-  }
-
-  private List<JsonNode> all(
-      String path, String name, @Nullable String whose, Function<JsonNode, Optional<String>> next)
+  /// The entries of all pages.
+  private <P extends Record, R> List<JsonNode> all(
+      Operation<P, None, R> list,
+      String field,
+      Function<String, P> query,
+      Function<R, Optional<String>> next)
       throws Refused {
     List<JsonNode> all = new ArrayList<>();
-    String of = whose == null ? "" : "&of=" + PercentCoding.encode(whose);
     String after = "";
     do {
-      // A thousand keys with policies would not fit into a response.
-      JsonNode page =
-          json(ask("GET", path + "?limit=100&after=" + PercentCoding.encode(after) + of, ""));
-      page.path(name).forEach(all::add);
-      after = next.apply(page).orElse("");
+      JsonNode page = callAsSent(list, query.apply(after), None.NONE);
+      page.path(field).forEach(all::add);
+      after = next.apply(read(page, list.output().type())).orElse("");
     } while (!after.isEmpty());
     return all;
   }
@@ -338,7 +354,7 @@ public final class UserApi implements AutoCloseable {
   /// @param force whether to do it even if the server's variables name the key, or if its secret is
   ///     also a password
   void revoke(String id, boolean force) throws Refused {
-    ask("DELETE", KEYS + "/" + PercentCoding.encode(id) + forced(force), "");
+    call(KeyRequests.DELETE, new KeyRequests.Ending(id, force));
   }
 
   public IdentityOverview identity() throws Refused {

@@ -4,9 +4,10 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import org.martlet.proxyserver.auth.users.UserRequests;
-import org.martlet.proxyserver.auth.users.UserRequests.NewUser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,7 +80,7 @@ final class UsersCreateCommand extends LoginCommand {
           "There is a user %s already. For another S3 key: martlet keys create %s"
               .formatted(user, user));
     }
-    JsonNode created = api.ask("POST", UserRequests.PATH, wanted, JsonNode.class);
+    JsonNode created = api.callAsSent(UserRequests.CREATE, None.NONE, wanted);
     if (s3Key) {
       printWithS3Key(api, user, created, out);
     } else {

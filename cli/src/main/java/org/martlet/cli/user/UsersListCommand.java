@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -2,7 +2,7 @@ package org.martlet.cli.user;
 
 import java.io.PrintWriter;
 import java.util.Optional;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

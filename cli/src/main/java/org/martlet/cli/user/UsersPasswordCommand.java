@@ -3,9 +3,9 @@ package org.martlet.cli.user;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.proxyserver.auth.users.PasswordRequests;
+import org.martlet.proxyserver.admin.None;
+import org.martlet.proxyserver.auth.api.PasswordRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +42,7 @@ final class UsersPasswordCommand extends ApiCommand {
     try (UserApi api = login.logIn(name, old)) {
       String next = file == null ? typed() : GivenFile.line("--key-file", file);
       var change = new PasswordRequests.Change(Optional.of(old), Optional.of(next));
-      api.ask("POST", PasswordRequests.PATH, Json.text(change));
+      api.call(PasswordRequests.CHANGE, None.NONE, change);
     }
     out.println("Your password is changed.");
   }

@@ -17,7 +17,7 @@ import org.martlet.control.cluster.ClusterConfig;
 import org.martlet.control.cluster.RingFetching;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.proxyserver.auth.users.UserRequests;
+import org.martlet.proxyserver.auth.api.UserRequests;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -147,7 +147,9 @@ public final class ServerProcess {
       memory.warning().ifPresent(warning -> LOG.warn("{}", warning));
       Optional<Runnable> endOfQuiet =
           quietBut.map(
-              heard -> log.quietStart(cluster.log(), Set.of(heard.getName()), UserRequests.PATH));
+              heard ->
+                  log.quietStart(
+                      cluster.log(), Set.of(heard.getName()), UserRequests.LIST.path().toString()));
       AuditConfig audit = auditing.apply(cluster.config().audit());
       SharedRuntime runtime =
           running.add("runtime", new SharedRuntime(memory.databases(), cluster, log, audit));

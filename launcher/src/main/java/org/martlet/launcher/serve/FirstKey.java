@@ -7,14 +7,14 @@ import java.util.function.Function;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.cluster.NewSecret;
+import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.UserRequests.User;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.keys.KeyPair;
-import org.martlet.proxyserver.auth.keys.KeyRequests.KeyInfo;
-import org.martlet.proxyserver.auth.users.UserRequests.User;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -39,11 +39,6 @@ public record AdminRouter(AdminTable table, Filter authentication) implements Fi
     }
   }
 
-  /// Whether the request is one for an operation of the table.
-  public boolean has(RequestContext request) {
-    return table.find(request).isPresent();
-  }
-
   private static <P extends Record, B, R> Response answer(
       RequestContext request, Route<P, B, R> route, Map<String, String> ofPath)
       throws IOException, InterruptedException {

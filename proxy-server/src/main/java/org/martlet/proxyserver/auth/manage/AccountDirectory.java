@@ -16,6 +16,7 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.policy.AccountPolicies;
 import org.martlet.proxyserver.auth.policy.Holder;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
+import org.martlet.proxyserver.auth.policy.PolicyNames;
 import org.martlet.proxyserver.auth.users.StoredUsers;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
@@ -84,6 +85,7 @@ record AccountDirectory(
     String name = holder.name();
     if (holder.isUser()) {
       if (!name.startsWith(manager.login(""))
+          || !PolicyNames.isName(name)
           || (auth.user(name).isEmpty() && !isExternal.test(name))) {
         throw new ApiException(
             ApiCode.NO_SUCH_USER,

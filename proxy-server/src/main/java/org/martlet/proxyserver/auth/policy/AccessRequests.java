@@ -231,7 +231,7 @@ public final class AccessRequests {
         .filter(who -> OwnUsers.isOwn(who) && place.account.isEmpty())
         .flatMap(who -> users.user(who.id()))
         .map(KnownUser::account)
-        .orElseGet(() -> users.storageAccount(PolicyRequests.account(request, by, users)));
+        .orElseGet(() -> users.storageAccount(PolicyNames.account(request, by, users)));
   }
 
   private static ObjectPath path(String account, String path) {

@@ -114,6 +114,14 @@ public final class IdentityPolicies {
     return groups;
   }
 
+  /// Whether an account has given one of its groups a member.
+  public boolean hasMembers(String account, String group) {
+    return cached(account)
+        .policies()
+        .filter(all -> !all.profile(Holder.group(group)).members().isEmpty())
+        .isPresent();
+  }
+
   private Set<String> groupsOf(Principal who) {
     return cached(who.tenant()).policies().map(all -> all.groupsOf(who.id())).orElse(Set.of());
   }

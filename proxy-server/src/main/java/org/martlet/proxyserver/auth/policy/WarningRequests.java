@@ -17,7 +17,6 @@ import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.policy.PolicyWarnings.Planned;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.container.Failure;
@@ -72,9 +71,9 @@ public final class WarningRequests {
 
   private Warnings find(AdminCall<Scope, Question> call) throws IOException, InterruptedException {
     Principal by = call.by();
-    String account = PolicyRequests.account(call.request(), by, users);
+    String account = PolicyNames.account(call.request(), by, users);
     if (!by.readsAllAccounts() && !users.owns(by, account)) {
-      throw PolicyRequests.forbidden(account);
+      throw PolicyNames.forbidden(account);
     }
     try {
       return new Warnings(found(by, account, call.body()));
@@ -89,8 +88,8 @@ public final class WarningRequests {
         asked.policy.orElseThrow(
             () -> ApiException.badRequest("policy must be the document as a text."));
     Set<String> logins =
-        PolicyRequests.logins(PolicyRequests.names("users", asked.users), account, federation);
-    Set<String> groups = PolicyRequests.names("groups", asked.groups);
+        PolicyNames.logins(PolicyNames.names("users", asked.users), account, federation);
+    Set<String> groups = PolicyNames.names("groups", asked.groups);
     Planned planned = planned(asked);
     if (asked.bucket.isPresent()) {
       if (!logins.isEmpty() || !groups.isEmpty()) {
@@ -99,7 +98,7 @@ public final class WarningRequests {
       return warnings.ofBucketPolicy(
           by, account, bucketPolicy(text, account, asked.bucket.get()), planned);
     }
-    IdentityPolicy document = KeyRequests.policy(text);
+    IdentityPolicy document = NamedPolicy.parse(text);
     List<String> all = new ArrayList<>(warnings.ofDocument(account, document, planned));
     all.addAll(warnings.ofHolders(account, document, logins, groups, planned));
     return all;
@@ -116,7 +115,7 @@ public final class WarningRequests {
   private static Planned planned(Question asked) {
     Map<String, List<String>> groups = new HashMap<>();
     asked.plannedUsers.forEach(
-        (login, given) -> groups.put(login, List.copyOf(PolicyRequests.names(login, given))));
-    return new Planned(groups, PolicyRequests.names("planned_buckets", asked.plannedBuckets));
+        (login, given) -> groups.put(login, List.copyOf(PolicyNames.names(login, given))));
+    return new Planned(groups, PolicyNames.names("planned_buckets", asked.plannedBuckets));
   }
 }

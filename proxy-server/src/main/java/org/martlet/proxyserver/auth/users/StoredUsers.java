@@ -104,9 +104,18 @@ public final class StoredUsers implements ClusterUsers {
     return looked(() -> logIns.check(login, key));
   }
 
-  /// Whether a user logs in with this key, or would if enabled.
+  /// Whether a user logs in with this key, or would if enabled. Such questions take turns, so that
+  /// many at once neither fail nor keep log-ins waiting.
   public boolean hasKey(String login, String key) {
-    return check(login, key).isPresent();
+    return Failure.ifInterrupted(
+        () -> {
+          hashTurn.acquire();
+          try {
+            return check(login, key).isPresent();
+          } finally {
+            hashTurn.release();
+          }
+        });
   }
 
   @Override

@@ -13,12 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Response;
-import org.martlet.proxyserver.auth.Authentication;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Requests;
-import org.martlet.storageservice.rights.Senders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,11 +26,7 @@ class KeyRequestsTest {
   private static final String KEYS = "/api/v1/keys";
 
   private final KeysFixture fixture = new KeysFixture();
-  private final KeyRequests api =
-      new KeyRequests(
-          fixture.keys,
-          new KeyGuard(fixture.keys, (login, text) -> false),
-          new Authentication(fixture.auth, (who, effect, container, facts) -> Senders.DENIED));
+  private final Filter.Next api = fixture.api();
 
   private Response ask(String login, String method, String target, String body) throws Exception {
     Response token =

@@ -15,11 +15,14 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.TempAuthConfig;
 import org.martlet.proxyserver.auth.TempAuthUser;
+import org.martlet.proxyserver.auth.api.MemoryApi;
 import org.martlet.proxyserver.auth.federation.FederatedKeys;
 import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.IdentityConfig;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
+import org.martlet.proxyserver.auth.users.StoredUsers;
+import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Requests;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.policy.Principal;
@@ -62,6 +65,17 @@ public final class KeysFixture {
   public final KeySessions sessions = new FederatedKeys(federation, tokens, around.random());
   final SealingKeys sealing = SealingKeysTest.keys("one");
   public final AccessKeys keys = ofAnotherProxy();
+
+  Filter.Next api() {
+    var users =
+        new StoredUsers(
+            AccessKeyConfig.DEFAULT,
+            sealing,
+            (account, container) -> new MemorySmallObjects(),
+            new StoredUsers.Hashing(1, 1, Runnable::run),
+            around);
+    return MemoryApi.withoutPolicies(users, auth, keys, around);
+  }
 
   AccessKeys ofAnotherProxy() {
     return new AccessKeys(

@@ -13,26 +13,20 @@ import java.util.Random;
 import java.util.Set;
 import org.martlet.common.http.Body;
 import org.martlet.common.model.ClusterSecret;
-import org.martlet.proxyserver.auth.Authentication;
 import org.martlet.proxyserver.auth.Authenticator;
-import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.TempAuthConfig;
 import org.martlet.proxyserver.auth.TempAuthUser;
+import org.martlet.proxyserver.auth.api.MemoryApi;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
-import org.martlet.proxyserver.auth.keys.KeyGuard;
-import org.martlet.proxyserver.auth.keys.KeyRequests;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
-import org.martlet.proxyserver.auth.users.PasswordRequests;
 import org.martlet.proxyserver.auth.users.StoredUsers;
-import org.martlet.proxyserver.auth.users.UserRequests;
 import org.martlet.proxyserver.front.ApiException;
-import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Requests;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.rights.AccessDecider;
@@ -136,24 +130,12 @@ final class IdentityRig {
     boolean ask(String token, String method, String path, String json) throws Exception {
       Body body = Body.of(json.replace('\'', '"').getBytes(UTF_8));
       try {
-        api(path.split("[/?]", 2)[0])
+        MemoryApi.of(users, auth, keys, policies, providers, authorizer, around)
             .handle(Requests.of(method, "/api/v1/" + path, body, "X-Auth-Token", token));
         return true;
       } catch (ApiException refused) {
         return false;
       }
-    }
-
-    private Filter.Next api(String part) {
-      Filter sender = new Authentication(providers, authorizer);
-      KeyGuard guard = new KeyGuard(keys, users::hasKey);
-      PasswordGuesses guesses = new PasswordGuesses(around.clock(), around.random());
-      return switch (part) {
-        case "users" -> new UserRequests(users, keys, policies::forgetUser, auth, sender);
-        case "keys" -> new KeyRequests(keys, guard, sender);
-        case "groups" -> Filter.chain(List.of(sender), new GroupRequests(policies.groups(), auth));
-        default -> Filter.chain(List.of(sender), new PasswordRequests(users, auth, guard, guesses));
-      };
     }
   }
 }

@@ -3,11 +3,13 @@ package org.martlet.proxyserver.auth.policy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.json.Golden;
+import org.martlet.storageservice.rights.Senders;
 import org.martlet.storageservice.seal.SealingKeys;
 
 class PoliciesDocumentTest {
@@ -15,10 +17,13 @@ class PoliciesDocumentTest {
   private final PoliciesDocument document = new PoliciesDocument(keys);
 
   private byte[] stored(String content) {
-    byte[] sealed =
-        keys.seal(content.getBytes(UTF_8), "identity policies\nt11", new SplittableRandom(1));
-    return "{\"version\":1,\"policies\":\"%s\"}"
-        .formatted(Base64.getEncoder().encodeToString(sealed))
+    return stored(content, 1, "identity policies");
+  }
+
+  private byte[] stored(String content, int version, String context) {
+    byte[] sealed = keys.seal(content.getBytes(UTF_8), context + "\nt11", new SplittableRandom(1));
+    return "{\"version\":%d,\"policies\":\"%s\"}"
+        .formatted(version, Base64.getEncoder().encodeToString(sealed))
         .getBytes(UTF_8);
   }
 
@@ -35,5 +40,26 @@ class PoliciesDocumentTest {
     byte[] stored = stored(Golden.text("sealed-policies").replace("users", "other"));
 
     assertThat(document.read("t11", stored).policies()).isEmpty();
+  }
+
+  @Test
+  void groupsAndInlinePoliciesStayAndEarlierReleasesCannotOpenThem() {
+    String content = Golden.text("sealed-policies-2");
+    byte[] stored = stored(content, 2, "identity policies and groups");
+    AccountPolicies all = document.read("t11", stored).policies().orElseThrow();
+    assertThat(all.of(Senders.user("t11:ann"), "AUTH_t11").policies())
+        .containsOnlyKeys("no", "own of t11:ann");
+    assertThat(document.write("t11", all, new SplittableRandom(1))).isEqualTo(stored);
+    assertThat(document.read("t11", stored(content, 1, "identity policies and groups")).policies())
+        .isEmpty();
+  }
+
+  @Test
+  void aPlainPolicyStaysReadableForEarlierReleases() {
+    AccountPolicies all =
+        AccountPolicies.NONE.set(
+            "p", NamedPolicy.BUILT_IN.get("readonly"), Instant.ofEpochSecond(5));
+    assertThat(new String(document.write("t11", all, new SplittableRandom(1)), UTF_8))
+        .startsWith("{\"version\":1,");
   }
 }

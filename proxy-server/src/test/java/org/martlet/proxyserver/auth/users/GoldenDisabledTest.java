@@ -50,4 +50,27 @@ class GoldenDisabledTest {
     Golden.roundTrip("stored-user", UserDocument.Stored.class);
     Golden.roundTrip("stored-disabled-user", UserDocument.Stored.class);
   }
+
+  @Test
+  void theMarkOfAnAdminKeyIsStillReadAndFitsNoOtherKey() throws Exception {
+    String stored = golden("key-admin.json");
+    UsersFixture.Proxy proxy = cluster.new Proxy(1);
+    cluster.keys.changeMarks(List.of("golden"));
+    cluster.keys.all.put("id/golden", stored.getBytes(UTF_8));
+    assertThat(proxy.accessKeys.find("golden").orElseThrow().key().admin()).isTrue();
+
+    String id = proxy.json("POST", "/api/v1/keys", "").path("access_key_id").asString();
+    String other =
+        new String(cluster.keys.all.get("id/" + id), UTF_8)
+            .replace("}", stored.substring(stored.indexOf(",\"admin\"")));
+    cluster.keys.all.put("id/" + id, other.getBytes(UTF_8));
+    assertThat(proxy.accessKeys.find(id).orElseThrow().key().admin()).isFalse();
+  }
+
+  @Test
+  void aPasswordFromAnOwnerIsStillKnownAsThat() throws Exception {
+    cluster.users.all.put("test/ann", golden("user-of-owner.json").getBytes(UTF_8));
+    assertThat(cluster.new Proxy(1).stored.read("test:ann").orElseThrow().user().hasKeyFromOwner())
+        .isTrue();
+  }
 }

@@ -240,7 +240,8 @@ class UserRequestsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "GET, /a:b, 405",
+    "GET, /a:b, 404",
+    "PUT, /a:b, 405",
     "GET, /a:b/groups, 405",
     "PUT, /a:b/key, 405",
     "PUT, '', 405",
@@ -258,13 +259,13 @@ class UserRequestsTest {
   }
 
   @Test
-  void onlyOperatorsManageUsers() throws Exception {
+  void onlyOperatorsManageTheUsersOfOtherAccounts() throws Exception {
     String admin = one.token("test:tester", "testing");
     for (String method : new String[] {"GET", "POST"}) {
-      refused(403, ".reseller_admin", () -> one.ask(admin, method, USERS, "{\"user\": \"a:b\"}"));
+      refused(403, "Only", () -> one.ask(admin, method, USERS, "{\"user\": \"a:b\"}"));
       refused(401, "", () -> one.api.handle(Requests.of(method, USERS)));
     }
-    refused(403, ".reseller_admin", () -> one.ask(admin, "DELETE", USERS + "/a:b", ""));
+    refused(403, "Only", () -> one.ask(admin, "DELETE", USERS + "/a:b", ""));
     String other = one.token("x:ops", one.add("x:ops", "\".reseller_admin\""));
     assertThat(one.ask(other, "GET", USERS, "").status()).isEqualTo(200);
   }
@@ -285,5 +286,39 @@ class UserRequestsTest {
     assertThat(rest.has("next")).isFalse();
     assertThat(one.json("GET", USERS + "?of=b:2", "").path("users")).hasSize(1);
     assertThat(one.json("GET", USERS + "?of=b:3", "").path("users")).isEmpty();
+  }
+
+  @Test
+  void ofTwoCreationsAtOnceOneSucceeds() throws Exception {
+    String key = one.add("test:ann", "");
+    byte[] rival = cluster.users.all.remove("test/ann");
+    cluster.users.beforeReplacing = () -> cluster.users.all.put("test/ann", rival);
+    refused(409, "already", () -> two.add("test:ann", ""));
+    assertThat(two.logIn("test:ann", key).status()).isEqualTo(200);
+  }
+
+  @Test
+  void aPasswordThatAnOwnerKnowsGetsNoClusterGroupByAccident() throws Exception {
+    one.ask(
+        one.token("test:tester", "testing"),
+        "POST",
+        USERS,
+        "{\"user\": \"test:ann\", \"key\": \"password\"}");
+    one.ask(
+        one.token("test:ann", "password"),
+        "POST",
+        "/api/v1/password",
+        "{\"old\": \"password\", \"new\": \"another one\"}");
+    String operator = "{\"groups\": [\".reseller_admin\"]}";
+    refused(409, "new key first", () -> one.ask("PUT", USERS + "/test:ann/groups", operator));
+    one.ask("POST", USERS + "/test:ann/key", "");
+    assertThat(one.ask("PUT", USERS + "/test:ann/groups", operator).status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ann@corp", ".operator", "*", "a:b", "a,b", "a b"})
+  void anOwnerGivesNoNameThatMeansSomebodyElse(String name) throws Exception {
+    String owner = one.token("test:tester", "testing");
+    refused(400, "", () -> one.ask(owner, "POST", USERS, "{\"user\": \"test:" + name + "\"}"));
   }
 }

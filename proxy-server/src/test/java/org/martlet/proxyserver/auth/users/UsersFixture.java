@@ -12,18 +12,18 @@ import java.util.SplittableRandom;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
-import org.martlet.proxyserver.auth.Authentication;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.TempAuthConfig;
 import org.martlet.proxyserver.auth.TempAuthUser;
+import org.martlet.proxyserver.auth.api.MemoryApi;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeysFixture;
+import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Requests;
 import org.martlet.storageservice.MemorySmallObjects;
-import org.martlet.storageservice.rights.Senders;
 import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +43,7 @@ final class UsersFixture {
     final StoredUsers stored;
     final ReloadableAuth auth;
     final AccessKeys accessKeys;
-    final UserRequests api;
+    final Filter.Next api;
 
     Proxy(int seed) {
       AccessKeys.Environment around =
@@ -69,13 +69,7 @@ final class UsersFixture {
       accessKeys =
           new AccessKeys(
               AccessKeyConfig.DEFAULT, sealing, place, auth, new KeysFixture().sessions, around);
-      api =
-          new UserRequests(
-              stored,
-              accessKeys,
-              login -> false,
-              auth,
-              new Authentication(auth, (who, effect, container, facts) -> Senders.DENIED));
+      api = MemoryApi.withoutPolicies(stored, auth, accessKeys, around);
     }
 
     /// Logs in, and gives the answer or fails with its refusal.
