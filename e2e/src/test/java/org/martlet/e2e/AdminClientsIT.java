@@ -40,15 +40,15 @@ class AdminClientsIT {
   private static final Path MODULES =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients/openapi/node_modules");
 
-  
-
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private MartletProcess server;
-  private String url; private Path work;
+  private String url;
+  private Path work;
 
   @BeforeAll
-  void start(@TempDir Path directory) throws IOException { work = directory;
+  void start(@TempDir Path directory) throws IOException {
+    work = directory;
     int port = FreePorts.findRow(8);
     Map<String, String> variables = new HashMap<>(MartletProcess.NO_RESERVE);
     variables.putAll(MartletProcess.UNHURRIED);

@@ -226,6 +226,7 @@ class AdminTableIT {
     assertThat(code(ask(OWNER, "GET", "/api/v1/openapi.json?typo=1", "")))
         .isEqualTo("InvalidRequest");
     assertThat(code(proxy.ask("GET", "/api/v1/openapi.json", ""))).isEqualTo("Unauthenticated");
+    assertThat(code(ask(OWNER, "GET", "/api/v1/openapi.json/", ""))).isEqualTo("NotFound");
     var old =
         proxy.ask("GET", "/api/v1/identity", "", "Accept", "application/json, text/plain, */*");
     assertThat(old.body()).startsWith("This needs a valid token");

@@ -51,6 +51,10 @@ public record AdminRouter(AdminTable table, Filter authentication) implements Fi
         entitled(request, operation).orElseThrow(() -> new ApiException(403, operation.refusal()));
     Request received = request.received();
     boolean isLenient = operation.isLenient() && !AdminSignature.isIn(received);
+    if (!isLenient && request.rawPath().endsWith("/")) {
+      // A script's empty variable must not turn a bucket's path into its account's.
+      throw new ApiException(404, "The path ends with a slash: is a name missing?");
+    }
     P parameters =
         Parameters.read(
             operation.parameters(), ofPath, QueryString.parse(received.rawQuery()), isLenient);

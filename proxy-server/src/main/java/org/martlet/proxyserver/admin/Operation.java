@@ -87,8 +87,9 @@ public record Operation<P extends Record, B, R>(
     return new Operation<>(head, parameters, input, output, message, isLenient);
   }
 
-  /// For routes that are older than error codes, whose clients rely on this: unknown parameters are
-  /// skipped, and errors are plain text unless JSON is asked for. Neither holds with SigV4.
+  /// For routes that are older than error codes, whose clients rely on this: unknown parameters and
+  /// a final slash are skipped, and errors are plain text unless JSON is asked for. None of it
+  /// holds with SigV4.
   public Operation<P, B, R> lenient() {
     return new Operation<>(head, parameters, input, output, refusal, true);
   }
