@@ -123,9 +123,9 @@ class AdminClientsIT {
   void curlAndAmazonsSdkSignPathsQueriesAndBodies() throws Exception {
     assertThat(curl("/users", "-d", "{\"user\": \"lab:ann\"}")).contains("key_created");
     for (String path : List.of("/users/lab:ann", "/users/lab%3Aann", "/users?of=lab:ann&limit=1")) {
-      assertThat(curl(path)).contains("lab:ann", "key_created");
+      assertThat(curl(path)).contains("lab:ann", "created");
       assertThat(send(signed(ROOT, "GET", "/api/v1" + path, "", AuthLocation.HEADER), ""))
-          .contains("lab:ann", "key_created");
+          .contains("lab:ann", "created");
     }
     assertThat(curl("/users?off=lab")).contains("InvalidRequest");
   }

@@ -68,10 +68,14 @@ class AdminTableIT {
           "test",
           "user",
           "test:ann",
+          "access_key_id",
+          "A-NEW-KEY",
           "subject",
           "test:ann",
           "path",
-          "/photos");
+          "/photos",
+          "secret_access_key",
+          "a-secret-that-is-long-enough");
 
   private static final List<String> TEXTS =
       List.of(
@@ -116,6 +120,7 @@ class AdminTableIT {
 
   private final Map<String, String> tokens = new HashMap<>();
   private ProxyFixture proxy;
+  private String ownersKey;
   private List<DescribedOperation> operations;
 
   @BeforeAll
@@ -131,6 +136,11 @@ class AdminTableIT {
     }
     operations = DescribedOperation.in(DescribedOperation.documentOf(proxy));
     assertThat(ask(OWNER, "PUT", "/v1/AUTH_test/photos", "").statusCode()).isEqualTo(201);
+    ownersKey =
+        Json.MAPPER
+            .readTree(ask(OWNER, "POST", "/api/v1/keys", "").body())
+            .get("access_key_id")
+            .asString();
   }
 
   @AfterAll
@@ -160,17 +170,32 @@ class AdminTableIT {
         .replaceAll(name -> value.apply(name.group(1)));
   }
 
+  private static String validBody(JsonNode schema) {
+    if (schema.has("additionalProperties")) {
+      return Json.text(
+          Map.of(
+              "Version",
+              "2012-10-17",
+              "Statement",
+              List.of(Map.of("Effect", "Allow", "Action", "s3:*", "Resource", "*"))));
+    }
+    Map<String, Object> fields = new HashMap<>(NAMES);
+    fields.put("groups", List.of());
+    return Json.text(Maps.filterKeys(fields, schema.path("properties")::has));
+  }
+
   @ParameterizedTest
   @MethodSource("operations")
   void refusesEverybodyWithoutItsRight(DescribedOperation operation) throws Exception {
-    UnaryOperator<String> value = name -> NAMES.getOrDefault(name, "photos");
+    UnaryOperator<String> value =
+        name -> name.equals("id") ? ownersKey : NAMES.getOrDefault(name, "photos");
     QueryString query = QueryString.empty();
     operation.query().stream()
         .filter(one -> one.has("required") || NAMES.containsKey(one.path("name").asString()))
         .map(one -> one.path("name").asString())
         .forEach(name -> query.add(name, value.apply(name)));
     String target = path(operation, value) + "?" + query;
-    String body = Json.text(Maps.filterKeys(NAMES, operation.request().path("properties")::has));
+    String body = validBody(operation.request());
 
     assertThat(proxy.ask(operation.method(), target, body).statusCode()).isEqualTo(401);
     assertThat(proxy.ask(operation.method(), target, body, "X-Auth-Token", "wrong").statusCode())
@@ -185,6 +210,12 @@ class AdminTableIT {
     for (String user : LACKING.get(operation.text("x-martlet-right"))) {
       proxy.audited.clear();
       HttpResponse<String> response = ask(user, operation.method(), target, body);
+      if (target.contains(ownersKey) && code(response).equals("NoSuchKey")) {
+        // Others do not even learn that the key exists.
+        assertThat(ask(OWNER, "GET", "/api/v1/keys/" + ownersKey, "").body())
+            .contains("\"disabled\":false");
+        continue;
+      }
       assertThat(code(response))
           .as("%s to %s: %s", operation, user, response.body())
           .isEqualTo("AccessDenied");

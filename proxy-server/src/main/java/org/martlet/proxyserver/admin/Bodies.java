@@ -21,10 +21,10 @@ import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /// Reads the bodies of requests, and says what is wrong with them.
-final class Bodies {
+public final class Bodies {
   private Bodies() {}
 
-  static <B> B read(byte[] content, Class<B> type) {
+  public static <B> B read(byte[] content, Class<B> type) {
     if (type == String.class) {
       return type.cast(
           Optional.ofNullable(PercentCoding.utf8(content))
