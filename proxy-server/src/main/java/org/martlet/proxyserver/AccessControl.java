@@ -17,6 +17,7 @@ import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.s3.S3Config;
+import org.martlet.proxyserver.s3.iam.IamApi;
 import org.martlet.proxyserver.s3.query.QueryEndpoint;
 import org.martlet.proxyserver.s3.sign.Credentials;
 import org.martlet.proxyserver.s3.sign.SignatureRules;
@@ -135,6 +136,10 @@ record AccessControl(
   /// Answers the calls of STS and IAM.
   QueryEndpoint query(S3Config config) {
     StsApi sts = new StsApi(temporary, sessions.federation(), sessions.guesses(), authorizer);
-    return new QueryEndpoint(List.of(sts), signatures(config), authorizer, users()::countWrongKey);
+    return new QueryEndpoint(
+        List.of(sts, new IamApi(administration())),
+        signatures(config),
+        authorizer,
+        users()::countWrongKey);
   }
 }

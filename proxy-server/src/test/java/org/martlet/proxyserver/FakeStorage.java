@@ -180,6 +180,7 @@ final class FakeStorage implements HttpHandler {
         children.stream()
             .filter(name -> name.startsWith(query.getOr("prefix", "")))
             .filter(name -> name.compareTo(query.getOr("marker", "")) > 0)
+            .limit(Long.parseLong(query.getOr("limit", "10000")))
             .map(name -> "{\"name\":\"" + name + "\"" + FACTS + "}")
             .collect(Collectors.joining(",", "[", "]"));
     return withBody

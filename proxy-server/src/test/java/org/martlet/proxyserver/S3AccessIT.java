@@ -115,7 +115,7 @@ class S3AccessIT {
     String[] form = {
       "Content-Type", "application/x-www-form-urlencoded", "Authorization", "AWS4-HMAC-SHA256 any"
     };
-    expect(browser.ask("POST", "/", "Action=ListUsers", form), 501, "</Error><RequestId>");
+    expect(browser.ask("POST", "/", "Action=ListRoles", form), 501, "</Error><RequestId>");
 
     expect(tester.ask("PUT", "/minio", ""), 200, "");
     expect(tester.ask("PUT", "/minio/health/live", "mine"), 200, "");

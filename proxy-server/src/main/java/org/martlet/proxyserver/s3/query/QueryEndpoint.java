@@ -47,7 +47,7 @@ public final class QueryEndpoint implements Filter.Next {
   }
 
   @Override
-  public Response handle(RequestContext request) throws IOException {
+  public Response handle(RequestContext request) throws IOException, InterruptedException {
     QueryService service = services.getFirst();
     try {
       byte[] body = body(request);
@@ -100,8 +100,8 @@ public final class QueryEndpoint implements Filter.Next {
         .orElse(services.getFirst());
   }
 
-  private Response answer(
-      QueryService service, RequestContext request, QueryForm form, byte[] body) {
+  private Response answer(QueryService service, RequestContext request, QueryForm form, byte[] body)
+      throws InterruptedException {
     XmlWriter result =
         document(service, form.action() + "Response").start(form.action() + "Result");
     service.answer(request, form, () -> signer(service, request, body), result);
@@ -110,14 +110,16 @@ public final class QueryEndpoint implements Filter.Next {
 
   private Credential signer(QueryService service, RequestContext request, byte[] body) {
     Credential signer =
-        signatures
-            .verifyCall(service.name(), request.received(), body, request.start())
-            .orElseThrow(
-                () ->
-                    new QueryException(
-                        403,
-                        "MissingAuthenticationToken",
-                        "Sign this call with SigV4, for the service " + service.name() + "."));
+        service.administers()
+            ? signatures.verifyAdminCall(service.name(), request.received(), body, request.start())
+            : signatures
+                .verifyCall(service.name(), request.received(), body, request.start())
+                .orElseThrow(
+                    () ->
+                        new QueryException(
+                            403,
+                            "MissingAuthenticationToken",
+                            "Sign this call with SigV4, for the service " + service.name() + "."));
     request.authenticated(signer.principal(), authorizer);
     request.audit().signedWith(signer.accessKeyId());
     return signer;
@@ -133,7 +135,8 @@ public final class QueryEndpoint implements Filter.Next {
     XmlWriter document =
         document(service, "ErrorResponse")
             .start("Error")
-            .element("Type", problem.status() == 503 ? "Receiver" : "Sender")
+            .element(
+                "Type", problem.status() >= 500 && problem.status() != 501 ? "Receiver" : "Sender")
             .element("Code", problem.code())
             .element("Message", String.valueOf(problem.getMessage()))
             .end();
