@@ -36,6 +36,10 @@ public final class AccountNumber {
     return DIGITS.matcher(text).matches();
   }
 
+  static boolean mayBeIn(String document) {
+    return DIGITS.matcher(document).find();
+  }
+
   /// Those that stand for the account in ARNs, in logins or alone.
   static Set<String> in(Collection<String> names) {
     return names.stream()

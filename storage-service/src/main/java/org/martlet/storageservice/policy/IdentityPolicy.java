@@ -119,6 +119,12 @@ public final class IdentityPolicy {
     return parsed.get().hasDenial;
   }
 
+  /// Whether it would allow more at a release that takes account numbers for names.
+  public boolean restrictsByNumber() {
+    return AccountNumber.mayBeIn(text)
+        && parsed.get().statements.stream().anyMatch(Statement::restrictsByNumber);
+  }
+
   /// Whether a condition compares a tag of a bucket.
   public boolean comparesBucketTags() {
     return parsed.get().statements.stream().anyMatch(one -> one.compares(TagSource.BUCKET));

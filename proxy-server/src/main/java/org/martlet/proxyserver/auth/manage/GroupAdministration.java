@@ -85,6 +85,11 @@ public final class GroupAdministration {
         .orElseThrow(() -> AccountDirectory.noSuchGroup(name));
   }
 
+  /// Refuses a group that is missing, without a search for all its members.
+  public void mustExist(Manager manager, String name) throws InterruptedException {
+    directory.mustExist(manager, Holder.group(name));
+  }
+
   /// The names of the disabled groups, sorted.
   public Set<String> disabled(Manager manager) throws InterruptedException {
     rights.mustRead(manager, manager.account());

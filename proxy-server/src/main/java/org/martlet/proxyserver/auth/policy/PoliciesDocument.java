@@ -151,7 +151,9 @@ final class PoliciesDocument {
 
   byte[] write(String account, AccountPolicies policies, RandomGenerator random) {
     Content content = Content.of(policies);
-    int version = content.version();
+    boolean hasNumbers =
+        policies.all().values().stream().anyMatch(one -> one.document().restrictsByNumber());
+    int version = hasNumbers ? WITH_PROFILES : content.version();
     byte[] sealed =
         keys.seal(
             Json.bytes(version == VERSION ? content.policies : content),

@@ -75,7 +75,8 @@ record IamGroups(Administration admin, Manager by, IamForm form, IamResult out) 
 
   /// A misspelled name must not make a group.
   void add(String login) throws InterruptedException {
-    admin.groups().addMembers(by, named().name(), Set.of(login));
+    admin.groups().mustExist(by, name());
+    admin.groups().addMembers(by, name(), Set.of(login));
   }
 
   void remove(String login) throws InterruptedException {

@@ -55,6 +55,17 @@ class PoliciesDocumentTest {
   }
 
   @Test
+  void earlierReleasesCannotMissADenialByAccountNumber() {
+    String denial =
+        "{'Statement':{'Effect':'Deny','Action':'s3:*','Resource':'*','Condition':{'StringEquals':{'s3:ResourceAccount':'619096743583'}}}}";
+    AccountPolicies all =
+        AccountPolicies.NONE.set("p", NamedPolicy.parse(denial.replace('\'', '"')), Instant.EPOCH);
+    byte[] stored = document.write("t11", all, new SplittableRandom(1));
+    assertThat(new String(stored, UTF_8)).startsWith("{\"version\":2");
+    assertThat(document.read("t11", stored).policies()).isPresent();
+  }
+
+  @Test
   void aPlainPolicyStaysReadableForEarlierReleases() {
     AccountPolicies all =
         AccountPolicies.NONE.set(
