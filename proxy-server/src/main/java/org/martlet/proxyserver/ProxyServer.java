@@ -380,7 +380,7 @@ public final class ProxyServer implements AutoCloseable {
         access.authorizer(),
         new S3Api.Services(
             services.accounts(),
-            services.containers(),
+            services.containersWithSources(),
             services.access(),
             services.layers(),
             services.uploads(),

@@ -112,7 +112,7 @@ final class SwiftApi {
             config.clientApi().allowAccountManagement()),
         new PolicyChangeController(
             new ContainerController(
-                services.containers(),
+                services.containersWithSources(),
                 listings,
                 cluster.policies(),
                 constraints,

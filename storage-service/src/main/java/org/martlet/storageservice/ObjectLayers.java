@@ -135,7 +135,9 @@ public record ObjectLayers(
             access,
             listingLimit,
             heap);
-    StaticLargeObjects joined = new StaticLargeObjects(dynamic, heap, holds::during);
+    StaticLargeObjects joined =
+        new StaticLargeObjects(
+            dynamic, heap, holds::during, path -> access.sourceOf(access.containerOf(path)));
     Objects uppermost = new ReferringObjects(new MarkedEtags(joined, access), access);
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 

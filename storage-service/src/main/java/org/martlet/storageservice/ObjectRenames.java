@@ -9,6 +9,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.storageservice.classes.StorageClasses;
+import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
@@ -80,6 +81,11 @@ public final class ObjectRenames {
 
   /// @param to in the same account
   public Stored rename(Caller caller, ObjectPath from, ObjectPath to) throws InterruptedException {
+    ContainerInfo container = access.containerOf(from);
+    if (BucketImport.attachedTo(container).isPresent()) {
+      check(caller, from, to);
+      access.sourceOf(container).bringCurrent(caller, from);
+    }
     try (ObjectCopy copy = ObjectCopy.ofStored(stored, caller, from)) {
       check(caller, copy.source(), to);
       Headers before = copy.source().attributes();

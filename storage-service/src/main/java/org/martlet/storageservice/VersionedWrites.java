@@ -54,6 +54,7 @@ final class VersionedWrites extends ObjectLayer {
     Archive.refuseCustomerKey(container, object.encryption());
     Optional<Archive> archive = Archive.of(container);
     if (archive.isPresent() && !object.creationOnly()) {
+      access.sourceOf(container).bringCurrent(caller, path);
       checkEarly(new FollowUp(caller), path, object.condition());
       keep(new FollowUp(caller), path, archive.get());
     }
@@ -67,6 +68,7 @@ final class VersionedWrites extends ObjectLayer {
     if (archive.isEmpty()) {
       return below.delete(caller, path, condition);
     }
+    access.sourceOf(access.containerOf(path)).bringCurrent(caller, path);
     checkEarly(new FollowUp(caller), path, condition);
     if (!archive.get().isHistory()) {
       return restore(caller, path, archive.get(), condition);

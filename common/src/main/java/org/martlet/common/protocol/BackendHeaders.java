@@ -222,6 +222,9 @@ public final class BackendHeaders {
   /// `true` on a listing of versions: imported ones show the ids that they had at their source.
   public static final String FOREIGN_IDS = "X-Backend-Foreign-Ids";
 
+  /// Within a proxy, marks an object that was read at the source of an import.
+  public static final String FROM_SOURCE = "X-Backend-From-Source";
+
   /// `true` on a DELETE of [#OBJECT_VERSION]: 409 if that is the current version.
   public static final String IF_OLDER = "X-Backend-If-Older";
 

@@ -14,6 +14,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.FinalDeletion;
+import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
@@ -59,6 +60,12 @@ public final class Containers {
   public ListingReader<VersionRow> versions(
       ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
     return store.openVersions(id, query, after);
+  }
+
+  /// The names that have any row, from the query's marker on. Must be closed.
+  public ListingReader<KnownName> knownNames(ListingId id, ListingQuery query, boolean withFlags)
+      throws ListingFault {
+    return store.openKnown(id, query, withFlags);
   }
 
   /// The rows that would replace a stored one, live or deleted.

@@ -32,6 +32,7 @@ import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.KnownName;
 import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.common.runtime.Buckets;
@@ -362,6 +363,11 @@ public final class ListingStore implements AutoCloseable {
       ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
     return open(
         id, (info, totals) -> new VersionScan(id, query.orPolicy(info.policy()), after, totals));
+  }
+
+  ListingReader<KnownName> openKnown(ListingId id, ListingQuery query, boolean withFlags)
+      throws ListingFault {
+    return open(id, (info, totals) -> new KnownScan(id, query, info.deleted(), withFlags));
   }
 
   private <R> ListingReader<R> open(ListingId id, BiFunction<ListingInfo, Totals, RowScan<R>> scan)

@@ -17,6 +17,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.Reserves;
@@ -239,14 +240,23 @@ final class ContainerVerbs implements Verbs {
     if ("shard".equalsIgnoreCase(fields.get(BackendHeaders.RECORD_TYPE))) {
       return noShards(existing(containers(call).state(id)));
     }
+    if (call.query().get(KnownName.PARAMETER) != null) {
+      return listings.of(
+          containers(call).knownNames(id, query, call.query().get("versions") != null),
+          ListingWriter.knownNames(),
+          state -> listed(state, policy),
+          call);
+    }
     boolean isForS3 = S3Rows.TYPE.equals(fields.get(BackendHeaders.ROW_FORM));
     if (call.query().get("versions") != null) {
       boolean foreign = fields.isTrue(BackendHeaders.FOREIGN_IDS);
+      var inJson =
+          call.query().get(KnownName.OWN_ID) != null
+              ? ListingWriter.versionsWithBothIds(id.path())
+              : ListingWriter.versions(id.path(), foreign);
       return listings.of(
           containers(call).versions(id, query, call.query().versionMarker()),
-          isForS3
-              ? ListingWriter.s3(foreign ? S3Views::withForeignId : S3Views::version)
-              : ListingWriter.versions(id.path(), foreign),
+          isForS3 ? ListingWriter.s3(foreign ? S3Views::withForeignId : S3Views::version) : inJson,
           state -> listed(state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
           call);
     }

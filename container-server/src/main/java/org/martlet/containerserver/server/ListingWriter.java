@@ -6,12 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.ContainerStat.Usage;
+import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
@@ -105,6 +107,37 @@ final class ListingWriter<R> {
         ListingFormat.JSON.contentType(),
         "[",
         page -> json(page, (out, row) -> writeVersion(out, row, path.account(), foreign)),
+        ",",
+        "]");
+  }
+
+  /// The same with old ids, and with [KnownName#OWN_ID].
+  static ListingWriter<VersionRow> versionsWithBothIds(ObjectPath path) {
+    EntryWriter<VersionRow> entry =
+        (out, version) -> {
+          writeVersion(out, version, path.account(), true);
+          out.writeStringProperty(KnownName.OWN_ID, S3Views.idOf(version.row()));
+        };
+    return new ListingWriter<>(
+        ListingFormat.JSON.contentType(), "[", page -> json(page, entry), ",", "]");
+  }
+
+  static ListingWriter<KnownName> knownNames() {
+    Function<Listed<KnownName>, KnownName> view =
+        entry ->
+            switch (entry) {
+              case Listed.Item<KnownName> item -> item.row();
+              case Listed.Subdirectory<KnownName> directory -> KnownName.of(directory.name());
+            };
+    return new ListingWriter<>(
+        KnownName.TYPE,
+        "[",
+        page ->
+            page.stream()
+                .map(view)
+                .map(Json::text)
+                .collect(Collectors.joining(","))
+                .getBytes(StandardCharsets.UTF_8),
         ",",
         "]");
   }

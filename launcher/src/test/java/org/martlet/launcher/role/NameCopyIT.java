@@ -4,40 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.hash.Hashing;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.martlet.common.config.ConfigRole;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpDate;
-import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.MemorySource;
 import org.martlet.remote.Source;
@@ -45,66 +30,20 @@ import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceVersion;
 import org.martlet.remote.VersionMarker;
 import org.martlet.storageservice.container.BucketImport;
-import org.martlet.storageservice.container.Caller;
-import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Comparison.Kind;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.WriteCondition;
-import org.martlet.storageservice.wiring.StorageService;
 
 /// Copies onto three real replicas, with encryption and erasure coding, as both APIs show them.
-class NameCopyIT extends NodeCase {
+class NameCopyIT extends CopyCase {
   private static final Instant OLD = Instant.parse("2020-01-02T03:04:05.678Z");
   private static final String LARGE = BODY.repeat(100_000);
 
-  private StorageService service;
   private MemorySource source;
   private MemorySource.Bucket old;
-  private ObjectPath bucket;
   private int buckets;
-
-  NameCopyIT() {
-    super("");
-  }
-
-  @Override
-  void adapt() throws Exception {
-    Path file = root.resolve("cluster.toml");
-    Files.writeString(
-        file,
-        Files.readString(file).replace("default = true", "default = true\nerasure = \"2+1\""));
-    writeRing("object", 1, 3, 0, 1, 2);
-    writeRing("fragments", 1, 3, 2, 1, 0);
-    createDevice("d2");
-  }
-
-  @Override
-  int format() {
-    return DeviceIdentity.FORMAT_VERSION;
-  }
-
-  @BeforeAll
-  void openService() throws Exception {
-    var proxy =
-        runtime
-            .configuration()
-            .read(
-                ConfigRole.PROXY_SERVER,
-                root.resolve("proxy-server.toml"),
-                ProxyServerConfig::read);
-    service = ProxyService.storageOfNode(proxy.config().encryption(), cluster, runtime);
-  }
-
-  @AfterAll
-  void closeService() {
-    service.close();
-  }
-
-  private static Caller caller() {
-    return new ClusterCaller(UUID.randomUUID().toString(), Instant.now());
-  }
 
   private void begin(Source.Api api, String... settings) throws Exception {
     source = new MemorySource(api);
@@ -139,44 +78,6 @@ class NameCopyIT extends NodeCase {
 
   private MemorySource.Stored put(String name, String id, Instant at, String body) {
     return old.put(name, id, at, body.getBytes(UTF_8));
-  }
-
-  /// With signature version 2, which leaves out the parameters from `&key-marker` on.
-  private HttpResponse<String> s3(String method, String target, String body, String... amz)
-      throws Exception {
-    String path = "/" + bucket.container() + target;
-    String date = HttpDate.format(Instant.now().getEpochSecond());
-    String md5 =
-        body.isEmpty()
-            ? ""
-            : Base64.getEncoder().encodeToString(Md5.digest().digest(body.getBytes(UTF_8)));
-    String signed =
-        String.join(
-            "\n",
-            method,
-            md5,
-            "",
-            date,
-            (amz.length == 0 ? "" : amz[0] + ":" + amz[1] + "\n")
-                + path.replaceFirst("&key-marker.*", ""));
-    byte[] mac =
-        Hashing.hmacSha1("a key of the test".getBytes(UTF_8)).hashString(signed, UTF_8).asBytes();
-    var request =
-        HttpRequest.newBuilder(URI.create(url + path))
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .header("Date", date)
-            .header("Authorization", "AWS test:admin:" + Base64.getEncoder().encodeToString(mac));
-    (body.isEmpty() ? Headers.of(amz) : Headers.of(amz).set("Content-MD5", md5))
-        .forEach(request::header);
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-  }
-
-  private String s3(String target) throws Exception {
-    return s3("GET", target, "").body();
-  }
-
-  private static String header(HttpResponse<?> response, String name) {
-    return response.headers().firstValue(name).orElse("none in " + response.body());
   }
 
   @Test

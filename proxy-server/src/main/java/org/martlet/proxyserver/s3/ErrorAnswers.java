@@ -20,6 +20,7 @@ import org.martlet.storageservice.container.DeletedContainerFailure;
 import org.martlet.storageservice.container.DigestFailure;
 import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.SegmentFailure;
@@ -72,6 +73,8 @@ final class ErrorAnswers {
       case EndedUploadFailure ended -> new S3Exception(ErrorCode.NO_SUCH_UPLOAD);
       case MemoryFailure memory ->
           new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(memory.text()));
+      case ImportFailure early when early.isDelay() ->
+          new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(early.text()));
       case KeyFailure key -> EncryptionErrors.of(key);
       case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);

@@ -30,6 +30,11 @@ final class S3Caller extends RequestCaller {
     this.asking = asking;
   }
 
+  @Override
+  public boolean ignoresMissing() {
+    return true;
+  }
+
   /// Returns if the caller may have an effect on one of the request's buckets.
   void must(Effect effect) {
     must(effect, containerOf(effect.path()));

@@ -178,6 +178,7 @@ public final class ContainerController implements Controller {
     } catch (Failure failure) {
       boolean hasVersions =
           failure.kind() == Failure.Kind.CONFLICT
+              && failure.text() == null
               && ContainerVersioning.of(containers.info(request.path())) != Versioning.NEVER;
       throw hasVersions
           ? new ApiException(409, "Delete all versions before deleting container.")

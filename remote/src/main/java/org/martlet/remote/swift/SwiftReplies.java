@@ -2,7 +2,9 @@ package org.martlet.remote.swift;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.model.Timestamp;
@@ -98,7 +100,16 @@ final class SwiftReplies {
         Instant.parse(modified.endsWith("Z") ? modified : modified + "Z"),
         marker ? "" : Reply.unquoted(text(row, "hash")),
         Reply.count(row.path("bytes").asString()),
-        "");
+        "",
+        furtherFields(row));
+  }
+
+  /// Without the link by which Swift lists a current version.
+  private static Map<String, String> furtherFields(JsonNode row) {
+    return Stream.of("content_type", "slo_etag", "symlink_path", "symlink_etag", "symlink_bytes")
+        .filter(field -> row.path(field).isString() || row.path(field).isNumber())
+        .filter(field -> !field.startsWith("symlink") || !row.has("version_symlink"))
+        .collect(Collectors.toUnmodifiableMap(field -> field, field -> row.path(field).asString()));
   }
 
   static SourceVersion version(Reply reply, ObjectRef object, Optional<ByteRange> range) {

@@ -86,6 +86,11 @@ public record BucketImport(
     return of(container).filter(BucketImport::isOpen).isPresent();
   }
 
+  /// The import of a bucket whose misses read through.
+  public static Optional<BucketImport> attachedTo(ContainerInfo container) {
+    return of(container).filter(BucketImport::readsThrough);
+  }
+
   public boolean isOpen() {
     return state != State.ENDED;
   }

@@ -62,6 +62,11 @@ public interface Caller {
     return true;
   }
 
+  /// Whether the caller's response to a deletion is the same if there was no object.
+  default boolean ignoresMissing() {
+    return false;
+  }
+
   /// Whether the caller writes only copies that a deletion needs. Full devices take those.
   default boolean writesForDeletion() {
     return false;

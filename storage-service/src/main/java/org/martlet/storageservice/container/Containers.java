@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
+import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -43,6 +45,7 @@ public final class Containers {
   private final StoragePolicies policies;
   private final AccountLimits limits;
   private final List<ContainerListener> listeners;
+  private final Optional<SourceRows> sources;
 
   public Containers(
       ListingServers servers,
@@ -50,7 +53,7 @@ public final class Containers {
       InfoCache cache,
       StoragePolicies policies,
       AccountLimits limits) {
-    this(servers, accounts, cache, policies, limits, List.of());
+    this(servers, accounts, cache, policies, limits, List.of(), Optional.empty());
   }
 
   private Containers(
@@ -59,18 +62,25 @@ public final class Containers {
       InfoCache cache,
       StoragePolicies policies,
       AccountLimits limits,
-      List<ContainerListener> listeners) {
+      List<ContainerListener> listeners,
+      Optional<SourceRows> sources) {
     this.servers = servers;
     this.accounts = accounts;
     this.cache = cache;
     this.policies = policies;
     this.limits = limits;
     this.listeners = listeners;
+    this.sources = sources;
   }
 
   /// The same, but reports changes to these listeners.
   public Containers followedBy(List<ContainerListener> others) {
-    return new Containers(servers, accounts, cache, policies, limits, List.copyOf(others));
+    return new Containers(servers, accounts, cache, policies, limits, List.copyOf(others), sources);
+  }
+
+  /// The same, but attached buckets also list what only their sources have.
+  public Containers showing(SourceRows rows) {
+    return new Containers(servers, accounts, cache, policies, limits, listeners, Optional.of(rows));
   }
 
   /// The cached facts about a container.
@@ -207,6 +217,17 @@ public final class Containers {
       throw Failure.ofStatus(answer.status());
     }
     caller.concerns(info.policy());
+    Optional<BucketImport> attached =
+        sources.isPresent() && method.equals("GET")
+            ? BucketImport.attachedTo(info)
+            : Optional.empty();
+    if (attached.isPresent()) {
+      UnwantedBody.discard(answer.body());
+      BackendRequest page =
+          BackendRequest.of(method, path, headers, caller.transactionId()).withQuery(query);
+      return new Listing(
+          answer.headers(), sources.orElseThrow().merged(attached.get(), info, page));
+    }
     return new Listing(answer.headers(), answer.body());
   }
 
@@ -375,6 +396,11 @@ public final class Containers {
   public void delete(Caller caller, ObjectPath path) throws InterruptedException {
     accounts.require(caller, path.account(), false);
     OwnersSettings.mustAllowEnd(caller, path, info(path));
+    if (BucketImport.attachedTo(info(path)).isPresent()) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "The bucket is being imported. It can be deleted when the cluster's operator has finished or cancelled that.");
+    }
     Runnable forget = () -> cache.forgetContainer(path.account(), String.valueOf(path.container()));
     Headers headers = Headers.of(BackendHeaders.TIMESTAMP, nextClock().internal());
     Response answer =

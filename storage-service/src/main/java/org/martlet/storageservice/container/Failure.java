@@ -15,6 +15,7 @@ public sealed class Failure extends RuntimeException
         DigestFailure,
         EndedUploadFailure,
         FragmentsAway,
+        ImportFailure,
         KeyFailure,
         MemoryFailure,
         SegmentFailure,

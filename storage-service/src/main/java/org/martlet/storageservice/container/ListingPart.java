@@ -2,6 +2,7 @@ package org.martlet.storageservice.container;
 
 import java.util.Optional;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.QueryString;
 
 /// Selects a part of a listing. Empty texts do not restrict it.
 ///
@@ -23,6 +24,22 @@ public record ListingPart(
     boolean reverse) {
   public static ListingPart first(long limit) {
     return new ListingPart(limit, "", "", "", "", Optional.empty(), false);
+  }
+
+  /// Reads the result of [#query].
+  public static ListingPart parse(QueryString query) {
+    return new ListingPart(
+        Long.parseLong(query.getOr("limit", "0")),
+        query.getOr("marker", ""),
+        query.getOr("end_marker", ""),
+        query.getOr("prefix", ""),
+        query.getOr("delimiter", ""),
+        Optional.ofNullable(query.get("path")),
+        query.get("reverse") != null);
+  }
+
+  public ListingPart withLimit(long other) {
+    return new ListingPart(other, marker, endMarker, prefix, delimiter, path, reverse);
   }
 
   public ListingPart after(String other) {

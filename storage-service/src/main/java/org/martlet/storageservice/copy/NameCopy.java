@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
@@ -91,6 +92,14 @@ public final class NameCopy {
       throws SourceFault, InterruptedException {
     ClusterName local = local(version.name());
     return new VersionCheck(local, placing(local).find(version)).run(bytes);
+  }
+
+  /// The id of a version's copy, also if that has been removed; empty if it has not arrived.
+  public Optional<VersionId> locate(ListedVersion version) throws InterruptedException {
+    Placing.Placed placed = placing(local(version.name())).find(version);
+    return placed.held().kind() == LocalName.Held.Kind.NOTHING
+        ? Optional.empty()
+        : Optional.of(placed.id());
   }
 
   private VersionPage page(String name, VersionMarker after) throws SourceFault {

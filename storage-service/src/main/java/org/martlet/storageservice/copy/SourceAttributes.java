@@ -9,12 +9,15 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.Register;
+import org.martlet.remote.Download;
 import org.martlet.remote.SourceAcl;
+import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.container.Tags;
+import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.object.ObjectTags;
 import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.object.Symlink;
@@ -141,14 +144,19 @@ public final class SourceAttributes {
   }
 
   /// Whether the ETag must follow from the bytes. With SSE-KMS, it only looks like an MD5.
-  static boolean hasDigest(SourceVersion version) {
+  public static boolean hasDigest(SourceVersion version) {
     boolean hasKms =
         version.details() instanceof SourceVersion.S3 s3
             && s3.encryption().filter(how -> how.startsWith("aws:kms")).isPresent();
     return !hasKms && DIGEST.matcher(version.etag()).matches();
   }
 
-  static boolean isManifest(SourceVersion version) {
+  /// Reads a static large object's manifest into memory.
+  public static Manifest manifest(Download download) throws SourceFault {
+    return BodyCopy.manifest(download);
+  }
+
+  public static boolean isManifest(SourceVersion version) {
     return version.details() instanceof SourceVersion.Swift swift
         && swift.form() instanceof SourceVersion.StaticManifest;
   }

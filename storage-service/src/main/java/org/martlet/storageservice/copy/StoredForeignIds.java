@@ -32,13 +32,25 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
     return Failure.ifInterrupted(() -> find(object, record.get(), id));
   }
 
+  /// A merged listing finds the place of an id by itself.
+  @Override
+  public String resolveMarker(ObjectPath bucket, String name, String id) {
+    if (id.isEmpty() || BucketImport.attachedTo(containers.known(bucket)).isEmpty()) {
+      return ForeignIds.super.resolveMarker(bucket, name, id);
+    }
+    return own(id).isPresent() || !POSSIBLE.matcher(id).matches() ? id : StandIns.of(id).toString();
+  }
+
+  private static Optional<VersionId> own(String id) {
+    return Optional.ofNullable(ObjectHead.parseClock(id))
+        .map(VersionId::new)
+        .filter(version -> version.toString().equals(id));
+  }
+
   private String find(ObjectPath object, BucketImport record, String id)
       throws InterruptedException {
     // The ids of Swift and of another Martlet look like those of this one.
-    Optional<VersionId> own =
-        Optional.ofNullable(ObjectHead.parseClock(id))
-            .map(VersionId::new)
-            .filter(version -> version.toString().equals(id));
+    Optional<VersionId> own = own(id);
     if (own.isPresent()) {
       ObjectHead head = writes.look(CLUSTER, object, own);
       if (head.isLive() || head.isMarker()) {
@@ -46,7 +58,10 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
       }
     }
     Optional<Timestamp> pin = pins.find(object, record, id);
-    if (pin.isPresent()) {
+    // A pin comes before its copy.
+    if (pin.isPresent()
+        && (!record.readsThrough()
+            || writes.look(CLUSTER, object, pin.map(VersionId::new)).isKnown())) {
       return pin.get().internal();
     }
     for (var rows = new NameRows(containers, CLUSTER, object); rows.hasNext(); ) {
@@ -54,6 +69,9 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
       if (row.foreignId().equals(id)) {
         return row.version();
       }
+    }
+    if (record.readsThrough()) {
+      return StandIns.of(id).toString();
     }
     return own.isPresent() ? id : UNKNOWN;
   }

@@ -28,6 +28,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
@@ -183,7 +184,8 @@ public final class LargeObjects {
           attributes.contains(Attributes.SLO_FLAG),
           ContentStorage.of(found));
     } catch (Failure failure) {
-      if (failure instanceof KeyFailure && failure.kind() == Failure.Kind.UNAVAILABLE) {
+      if ((failure instanceof KeyFailure || failure instanceof ImportFailure)
+          && failure.kind() == Failure.Kind.UNAVAILABLE) {
         // Nothing is wrong with the manifest: the client should send it again.
         throw failure;
       }
@@ -274,9 +276,18 @@ public final class LargeObjects {
     if (!object.etag().orElse(manifest.etag()).equals(manifest.etag())) {
       throw new Failure(Failure.Kind.WRONG_DIGEST);
     }
+    Headers attributes = object.attributes().copy();
+    Text text = asStored(manifest, attributes);
+    Stored stored = writer.write(object.with(attributes, Optional.of(text.etag())), text.body());
+    return stored.withEtag(manifest.etag());
+  }
+
+  /// The stored form of a manifest.
+  ///
+  /// @param attributes get those that describe it
+  public static Text asStored(Manifest manifest, Headers attributes) {
     Text text = Text.of(() -> ManifestFormat.Output.stored(manifest.entries()));
     String own = text.etag();
-    Headers attributes = object.attributes().copy();
     String type = attributes.getOr("Content-Type", "application/octet-stream");
     attributes
         .set(Attributes.SLO_FLAG, "True")
@@ -284,8 +295,7 @@ public final class LargeObjects {
         .set(Attributes.SLO_SIZE, manifest.size())
         .set(Attributes.LISTED_ETAG, own + listed(manifest, attributes))
         .set(Attributes.LISTED_TYPE, type + ";swift_bytes=" + manifest.size());
-    Stored stored = writer.write(object.with(attributes, Optional.of(own)), text.body());
-    return stored.withEtag(manifest.etag());
+    return text;
   }
 
   /// The ETag for listings, which also contains the manifest's own.

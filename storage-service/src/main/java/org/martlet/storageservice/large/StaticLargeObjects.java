@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
@@ -18,6 +20,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.remote.SourcePart;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
@@ -30,6 +33,7 @@ import org.martlet.storageservice.join.SegmentsBody;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectLayer;
 import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.ReadThrough;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.object.Reading.Consistency;
 import org.martlet.storageservice.object.Reading.Reference;
@@ -67,6 +71,7 @@ public final class StaticLargeObjects extends ObjectLayer {
   private final SharedMemory ofParts;
 
   private final Holding holding;
+  private final Function<ObjectPath, ReadThrough> sources;
 
   /// Keeps the parts of an upload while they are read, even if their object is deleted.
   @FunctionalInterface
@@ -76,7 +81,17 @@ public final class StaticLargeObjects extends ObjectLayer {
   }
 
   public StaticLargeObjects(Objects below, SharedMemory heap, Holding holding) {
+    this(below, heap, holding, path -> ReadThrough.NONE);
+  }
+
+  /// @param sources know the parts of uploads that are not imported yet
+  public StaticLargeObjects(
+      Objects below,
+      SharedMemory heap,
+      Holding holding,
+      Function<ObjectPath, ReadThrough> sources) {
     super(below);
+    this.sources = sources;
     this.holding = holding;
     this.ofPieces = heap.pool(32 << 20);
     this.ofParts = heap.pool(64 << 20);
@@ -140,6 +155,10 @@ public final class StaticLargeObjects extends ObjectLayer {
         how.ignoringRangeOf(Attributes.SLO_FLAG).comparingEtagIn(Attributes.SLO_ETAG);
     Found found = below.read(caller, path, how.part() == 0 ? manifest : manifest.withBody(true));
     if (!isManifest(found)) {
+      if (how.part() != 0 && !how.withBody() && ReadThrough.isFromSource(found)) {
+        found.discard();
+        return found.showing(found.result(), found.attributes(), Body.empty());
+      }
       return found;
     }
     Headers attributes = attributes(found);
@@ -182,6 +201,13 @@ public final class StaticLargeObjects extends ObjectLayer {
   /// @param after only parts with a greater number
   public List<Part> parts(Caller caller, Found whole, int after, int limit)
       throws InterruptedException {
+    if (ReadThrough.isFromSource(whole)) {
+      List<SourcePart> all = sources.apply(whole.path()).parts(whole);
+      return IntStream.range(after, all.size())
+          .limit(limit)
+          .mapToObj(i -> new Part(i + 1, all.get(i).size(), checksum(all.get(i))))
+          .toList();
+    }
     if (!whole.isJoined() || !isOfParts(whole)) {
       return List.of();
     }
@@ -208,6 +234,13 @@ public final class StaticLargeObjects extends ObjectLayer {
       throw new Failure(Failure.Kind.UNAVAILABLE);
     }
     return List.copyOf(parts);
+  }
+
+  /// As [Attributes#CHECKSUM].
+  public static Optional<String> checksum(SourcePart part) {
+    return part.checksums().entrySet().stream()
+        .min(Map.Entry.comparingByKey())
+        .map(sum -> sum.getKey() + " FULL_OBJECT " + sum.getValue());
   }
 
   private static Optional<String> checksum(ManifestEntry entry) {

@@ -2,9 +2,11 @@ package org.martlet.storageservice.object;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.container.AccountInfo;
+import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
@@ -20,6 +22,7 @@ import org.martlet.storageservice.policy.Action;
 public final class ObjectAccess {
   private final InfoCache cache;
   private final VersionExpiry expiry;
+  private final BiFunction<BucketImport, ContainerInfo, ReadThrough> sources;
 
   /// For a cluster that has not chosen what an expiry does to versions.
   public ObjectAccess(InfoCache cache) {
@@ -27,8 +30,22 @@ public final class ObjectAccess {
   }
 
   public ObjectAccess(InfoCache cache, VersionExpiry expiry) {
+    this(cache, expiry, (of, container) -> ReadThrough.NONE);
+  }
+
+  /// @param sources is asked only about attached buckets
+  public ObjectAccess(
+      InfoCache cache,
+      VersionExpiry expiry,
+      BiFunction<BucketImport, ContainerInfo, ReadThrough> sources) {
     this.cache = cache;
     this.expiry = expiry;
+    this.sources = sources;
+  }
+
+  public ReadThrough sourceOf(ContainerInfo container) {
+    Optional<BucketImport> attached = BucketImport.attachedTo(container);
+    return attached.isPresent() ? sources.apply(attached.get(), container) : ReadThrough.NONE;
   }
 
   VersionExpiry expiry() {

@@ -166,7 +166,7 @@ public final class ObjectCopy implements AutoCloseable {
   /// The MD5 of the content. The ETag of SSE-C is something else.
   private Optional<String> etag() {
     return Optional.ofNullable(source.attributes().get("ETag"))
-        .filter(etag -> !(source.encryption() instanceof Encryption.Customer))
+        .filter(etag -> !source.isJoined() && !(source.encryption() instanceof Encryption.Customer))
         .map(Conditions::unquoted);
   }
 

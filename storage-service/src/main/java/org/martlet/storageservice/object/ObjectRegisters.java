@@ -13,6 +13,7 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.Tags;
 import org.martlet.storageservice.policy.Action;
 
@@ -91,7 +92,7 @@ public final class ObjectRegisters {
   void mustBeWritable(Caller caller, Effect effect, Optional<String> version)
       throws InterruptedException {
     if (caller.needsTags(plain.containerOf(effect.path()))) {
-      findWritable(caller, effect, version);
+      find(new Changer(caller, effect), effect.action(), effect.path(), version);
     } else {
       plain.allowed(caller, effect, Tags.NONE);
     }
@@ -100,7 +101,19 @@ public final class ObjectRegisters {
   /// Finds what the caller wants to change.
   Found findWritable(Caller caller, Effect effect, Optional<String> version)
       throws InterruptedException {
-    return find(new Changer(caller, effect), effect.action(), effect.path(), version);
+    Changer changer = new Changer(caller, effect);
+    Found found = find(changer, effect.action(), effect.path(), version);
+    ReadThrough source = plain.sourceOf(found.path());
+    source.admitChange();
+    if (!ReadThrough.isFromSource(found)) {
+      return found;
+    }
+    source.bringAll(caller, found.path());
+    Found copy = find(changer, effect.action(), effect.path(), version);
+    if (ReadThrough.isFromSource(copy)) {
+      throw ImportFailure.ofSource();
+    }
+    return copy;
   }
 
   /// Refuses changes through a link: its owner need not own the target.

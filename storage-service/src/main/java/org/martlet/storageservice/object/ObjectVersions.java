@@ -126,7 +126,7 @@ public final class ObjectVersions {
       throws InterruptedException {
     ContainerInfo container = access.removable(caller, object, version);
     ObjectTarget target = PlainObjects.target(caller, object, container);
-    VersionId id = id(version);
+    VersionId id = access.sourceOf(container).bring(caller, object, id(version));
     if (id.isLockable()) {
       locks.remove(target, id, bypass && VersionLocks.mayBypass(caller, object, container));
       return false;
@@ -140,7 +140,7 @@ public final class ObjectVersions {
   public Headers makeCurrent(Caller caller, ObjectPath object, String version)
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, object);
-    VersionId id = id(version);
+    VersionId id = access.sourceOf(container).bring(caller, object, id(version));
     Found found =
         objects.read(
             new FollowUp(caller), object, Reading.head().withVersion(id).withoutCustomerKey());

@@ -2,11 +2,13 @@ package org.martlet.storageservice.object;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
@@ -51,18 +53,22 @@ public final class PlainObjects implements Objects {
     if (!container.exists()) {
       throw denial.orElseGet(() -> new Failure(Failure.Kind.MISSING));
     }
+    ObjectTarget target = target(caller, path, container);
+    Consumer<Headers> admission =
+        head -> {
+          ContainerInfo known = needsTags ? container.forObject(ObjectTags.in(head)) : container;
+          Optional<RuntimeException> refusal = needsTags ? denial(caller, effect, known) : denial;
+          checkAcl(caller, effect, known, ObjectAcls.in(head), refusal);
+        };
     Found stored =
-        store.read(
-            target(caller, path, container),
-            needsTags ? how.newest() : how,
-            Timestamp.of(caller.at()),
-            head -> {
-              ContainerInfo known =
-                  needsTags ? container.forObject(ObjectTags.in(head)) : container;
-              Optional<RuntimeException> refusal =
-                  needsTags ? denial(caller, effect, known) : denial;
-              checkAcl(caller, effect, known, ObjectAcls.in(head), refusal);
-            });
+        access
+            .sourceOf(container)
+            .read(
+                caller,
+                path,
+                needsTags ? how.newest() : how,
+                admission,
+                asked -> store.read(target, asked, Timestamp.of(caller.at()), admission));
     return VersionExpiry.shown(stored, how.version().isPresent());
   }
 
@@ -101,6 +107,11 @@ public final class PlainObjects implements Objects {
   public Stored write(Caller caller, ObjectPath path, NewObject object, Body body)
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, path, object.attributes());
+    if (object.creationOnly() || object.condition().isPresent()) {
+      access.sourceOf(container).bringCurrent(caller, path);
+    } else {
+      access.sourceOf(container).admitChange();
+    }
     ObjectTarget target = target(caller, path, container);
     Optional<ObjectLockConfiguration> lock =
         ObjectLockConfiguration.of(container).filter(there -> target.versioning() == Versioning.ON);
@@ -124,6 +135,11 @@ public final class PlainObjects implements Objects {
         ObjectAccess.allowed(
             caller, ObjectEffects.ofUpdate(path, attributes), access.containerOf(path));
     ObjectTarget target = target(caller, path, container);
+    if (attributes.getOr(Attributes.DELETE_AT, "").isEmpty()) {
+      access.sourceOf(container).bringCurrent(caller, path);
+    } else {
+      access.sourceOf(container).bringAll(caller, path);
+    }
     Optional<Found> seen = Optional.empty();
     Headers stored = attributes;
     if (target.versioning() != Versioning.NEVER) {
@@ -159,7 +175,17 @@ public final class PlainObjects implements Objects {
         target.versioning() == Versioning.SUSPENDED
             && !caller.marksAllDeletions()
             && !BucketImport.isOpenIn(container);
-    return racing.delete(isPlain ? target.unversioned() : target, container, condition);
+    Failure.Blocking<Deleted> here =
+        () -> racing.delete(isPlain ? target.unversioned() : target, container, condition);
+    if (condition.isEmpty()) {
+      return access.sourceOf(container).delete(caller, path, here);
+    }
+    access.sourceOf(container).bringCurrent(caller, path);
+    return here.get();
+  }
+
+  ReadThrough sourceOf(ObjectPath path) {
+    return access.sourceOf(containerOf(path));
   }
 
   /// The container of an object, without a check of rights.

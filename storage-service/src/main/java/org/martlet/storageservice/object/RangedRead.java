@@ -21,15 +21,15 @@ import org.martlet.storageservice.join.SegmentsBody;
 ///
 /// @param range empty for the whole content
 /// @param secret no client knows it, so no content can have the boundary that depends on it
-record RangedRead(Optional<RangeRequest> range, String secret) {
+public record RangedRead(Optional<RangeRequest> range, String secret) {
   /// Opens a range of the content; empty if the object was replaced meanwhile.
   @FunctionalInterface
-  interface Ranges {
+  public interface Ranges {
     Optional<Body> open(ByteRange range) throws InterruptedException;
   }
 
   /// The reader's range, if it applies to this object.
-  static Optional<RangeRequest> rangeOf(Reading how, Found found, Timestamp now) {
+  public static Optional<RangeRequest> rangeOf(Reading how, Found found, Timestamp now) {
     ObjectHead head = found.head();
     return how.range()
         .filter(
@@ -46,7 +46,8 @@ record RangedRead(Optional<RangeRequest> range, String secret) {
 
   /// @param found without a body; this changes its attributes
   /// @return empty if the first range cannot be opened
-  Optional<Found> select(Found found, long size, Ranges content) throws InterruptedException {
+  public Optional<Found> select(Found found, long size, Ranges content)
+      throws InterruptedException {
     Headers attributes = found.attributes();
     return switch (RangeRequest.select(range, size)) {
       case RangeSelection.Whole all ->
@@ -108,7 +109,7 @@ record RangedRead(Optional<RangeRequest> range, String secret) {
         .orElseThrow(() -> new HttpFault(HttpFault.Kind.ABORTED, "the object was replaced"));
   }
 
-  static Found without(Found found, Found.Result result) {
+  public static Found without(Found found, Found.Result result) {
     return found.showing(result, found.attributes().remove("Content-Length"), Body.empty());
   }
 }

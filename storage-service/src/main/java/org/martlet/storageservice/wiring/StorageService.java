@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.BackendConfig;
@@ -30,6 +31,7 @@ import org.martlet.storageservice.AbandonedUploads;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.OpenObjectSearch;
 import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.attach.Attachments;
 import org.martlet.storageservice.classes.BucketStorage;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.BucketNames;
@@ -83,6 +85,7 @@ public record StorageService(
     BucketNames names,
     OwnObjects own,
     Remotes remotes,
+    Attachments attachments,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
     MisplacedBodies misplaced)
@@ -136,14 +139,21 @@ public record StorageService(
             config.accountAutocreate());
     Containers plain =
         new Containers(listingServers, accounts, cache, cluster.policies(), config.accountLimits());
-    ObjectAccess access = new ObjectAccess(cache, cluster.expiry());
+    // Objects read through to sources, whose records and copies are objects.
+    CompletableFuture<Attachments> attached = new CompletableFuture<>();
+    ObjectAccess access =
+        new ObjectAccess(
+            cache, cluster.expiry(), (of, container) -> attached.join().of(of, container));
+    ListingPages merged =
+        Attachments.showing(
+            (of, container, page) -> attached.join().merged(of, container, page), pages, cache);
     ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
     MisplacedBodies misplaced = new MisplacedBodies();
     Coding coding = coding(config.objects(), cluster, process, storage, access, misplaced::report);
     ObjectLayers layers =
-        layers(config, process, storage, pages, access, keys, coding)
+        layers(config, process, storage, merged, access, keys, coding)
             .withQuotas(
                 access,
                 cluster.policies(),
@@ -163,6 +173,18 @@ public record StorageService(
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
     OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock(), storage);
+    Remotes remotes = remotes(own, cluster, process);
+    Copies copies =
+        new Copies(
+            containers,
+            layers.foreign(),
+            layers.objects(),
+            uploads,
+            new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER)),
+            own.clock());
+    attached.complete(
+        new Attachments(
+            remotes::source, copies, pages, config.limits().listingPage(), layers.heap()));
     return new StorageService(
         cluster,
         storage,
@@ -177,7 +199,8 @@ public record StorageService(
         openParts,
         names,
         own,
-        remotes(own, cluster, process),
+        remotes,
+        attached.join(),
         keys,
         encryption,
         misplaced);
@@ -195,16 +218,17 @@ public record StorageService(
 
   /// Copies objects from other stores.
   public Copies copies() {
-    return new Copies(containers, layers.foreign(), layers.objects(), uploads, pins(), own.clock());
+    return attachments.copies();
   }
 
   /// Finds imported versions by the ids that they had at their source.
   public ForeignIds foreignIds() {
-    return new StoredForeignIds(containers, layers.foreign(), pins());
+    return new StoredForeignIds(containers, layers.foreign(), copies().pins());
   }
 
-  private Pins pins() {
-    return new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER));
+  /// Containers as clients list them. [#containers] lists only what is stored here.
+  public Containers containersWithSources() {
+    return containers.showing(attachments);
   }
 
   @Override

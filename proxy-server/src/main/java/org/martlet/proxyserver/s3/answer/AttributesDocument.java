@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
@@ -65,7 +66,9 @@ public final class AttributesDocument {
     if (wanted.contains("Checksum")) {
       Checksum.of(attributes).ifPresent(checksum -> add(document, checksum));
     }
-    if (hasParts(wanted) && Attributes.isMadeOfParts(attributes)) {
+    if (hasParts(wanted)
+        && (Attributes.isMadeOfParts(attributes)
+            || (attributes.contains(BackendHeaders.FROM_SOURCE) && !parts.isEmpty()))) {
       document.start(PARTS);
       page.write(parts, document);
       document.element("PartsCount", etag.substring(etag.indexOf('-') + 1)).end();
