@@ -1,6 +1,7 @@
 package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -13,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,7 @@ import org.martlet.storageservice.container.BucketImport;
 
 /// Both APIs on an attached bucket. Its source is another bucket of the same cluster, which is read
 /// by either API.
+@Tag("import")
 class AttachedBucketIT extends CopyCase {
   private static final List<String> SHOWN =
       List.of(
@@ -108,6 +111,7 @@ class AttachedBucketIT extends CopyCase {
   }
 
   @Test
+  @Tag("short")
   void readsShowTheSameBeforeAndAfterTheCopy() throws Exception {
     create("X-Versions-Enabled", "true");
     String id = header(s3("PUT", "/o", "earlier", "x-amz-tagging", "k=v"), "x-amz-version-id");
@@ -199,6 +203,7 @@ class AttachedBucketIT extends CopyCase {
   }
 
   @Test
+  @Tag("short")
   void changesSeeTheSourceAndDeletionsLast() throws Exception {
     String[] names = {
       "bulk", "conditional", "deleted", "null", "posted", "renamed", "tagged", "taken"
@@ -263,9 +268,10 @@ class AttachedBucketIT extends CopyCase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aClientCanRemoveAllVersionsPageByPage(boolean isLockable) throws Exception {
-    create("X-Versions-Enabled", "true");
+    create();
     for (String body : List.of("1", "2", "3")) {
       s3("PUT", "/o", body);
+      send("POST", bucket, "", "X-Versions-Enabled", "true");
     }
     create("X-Versions-Enabled", "true");
     if (isLockable) {
@@ -356,6 +362,38 @@ class AttachedBucketIT extends CopyCase {
       assertThat(lines).hasSizeLessThan(100);
     }
     return lines;
+  }
+
+  @Test
+  void aBucketThatIsBeingCopiedIsNotAttached() throws Exception {
+    create();
+    old = bucket;
+    attach("s3", BucketImport.State.COPYING);
+    assertThatThrownBy(() -> attach("s3", BucketImport.State.ATTACHED))
+        .hasMessageContaining("would hide later changes");
+  }
+
+  @Test
+  void aDeletionRestoresFromAnArchiveAtTheSource() throws Exception {
+    create();
+    ObjectPath archive = bucket;
+    create("X-Versions-Location", archive.container());
+    ObjectPath objects = bucket;
+    for (String body : List.of("1", "2", "3")) {
+      send("PUT", bucket + "/o", body);
+    }
+    create();
+    old = archive;
+    attach("swift", BucketImport.State.STARTED);
+    create("X-Versions-Location", bucket.container());
+    old = objects;
+    attach("swift", BucketImport.State.STARTED);
+    send("PUT", bucket + "/o", "4");
+    for (String body : List.of("4", "3", "2", "1")) {
+      assertThat(get(bucket + "/o")).isEqualTo(body);
+      send("DELETE", bucket + "/o", "");
+    }
+    assertThat(swift("GET", "/o").statusCode()).isEqualTo(404);
   }
 
   @ParameterizedTest

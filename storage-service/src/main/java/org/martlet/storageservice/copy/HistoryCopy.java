@@ -41,7 +41,7 @@ final class HistoryCopy {
   /// Takes the next older version.
   void add(ListedVersion version) throws SourceFault, InterruptedException {
     if (before == null && !SourceClocks.isNull(version)) {
-      before = keepDeleted();
+      before = keepDeleted(version);
     }
     if (batch.size() >= batchSize && placing.areApart(batch.getLast(), version)) {
       flush();
@@ -56,9 +56,11 @@ final class HistoryCopy {
   }
 
   /// A client that deleted the name while it had no versions left a tombstone, which hides none.
-  private Held keepDeleted() throws InterruptedException {
+  /// One that came after the newest copy has only removed the version `null`.
+  private Held keepDeleted(ListedVersion first) throws InterruptedException {
     Held current = local.current();
-    if (current.kind() == Held.Kind.TOMBSTONE) {
+    if (current.kind() == Held.Kind.TOMBSTONE
+        && placing.find(first).held().kind() == Held.Kind.NOTHING) {
       local.hide(new Timestamp(current.clock().ticks(), current.clock().offset() + 1));
     }
     return current;

@@ -40,7 +40,8 @@ public final class Imports {
   ///
   /// @param account Swift's account at the source; empty for S3
   /// @param name the bucket's name there
-  /// @throws Failure `CONFLICT` if it is open for another source
+  /// @throws Failure `CONFLICT` if it is open for another source, or is to be attached while
+  ///     `COPYING`
   @CanIgnoreReturnValue
   public BucketImport begin(
       Caller caller,
@@ -60,6 +61,12 @@ public final class Imports {
             Failure.Kind.CONFLICT,
             "The bucket %s is being imported from %s of the remote %s. Finish that import first."
                 .formatted(bucket.container(), open.bucket(), open.remote()));
+      }
+      if (state == BucketImport.State.ATTACHED && !open.readsThrough()) {
+        throw new Failure(
+            Failure.Kind.CONFLICT,
+            "The bucket %s is open for 'martlet import run', whose copies would hide later changes at the source. Stop the writers there, run that again, and finish."
+                .formatted(bucket.container()));
       }
       return open.readsThrough() || open.state() == state
           ? open
