@@ -11,6 +11,7 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.jobs.Jobs;
 import org.martlet.jobs.inventory.Reports;
 import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.copy.Imports;
 import org.martlet.storageservice.hashes.HashOpener;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.object.PolicyCopier;
@@ -56,6 +57,10 @@ public final class NodeStorage implements AutoCloseable {
     return layers
         .mover()
         .transition(object, version.version(), version.data(), Optional.of(storageClass), budget);
+  }
+
+  public Imports imports() {
+    return open().service.imports();
   }
 
   public PolicyCopier copier() {

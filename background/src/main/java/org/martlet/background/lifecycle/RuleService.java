@@ -64,12 +64,13 @@ abstract class RuleService extends DeviceService<AgedSource> {
 
   /// The conditions under which a container was completed.
   ///
-  /// @param rules their digest: the text can have 12 KB, and there may be many containers
+  /// @param rules their digest: the text can have 12 KB, and there may be many containers. It
+  ///     covers the import, after which all days are searched again
   /// @param share which of its objects, of how many shares
   private record Round(String rules, long today, int share, int shares) {
     static Round of(RuledContainer container, int share) {
       return new Round(
-          Sha256.hex(container.rules().getBytes(StandardCharsets.UTF_8)),
+          Sha256.hex((container.rules() + container.imported()).getBytes(StandardCharsets.UTF_8)),
           container.today(),
           share,
           container.answering().size());
@@ -153,6 +154,12 @@ abstract class RuleService extends DeviceService<AgedSource> {
         return;
       }
       Round round = Round.of(container, share);
+      if (container.isImporting()) {
+        if (completed.size() < MAX_CONTAINERS) {
+          completed.put(task, new Done(round, digest, container.answering(), false));
+        }
+        return;
+      }
       Done before = completed.get(task);
       if (before != null && round.equals(before.round)) {
         // Rows that have come since may be due in another share.

@@ -18,6 +18,7 @@ import org.martlet.common.ring.RingDevice;
 /// @param policy of its objects
 /// @param rules in their stored form
 /// @param versions whether it keeps them: `true`, `false` if it did once, empty if never
+/// @param imported the record of its import; empty if it never had one
 /// @param today the day that most of the replicas' machines have reached
 /// @param answering the replicas that answered
 record RuledContainer(
@@ -25,17 +26,19 @@ record RuledContainer(
     int policy,
     String rules,
     String versions,
+    String imported,
     long today,
     List<RingDevice> answering) {
 
   /// The values on which replicas must agree.
-  private record Told(int policy, String rules, String versions) {
+  private record Told(int policy, String rules, String versions, String imported) {
     static Told of(Headers headers) {
       String policy = headers.getOr(BackendHeaders.POLICY_INDEX, "");
       return new Told(
           policy.matches("[0-9]{1,9}") ? Integer.parseInt(policy) : 0,
           headers.getOr(ListingAttributes.LIFECYCLE, ""),
-          headers.getOr(ListingAttributes.VERSIONING, ""));
+          headers.getOr(ListingAttributes.VERSIONING, ""),
+          headers.getOr(ListingAttributes.IMPORT, ""));
     }
   }
 
@@ -43,7 +46,13 @@ record RuledContainer(
   boolean isRuledAs(RuledContainer before) {
     return policy == before.policy
         && rules.equals(before.rules)
-        && versions.equals(before.versions);
+        && versions.equals(before.versions)
+        && imported.equals(before.imported);
+  }
+
+  /// Whether its rules rest, because versions may still arrive.
+  boolean isImporting() {
+    return ListingAttributes.isOpenImport(imported);
   }
 
   ObjectPath object(String name) {
@@ -69,7 +78,13 @@ record RuledContainer(
     }
     Told all = replicas.agreed(Told::of, "rules");
     return new RuledContainer(
-        path, all.policy, all.rules, all.versions, replicas.today(), replicas.answering());
+        path,
+        all.policy,
+        all.rules,
+        all.versions,
+        all.imported,
+        replicas.today(),
+        replicas.answering());
   }
 
   /// @throws ReplicaFault if the rules have anything that this program does not know

@@ -16,6 +16,7 @@ import org.martlet.background.backend.Workers;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
 
 /// The references from an account's objects to objects in some of its containers. It reads the
@@ -51,8 +52,13 @@ final class AccountReferences {
 
   private final boolean goesByUpload;
 
+  /// The ended imports that the first reading has met.
+  private final Set<String> imports = new HashSet<>();
+
   /// Whether a row may be that of a write which has failed.
   private boolean doubtsRows;
+
+  private boolean hasRead;
 
   /// @param containers of one account, at least one
   AccountReferences(Backends backends, List<SegmentContainer> containers, Workers workers) {
@@ -97,6 +103,7 @@ final class AccountReferences {
       readUploads(since, young);
     } else {
       readAccount(account, since, young, wanted);
+      hasRead = true;
     }
   }
 
@@ -153,6 +160,9 @@ final class AccountReferences {
       JoinedListing<ListedObject> listing =
           new JoinedListing<>(
               backends, backends.place(from), Backends.ofPolicy(policy), JoinedListing.OBJECTS);
+      if (!areToParts()) {
+        mustNotImport(from, listing.imports());
+      }
       for (List<ListedObject> page = listing.page(); !page.isEmpty(); page = listing.page()) {
         if (containers.containsKey(nameOf(from))) {
           page.stream()
@@ -166,6 +176,18 @@ final class AccountReferences {
                 .toList();
         workers.eachOrFault(due, row -> read(from, policy, row));
       }
+    }
+  }
+
+  /// An import may bring segments long before their manifest, and both with old dates. Its parts
+  /// have an open upload.
+  private void mustNotImport(ObjectPath container, Set<String> records) throws ReplicaFault {
+    boolean isNew = imports.addAll(records) && hasRead;
+    if (isNew || records.stream().anyMatch(ListingAttributes::isOpenImport)) {
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE,
+          container
+              + " is being imported, so the account's segments stay until martlet import finish");
     }
   }
 

@@ -2,7 +2,10 @@ package org.martlet.background.segments;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
@@ -12,6 +15,7 @@ import org.martlet.background.backend.Reply;
 import org.martlet.common.http.Headers;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.ring.RingDevice;
 
@@ -30,6 +34,7 @@ final class JoinedListing<R> {
   private final Headers headers;
   private final Rows<R> rows;
   private final List<Replica> replicas = new ArrayList<>();
+  private final Set<String> imports = new HashSet<>();
 
   /// How to read rows.
   ///
@@ -81,6 +86,11 @@ final class JoinedListing<R> {
     boolean isWithin = same > 0 && Character.isHighSurrogate(a.charAt(same - 1));
     int from = isWithin ? same - 1 : same;
     return Integer.compare(a.codePointAt(from), b.codePointAt(from));
+  }
+
+  /// The records of imports that replicas have shown so far.
+  Set<String> imports() {
+    return imports;
   }
 
   /// The next rows; empty after the last.
@@ -137,6 +147,7 @@ final class JoinedListing<R> {
       Reply reply =
           backends.ask(device, place, "GET", Listings.query(PAGE, marker) + more, headers);
       isKnown = reply.isSuccess();
+      Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
       return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
     }
 

@@ -168,7 +168,8 @@ class OneCauseTest {
             keys,
             List.of(),
             pending,
-            remedies);
+            remedies,
+            Optional.empty());
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

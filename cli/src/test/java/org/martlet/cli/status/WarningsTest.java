@@ -99,7 +99,9 @@ final class WarningsTest {
             List.of(),
             EMPTY);
     HealthConfig health =
-        configured == null ? HealthConfig.DEFAULT : new HealthConfig(Optional.empty(), configured);
+        configured == null
+            ? HealthConfig.DEFAULT
+            : new HealthConfig(Optional.empty(), configured, HealthConfig.DEFAULT.importWarning());
     ClusterStatus status = new Warnings(figures, Samples.NO_CLUES, health, NOW).added();
     assertThat(status.warnings()).hasSize(warnings);
     assertThat(status.healthy()).isEqualTo(healthy);
@@ -140,7 +142,8 @@ final class WarningsTest {
                       Map.of(),
                       List.of(),
                       List.of(),
-                      Remedies.BY_HAND),
+                      Remedies.BY_HAND,
+                      Optional.empty()),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

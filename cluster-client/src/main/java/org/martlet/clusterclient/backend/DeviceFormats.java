@@ -5,11 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
+import org.martlet.common.job.JobStatus;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.recon.DeviceFormat;
@@ -43,6 +46,35 @@ public final class DeviceFormats {
         .mapToInt(CompletableFuture::join)
         .filter(format -> format != UNKNOWN)
         .min();
+  }
+
+  /// The addresses of storage servers that answer, and are of a release before format 5. Those with
+  /// only listings have no format to tell.
+  public List<String> ofEarlierReleases() {
+    Map<String, CompletableFuture<Boolean>> servers = new TreeMap<>();
+    Stream.concat(
+            rings.ofObjectServers().values().stream(),
+            Stream.of(rings.container(), rings.account()))
+        .flatMap(ring -> ring.current().devices().stream())
+        .forEach(device -> servers.computeIfAbsent(device.address(), first -> isEarlier(device)));
+    return servers.entrySet().stream()
+        .filter(one -> one.getValue().join())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private CompletableFuture<Boolean> isEarlier(RingDevice device) {
+    BackendNode node = new BackendNode(device, new PartitionId(0), false);
+    return client
+        .sendToServer(node, "GET", JobStatus.PATH, Body.empty(), "-")
+        .response()
+        .thenApply(
+            response -> {
+              response.body().close();
+              return response.status() == 400 || response.status() == 404;
+            })
+        .exceptionally(silent -> false)
+        .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// Whether most primaries of a name have at least this format. It waits for no device that

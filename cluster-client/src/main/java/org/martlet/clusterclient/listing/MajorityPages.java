@@ -17,7 +17,9 @@ import org.martlet.clusterclient.backend.Members;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.common.exchange.RowExchange;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.replication.RowSpan;
 
 /// Returns only pages whose rows a majority of the primaries has. A HEAD counts as a page that
@@ -34,11 +36,22 @@ public final class MajorityPages implements ListingPages {
   private static final int ATTEMPTS = 3;
 
   private final StorageCluster cluster;
+  private final boolean isStrict;
   private final Striped<Semaphore> shares = Striped.semaphore(SHARES, MAX_RECONCILING);
   private final LongAdder reconciled = new LongAdder();
   private final LongAdder copiedRows = new LongAdder();
 
   public MajorityPages(StorageCluster cluster) {
+    this(cluster, false);
+  }
+
+  /// Answers 503 without a majority, whatever the storage policy says.
+  public static MajorityPages strict(StorageCluster cluster) {
+    return new MajorityPages(cluster, true);
+  }
+
+  private MajorityPages(StorageCluster cluster, boolean isStrict) {
+    this.isStrict = isStrict;
     this.cluster = cluster;
   }
 
@@ -122,7 +135,7 @@ public final class MajorityPages implements ListingPages {
               .flatMapToInt(reply -> reply.head().policy().stream())
               .findFirst()
               .orElse(rule.defaultPolicy());
-      return rule.goesOn(policy, WithoutMajority.Work.LISTING)
+      return !isStrict && rule.goesOn(policy, WithoutMajority.Work.LISTING)
           ? unconfirmed(poll)
           : BackendAnswer.withoutBody(503, null);
     }
@@ -140,9 +153,14 @@ public final class MajorityPages implements ListingPages {
         return Optional.empty();
       }
       try {
+        // Deleted rows of any age hide the names of an import's source.
+        boolean isImporting =
+            poll.replies().stream()
+                .map(reply -> reply.head().headers().getOr(ListingAttributes.IMPORT, ""))
+                .anyMatch(ListingAttributes::isOpenImport);
         RowExchange.Terms terms =
             new RowExchange.Terms(
-                cluster.reclaimedBefore(),
+                isImporting ? Timestamp.ZERO : cluster.reclaimedBefore(),
                 () -> nanosLeft() > 0,
                 (rows, bytes) -> copiedRows.add(rows));
         Optional<Reply> page = new Reconciliation(members, poll, terms, patience).run(span);

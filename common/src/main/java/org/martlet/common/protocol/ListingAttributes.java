@@ -95,4 +95,10 @@ public final class ListingAttributes {
   public static boolean isHidden(String name) {
     return FieldName.startsWith(name, CONTAINER) || FieldName.startsWith(name, ACCOUNT);
   }
+
+  /// Whether copies may still arrive in a container with this [#IMPORT]. An unknown state counts as
+  /// open.
+  public static boolean isOpenImport(String record) {
+    return !record.isEmpty() && !record.startsWith("ENDED ");
+  }
 }

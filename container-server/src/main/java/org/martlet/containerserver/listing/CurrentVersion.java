@@ -46,6 +46,14 @@ public final class CurrentVersion {
     return moment.equals(Timestamp.ZERO) ? row.data() : moment;
   }
 
+  /// Whether a row says which version was made current, for a name that still exists.
+  public static <R> boolean isChoiceThatCounts(KeyValueReader stored, ListingId id, R row)
+      throws KeyValueFault {
+    return row instanceof ListingRow listed
+        && listed.version().isChoice()
+        && new CurrentVersion(stored, id, listed.name()).before().isPresent();
+  }
+
   /// Which version is current.
   ///
   /// @param since when it became that

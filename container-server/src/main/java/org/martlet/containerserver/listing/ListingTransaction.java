@@ -265,7 +265,7 @@ public final class ListingTransaction {
     if (old == null
         || type.isLive(old)
         || !before.isAfter(RowType.newest(type, old))
-        || isChoiceThatCounts(id, old)) {
+        || CurrentVersion.isChoiceThatCounts(stored, id, old)) {
       return false;
     }
     row.current = null;
@@ -278,13 +278,6 @@ public final class ListingTransaction {
     }
     listing.tidied = true;
     return true;
-  }
-
-  /// Whether a row says which version was made current, for a name that still exists.
-  private <R> boolean isChoiceThatCounts(ListingId id, R row) throws KeyValueFault {
-    return row instanceof ListingRow listed
-        && listed.version().isChoice()
-        && new CurrentVersion(stored, id, listed.name()).before().isPresent();
   }
 
   /// Removes all [DeletionMark]s of a listing.

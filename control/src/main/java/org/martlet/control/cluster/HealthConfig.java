@@ -1,6 +1,7 @@
 package org.martlet.control.cluster;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
 
@@ -8,12 +9,16 @@ import org.martlet.common.config.ConfigTable;
 ///
 /// @param disablingFile while this file exists, servers report that they should not be used
 /// @param fillWarningPercent a device that is fuller needs attention
-public record HealthConfig(Optional<Path> disablingFile, double fillWarningPercent) {
-  public static final HealthConfig DEFAULT = new HealthConfig(Optional.empty(), 95);
+/// @param importWarning so does an import that has been open for longer
+public record HealthConfig(
+    Optional<Path> disablingFile, double fillWarningPercent, Duration importWarning) {
+  public static final HealthConfig DEFAULT =
+      new HealthConfig(Optional.empty(), 95, Duration.ofDays(30));
 
   public static HealthConfig read(ConfigTable table) {
     return new HealthConfig(
         table.optionalPath("disable_path"),
-        table.decimal("fill_warning_percent", DEFAULT.fillWarningPercent, 1, 100));
+        table.decimal("fill_warning_percent", DEFAULT.fillWarningPercent, 1, 100),
+        table.duration("import_warning", DEFAULT.importWarning));
   }
 }

@@ -26,7 +26,7 @@ import org.martlet.storageservice.container.Failure;
 /// @param instance identifies the process
 public record JobsPage(JobList list, UUID instance, BackendSignature signature, Executor threads) {
   /// The services of the process.
-  public static final String PATH = "/recon/martlet/jobs";
+  public static final String PATH = JobStatus.PATH;
 
   /// The jobs of the cluster.
   public static final String STORED = PATH + "/stored";

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.control.recon.NodeReport;
+import org.martlet.storageservice.copy.ImportHold;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
@@ -16,6 +17,7 @@ import org.martlet.storageservice.keystore.KeyWatch;
 /// @param keys by the address of a proxy, as far as proxies tell
 /// @param together the devices of each file system that has several replicas of one object
 /// @param pending the changes that wait for `martlet cluster apply`
+/// @param oldestImport of those that are open
 public record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
@@ -25,7 +27,8 @@ public record Clues(
     Map<String, KeyWatch.Report> keys,
     List<List<ClusterStatus.Device>> together,
     List<String> pending,
-    Remedies remedies) {
+    Remedies remedies,
+    Optional<ImportHold> oldestImport) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -3,6 +3,7 @@ package org.martlet.control.status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
@@ -12,6 +13,7 @@ import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.copy.ImportHold;
 import tools.jackson.core.JacksonException;
 
 /// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
@@ -41,6 +43,19 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
       }
     }
     return own;
+  }
+
+  /// The earliest import that is open; empty if no server tells of one.
+  Optional<ImportHold> oldestImport() {
+    Response page =
+        nodes.list(ImportHold.LISTING, ListingPart.first(1).withPrefix(ImportHold.OPEN), asked);
+    try {
+      return ListedRows.page(page.body(), MAX_BYTES).stream()
+          .findFirst()
+          .map(row -> ImportHold.parse(row.name()));
+    } catch (HttpFault | JacksonException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   private List<String> containers(String account) {

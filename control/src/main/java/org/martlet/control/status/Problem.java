@@ -66,6 +66,7 @@ public enum Problem {
   SERVICE_ERRORS,
   JOB_PAUSED,
   JOB_FAILED,
+  IMPORT_OPEN,
   NO_MAJORITY,
 
   // Erasure coding

@@ -108,6 +108,7 @@ public final class Survey {
     // While data moves, the other devices still have what a new one lacks.
     boolean isMoving = !rings.stream().allMatch(ClusterStatus.RingState::settled);
     List<Erasure> erasure = erasure(devices);
+    OwnObjects own = new OwnObjects(nodes, this::hasListings);
     ClusterStatus status =
         new ClusterStatus(
             ClusterStatus.FORMAT,
@@ -125,18 +126,17 @@ public final class Survey {
             outbox,
             explained(
                 new Capacities(devices, isMoving ? List.of() : Filling.of(this))
-                    .of(
-                        objectRings(),
-                        storedByPolicy(),
-                        new OwnObjects(nodes, this::hasListings).byPolicy(),
-                        bodies(erasure))),
+                    .of(objectRings(), storedByPolicy(), own.byPolicy(), bodies(erasure))),
             copies,
             Remaining.of(passes),
             consistency(proxies).status(copies, passes, outbox),
             erasure,
             JobSurvey.notable(nodes, firsts(), proxies));
     return new Warnings(
-            status, new ClueReading(this, cluster).clues(devices), cluster.health(), asked)
+            status,
+            new ClueReading(this, cluster).clues(devices, own.oldestImport()),
+            cluster.health(),
+            asked)
         .added();
   }
 

@@ -29,6 +29,9 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     JobWarnings.find(status.jobs(), found);
+    clues
+        .oldestImport()
+        .ifPresent(hold -> JobWarnings.findLongImport(hold, health.importWarning(), now, found));
     lostObjects(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();

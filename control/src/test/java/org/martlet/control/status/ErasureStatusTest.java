@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -189,7 +190,8 @@ final class ErasureStatusTest {
             Map.of(),
             List.of(),
             List.of(),
-            Remedies.BY_HAND);
+            Remedies.BY_HAND,
+            Optional.empty());
     assertThat(problems(read()))
         .singleElement()
         .asString()

@@ -2,6 +2,7 @@ package org.martlet.control.status;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ public final class Samples {
           Map.of(),
           List.of(),
           List.of(),
-          Remedies.BY_HAND);
+          Remedies.BY_HAND,
+          Optional.empty());
 
   private Samples() {}
 

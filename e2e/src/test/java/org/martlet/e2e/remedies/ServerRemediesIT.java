@@ -1,6 +1,7 @@
 package org.martlet.e2e.remedies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.control.status.Problem.IMPORT_OPEN;
 import static org.martlet.control.status.Problem.JOB_FAILED;
 import static org.martlet.control.status.Problem.JOB_PAUSED;
 import static org.martlet.control.status.Problem.KEY_UNAVAILABLE;
@@ -117,6 +118,20 @@ class ServerRemediesIT extends RemedyCase {
     machine.must(new JobsCommand(), "pause", "unclaimed events");
 
     site.await(JOB_PAUSED).says("unclaimed events is paused").runCommand();
+  }
+
+  @Test
+  @Cures(IMPORT_OPEN)
+  void aForgottenImportIsFinished() throws IOException {
+    site.client().createContainer("imported");
+    Path secret = Files.writeString(machine.root().resolve("secret"), Machine.SECRET);
+    machine.paste(
+        "martlet remote add old %s --access-key %s --secret-file %s"
+            .formatted(machine.url(), Machine.ACCESS_KEY, secret));
+    machine.paste("martlet import run old --bucket imported --yes");
+    machine.edit("cluster.toml", text -> text + "\n[health]\nimport_warning = \"1 s\"\n");
+
+    site.await(IMPORT_OPEN).says("the import from old", "finish it").runCommand();
   }
 
   @Test

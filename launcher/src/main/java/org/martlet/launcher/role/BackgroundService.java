@@ -15,6 +15,7 @@ import org.martlet.background.AccountReaper;
 import org.martlet.background.DeletedAccounts;
 import org.martlet.background.Expirer;
 import org.martlet.background.ExpiringSource;
+import org.martlet.background.HorizonWatch;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.MisplacedSource;
@@ -86,21 +87,22 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final PolicyWork policies;
   private final Budget budget;
   private final NodeStorage storage;
+  private final HorizonWatch horizon;
   private final String address;
 
   private BackgroundService(
       Replicator replicator,
       ServiceLoops services,
-      Map<Space, RingHolder> rings,
-      PolicyWork policies,
+      Wiring wiring,
       Budget budget,
       NodeStorage storage,
       String address) {
     this.address = address;
     this.replicator = replicator;
     this.services = services;
-    this.rings = rings;
-    this.policies = policies;
+    this.rings = wiring.rings;
+    this.policies = wiring.policies;
+    this.horizon = wiring.horizon;
     this.budget = budget;
     this.storage = storage;
   }
@@ -162,9 +164,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             new HttpRootServers(wire, services::endpoint),
             runtime.clock(),
             runtime.metrics().registry());
-    Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator);
     NodeStorage storage =
         new NodeStorage(() -> ProxyService.storageOfNode(encryption, cluster, runtime), budget);
+    HorizonWatch horizon =
+        new HorizonWatch(
+            Backends.over(cluster.view(runtime.clock()), wire, runtime.clock()),
+            storage::imports,
+            replication.reclaimPause(),
+            runtime.clock());
+    Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator, horizon);
     SealedEtags etags = encryption.isPresent() ? storage::etag : (object, etag) -> Optional.empty();
     List<Service> made = wiring.services(config, services, runtime, storage, etags);
     if (services.objects() != null) {
@@ -175,11 +183,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     if (services.containers() != null && services.accounts() != null) {
       wiring.followListings(services.containers(), services.accounts());
     }
+    horizon.start();
     return new BackgroundService(
         replicator,
         ServiceLoops.start(made, runtime.metrics().registry()),
-        wiring.rings,
-        wiring.policies,
+        wiring,
         budget,
         storage,
         services.address());
@@ -190,6 +198,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     private final Cluster cluster;
     private final Duration reclaimAge;
     private final CallEnvironment wire;
+    private final HorizonWatch horizon;
     private final Replicator replicator;
     private final Map<Space, RingHolder> rings = new ConcurrentSkipListMap<>();
     private final PolicyWork policies;
@@ -203,7 +212,13 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       }
     }
 
-    Wiring(Duration reclaimAge, Cluster cluster, CallEnvironment wire, Replicator replicator) {
+    Wiring(
+        Duration reclaimAge,
+        Cluster cluster,
+        CallEnvironment wire,
+        Replicator replicator,
+        HorizonWatch horizon) {
+      this.horizon = horizon;
       this.reclaimAge = reclaimAge;
       this.cluster = cluster;
       this.policies = new PolicyWork(cluster.policies());
@@ -281,10 +296,16 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       return holding(space, ring, server, device, exchange);
     }
 
-    private static Holding holding(
+    private Holding holding(
         Space space, RingHolder ring, LocalServer server, String device, SpaceExchange exchange) {
       return new Holding(
-          space, device, ring::current, ring::previous, server.named(device), exchange);
+          space,
+          device,
+          ring::current,
+          ring::previous,
+          server.named(device),
+          exchange,
+          horizon::known);
     }
 
     private Holding objects(StoragePolicy policy, LocalServer server, String device) {
@@ -491,6 +512,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   public void close() {
     replicator.close();
     services.close();
+    horizon.close();
     storage.close();
   }
 }

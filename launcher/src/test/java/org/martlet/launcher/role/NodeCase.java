@@ -235,9 +235,10 @@ abstract class NodeCase {
     KeyFile.create(root.resolve("keys"));
   }
 
-  /// A ring of the object server whose partitions all have the same primaries.
+  /// A ring whose partitions all have the same primaries.
   void writeRing(String name, long version, int devices, int... primaries) throws IOException {
-    RingDevice server = RingFile.read(root.resolve("object.ring.gz")).devices().getFirst();
+    String like = name.equals("container") ? name : "object";
+    RingDevice server = RingFile.read(root.resolve(like + ".ring.gz")).devices().getFirst();
     List<RingDevice> all =
         IntStream.range(0, devices)
             .mapToObj(

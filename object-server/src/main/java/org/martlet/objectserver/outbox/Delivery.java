@@ -10,7 +10,7 @@ import org.martlet.objectserver.store.DueMark;
 /// A row on its way to a container device.
 ///
 /// @param mark the mark to clear when the row has arrived
-/// @param age the newest clock of the row
+/// @param age since when the row has been due
 /// @param origin the transaction id of the request that made the change; empty if it is not known
 /// @param done completes, always normally, with the outcome
 record Delivery(
@@ -39,13 +39,14 @@ record Delivery(
     }
   }
 
-  static Delivery of(OutboxDevice device, DueMark mark, ObjectRecord record, String origin) {
+  static Delivery of(
+      OutboxDevice device, DueMark mark, ObjectRecord record, Timestamp age, String origin) {
     return new Delivery(
         device,
         mark,
         ListingRows.container(record),
         ListingRows.row(record),
-        record.state().clocks().newest(),
+        age,
         origin,
         new CompletableFuture<>());
   }

@@ -26,9 +26,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.ownrows.LoggedRow;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.ExponentialBackoff.Pause;
 import org.martlet.common.runtime.FatalErrors;
@@ -100,6 +102,15 @@ public final class Outbox implements AutoCloseable {
   private final Map<Line, ContainerSender> senders = new ConcurrentHashMap<>();
   private final Map<InFlight, Delivery> inFlight = new ConcurrentHashMap<>();
   private final Cache<Place, Pause> unknown;
+
+  /// Since when no imported row has got through. Their clocks do not tell how long they have
+  // waited.
+  private final Cache<Feed, Timestamp> stalled =
+      CacheBuilder.newBuilder()
+          .maximumSize(UNKNOWN_CONTAINERS)
+          .expireAfterAccess(Duration.ofHours(1))
+          .build();
+
   private final Map<String, Backlog> backlogs = new ConcurrentSkipListMap<>();
   private final MeterRegistry metrics;
   private final Counter sentRows;
@@ -189,7 +200,7 @@ public final class Outbox implements AutoCloseable {
     for (long rest = due.mask(); rest != 0; rest &= rest - 1) {
       DueMark mark = new DueMark(record.key(), Long.numberOfTrailingZeros(rest), sequence);
       try {
-        all = all.thenCombine(send(Delivery.of(device, mark, record, origin)), Outbox::both);
+        all = all.thenCombine(send(delivery(device, mark, record, origin)), Outbox::both);
       } catch (RuntimeException e) {
         faults.add(e);
       }
@@ -280,7 +291,7 @@ public final class Outbox implements AutoCloseable {
     }
     StoredObject object = found.get();
     DueMark current = new DueMark(mark.key(), mark.target(), object.sequence());
-    Delivery delivery = Delivery.of(device, current, object.record(), "");
+    Delivery delivery = delivery(device, current, object.record(), "");
     ContainerNode node = withRoom(delivery, ring.replicas(delivery.container()));
     return dispatch(delivery, node, true) ? Optional.of(delivery) : Optional.empty();
   }
@@ -364,11 +375,26 @@ public final class Outbox implements AutoCloseable {
     }
   }
 
+  private record Feed(OutboxDevice device, ObjectPath container, int target) {}
+
+  private Delivery delivery(OutboxDevice device, DueMark mark, ObjectRecord record, String origin) {
+    Timestamp age = record.state().clocks().newest();
+    if (ForeignClock.is(age)) {
+      Feed feed = new Feed(device, ListingRows.container(record), mark.target());
+      age = stalled.asMap().computeIfAbsent(feed, first -> Timestamp.of(clock.instant()));
+    }
+    return Delivery.of(device, mark, record, age, origin);
+  }
+
   private void landed(OutboxDevice device, List<DueMark> marks) {
     marks.forEach(mark -> inFlight.remove(new InFlight(device, mark)));
   }
 
   private void ended(Delivery delivery, ContainerNode node, Delivery.Outcome outcome) {
+    if (outcome.isDelivered() && ForeignClock.is(delivery.row().data())) {
+      stalled.invalidate(
+          new Feed(delivery.device(), delivery.container(), delivery.mark().target()));
+    }
     Place place = new Place(node, delivery.container());
     switch (outcome) {
       case DELIVERED, DELIVERED_TO_NEWCOMER -> unknown.invalidate(place);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +34,10 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.ownrows.LoggedRow;
 import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.protocol.UpdateBatch;
@@ -541,6 +544,23 @@ class OutboxIT {
     deliveredAsTimePasses();
     assertThat(containers().rowCount()).isZero();
     assertThat(node.metrics.counter("martlet.object.outbox.given.up").count()).isEqualTo(1);
+  }
+
+  @Test
+  void anImportedRowWaitsAsLongAsAnyOther() throws Exception {
+    containers().answerEachWith(404);
+    Timestamp old = ForeignClock.of(Timestamp.parse("1000000000").ticks(), 0, 1, false);
+    Headers headers = Headers.of("X-Timestamp", old.internal(), "Content-Type", "text/plain");
+    assertThat(node.send("PUT", "/a/c/o", Body.of(new byte[1]), headers).status()).isEqualTo(201);
+    Instant written = node.clock.instant();
+
+    eventually(
+        "it is given up",
+        () -> {
+          node.clock.advance(CONFIG.reclaimAge().dividedBy(20));
+          return due().isEmpty();
+        });
+    assertThat(node.clock.instant()).isAfter(written.plus(CONFIG.reclaimAge()));
   }
 
   @Test

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.DeviceId;
-import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.RecordClocks;
@@ -26,17 +25,16 @@ public final class HandoffRule {
   private final Ring ring;
   private final DeviceId self;
   private final Timestamp heldBefore;
-  private final Predicate<ObjectHash> movedByRing;
+  private final Predicate<RecordEntry> movedByRing;
 
   /// @param self the device that has the copies
   /// @param heldBefore now less the reclaim age. Live copies with older data are pushed only if a
   ///     primary knows the object: it may have been deleted, and the deletion forgotten, while this
   ///     device was away. A POST does not make a copy younger: it may have reached this copy when
   ///     all primaries had already forgotten the object
-  /// @param movedByRing whether a record belonged here by the previous ring, and to none of its
-  ///     present primaries: then it means nothing that no primary knows it
+  /// @param movedByRing whether a change of the ring explains that no primary knows a record
   public HandoffRule(
-      Ring ring, DeviceId self, Timestamp heldBefore, Predicate<ObjectHash> movedByRing) {
+      Ring ring, DeviceId self, Timestamp heldBefore, Predicate<RecordEntry> movedByRing) {
     this.ring = ring;
     this.self = self;
     this.heldBefore = heldBefore;
@@ -64,7 +62,7 @@ public final class HandoffRule {
   private HandoffDecision decide(HandoffCopy copy, Findings findings) {
     RecordEntry listed = copy.listed();
     boolean nobodyKnows =
-        isPastReclaim(listed.clocks()) && !findings.known && !movedByRing.test(listed.hash());
+        isPastReclaim(listed.clocks()) && !findings.known && !movedByRing.test(listed);
     if (isPastReclaim(listed.clocks()) && findings.deletedSince) {
       // One primary still has the tombstone, others may have forgotten it already, or will soon. If
       // we pushed the deleted object now, it could come back there. So nothing else of ours

@@ -7,9 +7,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
@@ -25,21 +28,26 @@ public record Holding(
     Supplier<Ring> ring,
     Supplier<List<Ring>> previous,
     Predicate<RingDevice> isThis,
-    SpaceExchange exchange) {
-  /// Whether a new ring alone explains that no primary knows a record: by a previous ring, this
-  /// device was a primary of it, and none of the present ones was.
-  boolean hasOnlyNewPrimaries(ObjectHash hash) {
-    return previous.get().stream().anyMatch(before -> hasOnlyNewPrimaries(hash, before));
+    SpaceExchange exchange,
+    Supplier<Horizon> horizon) {
+  /// Whether a new ring explains that no primary knows an old record. An import may have written
+  /// it a moment ago, so that a primary which stays has not got it yet.
+  boolean isMovedByRing(RecordEntry record) {
+    ObjectHash hash = record.hash();
+    boolean mayBeNew =
+        ForeignClock.is(record.clocks().data().timestamp()) && horizon.get().mayBeHeld();
+    return previous.get().stream()
+        .filter(before -> before.isPrimary(before.partition(hash), idIn(before)))
+        .anyMatch(before -> mayBeNew || hasOnlyNewPrimaries(hash, before));
   }
 
   private boolean hasOnlyNewPrimaries(ObjectHash hash, Ring before) {
     Ring now = ring.get();
     List<String> old =
         before.primaries(before.partition(hash)).stream().map(PeerHealth::label).toList();
-    return before.isPrimary(before.partition(hash), idIn(before))
-        && now.primaries(now.partition(hash)).stream()
-            .map(PeerHealth::label)
-            .noneMatch(old::contains);
+    return now.primaries(now.partition(hash)).stream()
+        .map(PeerHealth::label)
+        .noneMatch(old::contains);
   }
 
   /// For a pass with this ring.

@@ -1,6 +1,5 @@
 package org.martlet.replicator.run;
 
-import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.device.RejoinRule;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
@@ -28,11 +27,7 @@ import org.slf4j.LoggerFactory;
 final class HoldingWorker {
   private static final Logger LOG = LoggerFactory.getLogger(HoldingWorker.class);
 
-  /// How often per reclaim age to look for tombstones past their time.
-  private static final int RECLAIMS_PER_AGE = 100;
-
   private static final int RECLAIM_PLACES = 59;
-  private static final Duration RECLAIM_INTERVAL_MAX = Duration.ofHours(1);
 
   /// How often to look for a new ring, or for a requested pass.
   private static final Duration LOOK = Duration.ofSeconds(1);
@@ -217,20 +212,16 @@ final class HoldingWorker {
   private boolean isReclaimDue(Instant now) {
     Instant last = lastReclaim;
     if (last == null) {
-      return true;
+      return !holding.horizon().get().equals(Horizon.UNKNOWN);
     }
     Duration passed = Duration.between(last, now);
-    return passed.isNegative() || passed.compareTo(reclaimPause()) >= 0;
-  }
-
-  private Duration reclaimPause() {
-    return Comparators.min(config.reclaimAge().dividedBy(RECLAIMS_PER_AGE), RECLAIM_INTERVAL_MAX);
+    return passed.isNegative() || passed.compareTo(config.reclaimPause()) >= 0;
   }
 
   /// Up to half of the pause, so that the workers of a node do not all reclaim in the same round.
   private Duration headStart() {
     int place = Math.floorMod((holding.device() + holding.space()).hashCode(), RECLAIM_PLACES);
-    return reclaimPause().multipliedBy(place).dividedBy(2L * RECLAIM_PLACES);
+    return config.reclaimPause().multipliedBy(place).dividedBy(2L * RECLAIM_PLACES);
   }
 
   /// A pass that may run beside the regular one, with the present ring. Only one of the two
@@ -250,14 +241,14 @@ final class HoldingWorker {
   }
 
   private Pass newContext(Ring ring, MissingRecords missing) {
-    Instant heldBefore = clock.instant().minus(config.reclaimAge());
+    Instant now = clock.instant();
     return new Pass(
         ring,
         holding.idIn(ring),
         new Pass.Ages(
-            Timestamp.of(heldBefore),
-            Timestamp.of(heldBefore.minus(RejoinRule.clockMargin(config.reclaimAge())))),
-        holding::hasOnlyNewPrimaries,
+            Timestamp.of(now.minus(config.reclaimAge())),
+            holding.horizon().get().lapsedBefore(now, config.reclaimAge())),
+        holding::isMovedByRing,
         health,
         progress,
         missing,

@@ -3,9 +3,9 @@ package org.martlet.replicator.run;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.martlet.common.model.DeviceId;
-import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.MissingRecords;
@@ -26,7 +26,7 @@ public record Pass(
     Ring ring,
     DeviceId self,
     Ages ages,
-    Predicate<ObjectHash> movedByRing,
+    Predicate<RecordEntry> movedByRing,
     PeerHealth health,
     Progress progress,
     MissingRecords missing,

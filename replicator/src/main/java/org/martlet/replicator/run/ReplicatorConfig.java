@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -82,5 +83,10 @@ public record ReplicatorConfig(
             table.duration("connect_timeout", DEFAULT.timeouts.connect()),
             table.duration("response_timeout", DEFAULT.timeouts.response()),
             table.duration("idle_timeout", DEFAULT.timeouts.idle())));
+  }
+
+  /// How often to look for tombstones past their time.
+  public Duration reclaimPause() {
+    return Comparators.min(reclaimAge.dividedBy(100), Duration.ofHours(1));
   }
 }

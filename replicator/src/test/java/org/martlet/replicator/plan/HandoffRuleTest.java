@@ -34,8 +34,7 @@ class HandoffRuleTest {
   private static final DeviceId SELF = new DeviceId(3);
   private static final List<DeviceId> PRIMARIES =
       List.of(new DeviceId(0), new DeviceId(1), new DeviceId(2));
-  private static final HandoffRule RULE =
-      new HandoffRule(RING, SELF, Timestamp.ZERO, hash -> false);
+  private static final HandoffRule RULE = new HandoffRule(RING, SELF, Timestamp.ZERO, any -> false);
   private static final ModelState PUT = ModelState.put(5, 1, 1);
 
   private static Ring ring() {
@@ -228,7 +227,7 @@ class HandoffRuleTest {
 
   @Example
   void holdsDataPastReclaimThatNoPrimaryKnows() {
-    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), hash -> false);
+    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), any -> false);
     assertThat(later.decide(copy(PUT), all(new PrimaryReport.Lacks())))
         .isEqualTo(new HandoffDecision.Hold(HASH));
     assertThat(later.decide(copy(PUT.post(6, 1)), all(new PrimaryReport.Lacks())))
@@ -244,14 +243,15 @@ class HandoffRuleTest {
 
   @Example
   void pushesDataPastReclaimThatNoPrimaryKnowsWhereARingMovedIt() {
-    HandoffRule moved = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), HASH.hash()::equals);
+    HandoffRule moved =
+        new HandoffRule(RING, SELF, Timestamp.ofTicks(6), copy -> copy.name().equals(HASH));
     assertThat(moved.decide(copy(PUT), all(new PrimaryReport.Lacks())))
         .isInstanceOf(HandoffDecision.Push.class);
   }
 
   @Example
   void doesNotBringBackDataPastReclaimWhereOnePrimaryStillKnowsThatItWasDeleted() {
-    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), hash -> false);
+    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), any -> false);
     Map<DeviceId, PrimaryReport> reports =
         allBut(new PrimaryReport.Lacks(), holds(ModelState.tombstone(9)));
     assertThat(later.decide(copy(PUT), reports)).isEqualTo(new HandoffDecision.Drop(HASH, 7));
@@ -260,7 +260,7 @@ class HandoffRuleTest {
 
   @Example
   void pushesNothingPastReclaimBeforeEveryPrimaryWasAsked() {
-    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), hash -> false);
+    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), any -> false);
     Map<DeviceId, PrimaryReport> reports = all(new PrimaryReport.Lacks());
     reports.remove(new DeviceId(2));
     assertThat(later.decide(copy(PUT), reports))

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
@@ -590,6 +591,25 @@ class ReplicatorTest {
     ModelState tombstone = lapsedTombstone();
     primaries.forEach(node -> node.device.write(HASH, tombstone));
     primaries.forEach(node -> node.device.clearDue());
+    pass(90 * SECOND);
+    assertThat(primaries).allMatch(node -> node.device.state(HASH) == null);
+  }
+
+  @Test
+  void withoutALaterReadingOfTheHorizonATombstoneStaysAndSpreads() {
+    Instant before = Instant.ofEpochMilli(world.now()).minus(SimWorld.RECLAIM_AGE.multipliedBy(4));
+    primary(0).device.write(HASH, lapsedTombstone());
+    primary(0).device.clearDue();
+    for (Horizon known :
+        List.of(
+            Horizon.UNKNOWN,
+            new Horizon(before, Optional.empty()),
+            new Horizon(Instant.MAX, Optional.of(before)))) {
+      primaries.forEach(node -> node.horizon = Optional.of(known));
+      pass(90 * SECOND);
+      assertThat(primaries).as("%s", known).allMatch(node -> node.device.state(HASH) != null);
+    }
+    primaries.forEach(node -> node.horizon = Optional.empty());
     pass(90 * SECOND);
     assertThat(primaries).allMatch(node -> node.device.state(HASH) == null);
   }

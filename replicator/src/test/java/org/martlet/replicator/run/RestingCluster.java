@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.DeviceFragments;
@@ -174,7 +175,8 @@ final class RestingCluster {
                           () -> rings.get(space),
                           List::of,
                           isThis,
-                          new Disk(space, disk)))
+                          new Disk(space, disk),
+                          () -> new Horizon(Instant.MAX, Optional.empty())))
               .toList();
       replicator.add(
           disk, holdings, Optional.empty(), Optional.of(node -> repair(disk, isThis, node)));

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.Digest;
@@ -30,6 +31,10 @@ final class SimNode {
   final List<Replicator.Loop> loops = new ArrayList<>();
 
   final SimDevice device;
+
+  /// Empty while it reads that nothing is imported.
+  Optional<Horizon> horizon = Optional.empty();
+
   final String name;
   private final SimWorld world;
   private Ring previous;
@@ -110,7 +115,8 @@ final class SimNode {
             this::ring,
             () -> previous == null ? List.of() : List.of(previous),
             ringDevice -> ringDevice.id().equals(device.id),
-            exchange);
+            exchange,
+            () -> horizon.orElseGet(() -> new Horizon(now(), Optional.empty())));
     ReplicatorConfig config =
         new ReplicatorConfig(
             Duration.ofSeconds(30),

@@ -2,6 +2,7 @@ package org.martlet.storageservice.container;
 
 import com.google.common.base.Preconditions;
 import java.util.Optional;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
@@ -41,6 +42,13 @@ public record BucketImport(
   /// @throws Failure `UNAVAILABLE` if this release does not understand the record
   public static Optional<BucketImport> of(ContainerInfo container) {
     return Optional.ofNullable(container.header(ListingAttributes.IMPORT)).map(BucketImport::parse);
+  }
+
+  /// The same from the response of a replica.
+  public static Optional<BucketImport> of(Headers container) {
+    return Optional.of(container.getOr(ListingAttributes.IMPORT, ""))
+        .filter(text -> !text.isEmpty())
+        .map(BucketImport::parse);
   }
 
   /// Reads the result of [#text].

@@ -1,13 +1,17 @@
 package org.martlet.storageservice.copy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.clusterclient.backend.DeviceFormats;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -25,8 +29,13 @@ import org.martlet.storageservice.policy.Action;
 /// - Threads: any; blocks.
 public final class Imports {
   private final Containers containers;
+  private final SmallObjects holds;
+  private final DeviceFormats servers;
 
-  public Imports(Containers containers) {
+  /// @param holds the container of the [ImportHold]s
+  public Imports(Containers containers, SmallObjects holds, DeviceFormats servers) {
+    this.holds = holds;
+    this.servers = servers;
     this.containers = containers;
   }
 
@@ -41,7 +50,7 @@ public final class Imports {
   /// @param account Swift's account at the source; empty for S3
   /// @param name the bucket's name there
   /// @throws Failure `CONFLICT` if it is open for another source, or is to be attached while
-  ///     `COPYING`
+  ///     `COPYING`, or an upgrade is not complete
   @CanIgnoreReturnValue
   public BucketImport begin(
       Caller caller,
@@ -72,13 +81,34 @@ public final class Imports {
           ? open
           : store(caller, bucket, open.in(state));
     }
+    mustBeUpgraded();
     Timestamp floor = known.isPresent() ? known.get().floor() : creation(caller, bucket);
     boolean lockable =
         known.map(BucketImport::lockable).orElse(ObjectLockConfiguration.of(container).isPresent());
-    return store(
-        caller,
-        bucket,
-        new BucketImport(state, remote, account, name, Timestamp.of(caller.at()), floor, lockable));
+    var record =
+        new BucketImport(state, remote, account, name, Timestamp.of(caller.at()), floor, lockable);
+    holds.write(ImportHold.of(bucket, record).name(ImportHold.OPEN), new byte[0], Optional.empty());
+    return store(caller, bucket, record);
+  }
+
+  /// Only a cluster's first import asks the servers: a finalized cluster cannot go back.
+  private void mustBeUpgraded() {
+    if (containers.known(ImportHold.LISTING).exists()) {
+      return;
+    }
+    List<String> earlier = servers.ofEarlierReleases();
+    if (!earlier.isEmpty()) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "The server %s runs an earlier release, which cannot import. Upgrade all servers, and run martlet finalize."
+              .formatted(earlier.getFirst()));
+    }
+    if (servers.oldest().orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE))
+        < DeviceIdentity.SCALE_FORMAT) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "Disks have the format of an earlier release, which cannot import. Upgrade all servers, and run martlet finalize.");
+    }
   }
 
   /// Gives an open import another state. An ended one can only be ended again.
@@ -89,7 +119,20 @@ public final class Imports {
         BucketImport.of(allowed(caller, bucket))
             .filter(record -> record.isOpen() || record.state() == state)
             .orElseThrow(() -> noImport(bucket));
-    return store(caller, bucket, known.in(state));
+    BucketImport changed = store(caller, bucket, known.in(state));
+    if (!changed.isOpen()) {
+      release(ImportHold.of(bucket, changed), caller.at());
+    }
+    return changed;
+  }
+
+  /// Lets a hold end in a day, unless its import is open.
+  public void release(ImportHold hold, Instant now) throws InterruptedException {
+    if (of(hold.bucket()).filter(hold::isNeededBy).isEmpty()) {
+      holds.write(
+          hold.name(ImportHold.ENDED), new byte[0], Optional.of(now.plus(ImportHold.AFTER_END)));
+      holds.delete(hold.name(ImportHold.OPEN));
+    }
   }
 
   static Failure noImport(ObjectPath bucket) {

@@ -43,6 +43,7 @@ import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.copy.Copies;
 import org.martlet.storageservice.copy.ForeignIds;
+import org.martlet.storageservice.copy.ImportHold;
 import org.martlet.storageservice.copy.Imports;
 import org.martlet.storageservice.copy.Pins;
 import org.martlet.storageservice.copy.StoredForeignIds;
@@ -213,7 +214,7 @@ public record StorageService(
 
   /// The records of the buckets' imports.
   public Imports imports() {
-    return new Imports(containers);
+    return new Imports(containers, own.in(Pins.ACCOUNT, ImportHold.CONTAINER), storage.formats());
   }
 
   /// Copies objects from other stores.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,5 +168,27 @@ class AccessDeciderTest {
 
     assertThat(rule(OWNER, copy, open)).isEqualTo(Rule.NOTHING);
     assertThat(rule(GUEST, copy, open)).isEqualTo(Rule.NOTHING);
+    assertThat(rule(null, copy, open)).isEqualTo(Rule.NOTHING);
+  }
+
+  @Test
+  void ofAllRolesOnlyResellerAdminsMayCopy() {
+    Effect copy = Effect.of(Action.REPLICATE_OBJECT, OBJECT);
+    for (Principal.Role role : Principal.Role.values()) {
+      Principal who =
+          new Principal(
+              "test",
+              "test:a",
+              "test",
+              "a",
+              Set.of(),
+              OWNER.accounts(),
+              OWNER.owned(),
+              role,
+              Limit.NONE);
+      assertThat(rule(who, copy, with(policy("Allow", "*", ""))))
+          .as("%s", role)
+          .isEqualTo(role == Principal.Role.RESELLER_ADMIN ? Rule.OWNER : Rule.NOTHING);
+    }
   }
 }

@@ -7,6 +7,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowSpan;
+import org.martlet.containerserver.listing.CurrentVersion;
 import org.martlet.containerserver.listing.RowWalk;
 import org.martlet.containerserver.listing.ScanLimit;
 import org.martlet.containerserver.listing.StateHasher;
@@ -38,7 +39,7 @@ final class RowComparison<R> {
   RowDigest.Page run(KeyValueReader stored, RowSpan span) throws KeyValueFault {
     try (RowWalk walk = new RowWalk(stored, id, span)) {
       while (walk.next()) {
-        visit(walk);
+        visit(stored, walk);
         if (end.isReached()) {
           return new RowDigest.Page(found, walk.name());
         }
@@ -47,15 +48,17 @@ final class RowComparison<R> {
     return new RowDigest.Page(found, "");
   }
 
-  private void visit(RowWalk walk) throws KeyValueFault {
+  private void visit(KeyValueReader stored, RowWalk walk) throws KeyValueFault {
     end.looked();
     String name = walk.name();
     if (!leaves.get(hasher.leaf(id, name))) {
       return;
     }
     byte[] value = walk.value();
-    long ticks = RowType.newest(type, type.decode(name, value)).ticks();
-    found.add(new RowDigest(name, !walk.isLive(), ticks, hasher.row(id, name, value).high()));
+    R row = type.decode(name, value);
+    long ticks = RowType.newest(type, row).ticks();
+    boolean isForgettable = !walk.isLive() && !CurrentVersion.isChoiceThatCounts(stored, id, row);
+    found.add(new RowDigest(name, isForgettable, ticks, hasher.row(id, name, value).high()));
     end.found(name.length());
   }
 }

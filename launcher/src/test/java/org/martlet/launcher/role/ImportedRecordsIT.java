@@ -1,0 +1,459 @@
+package org.martlet.launcher.role;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.io.MoreFiles;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.martlet.background.HorizonWatch;
+import org.martlet.background.backend.ContainerReplicas;
+import org.martlet.background.backend.Place;
+import org.martlet.background.segments.SegmentScan;
+import org.martlet.clusterclient.backend.ClusterRings;
+import org.martlet.clusterclient.backend.DeviceFormats;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.common.replication.ListingSummary;
+import org.martlet.common.replication.RowDigest;
+import org.martlet.common.replication.RowSpan;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.remote.ListedVersion;
+import org.martlet.remote.MemorySource;
+import org.martlet.remote.Source;
+import org.martlet.remote.VersionMarker;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.wiring.StorageService;
+
+/// What the background work of real devices does with new records whose clocks are years old, and
+/// with deletions during an import.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ImportedRecordsIT extends NodeCase {
+  private static final Instant OLD = Instant.parse("2020-01-02T03:04:05Z");
+  private static final String LARGE = BODY.repeat(100_000);
+  private static final List<String> NAMES = List.of("plain", "coded", "parts", "hidden", "chosen");
+
+  private final List<String> events = new CopyOnWriteArrayList<>();
+  private final MemorySource source = new MemorySource(Source.Api.S3);
+  private final MemorySource.Bucket old = source.bucket("old");
+  private HttpServer receiver;
+  private StorageService service;
+
+  ImportedRecordsIT() {
+    super("");
+  }
+
+  @Override
+  int format() {
+    return DeviceIdentity.FORMAT_VERSION;
+  }
+
+  @Override
+  void adapt() throws Exception {
+    receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          events.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    receiver.start();
+    Path file = root.resolve("cluster.toml");
+    Files.writeString(
+        file,
+        Files.readString(file).replace("default = true", "default = true\nerasure = '2+1'")
+            + "[[event_receiver]]\nname = 'audit'\nurl = 'http://127.0.0.1:%d/'\n"
+                .formatted(receiver.getAddress().getPort()));
+    writeRings(1, 0, 1, 2);
+    for (String device : List.of("d2", "d3", "d4")) {
+      createDevice(device);
+    }
+    put("plain", "null", 0, BODY);
+    put("coded", "a", 0, LARGE);
+    put("parts", "a", 0, LARGE).inParts(400_000, 300_000);
+    put("hidden", "a", 0, BODY);
+    old.putMarker("hidden", "b", OLD.plusSeconds(1));
+    put("chosen", "a", 0, BODY);
+    put("chosen", "b", 1, "not chosen");
+  }
+
+  private MemorySource.Stored put(String name, String id, int second, String body) {
+    return old.put(name, id, OLD.plusSeconds(second), body.getBytes(UTF_8));
+  }
+
+  private void writeRings(int version, int... primaries) throws IOException {
+    for (String name : List.of("object", "fragments", "container")) {
+      writeRing(name, version, 5, primaries);
+    }
+  }
+
+  @Override
+  void startServers() throws Exception {
+    super.startServers();
+    var proxy =
+        runtime
+            .configuration()
+            .read(
+                ConfigRole.PROXY_SERVER,
+                root.resolve("proxy-server.toml"),
+                ProxyServerConfig::read);
+    service = ProxyService.storageOfNode(proxy.config().encryption(), cluster, runtime);
+  }
+
+  @Override
+  void stopServers() {
+    service.close();
+    super.stopServers();
+  }
+
+  @AfterAll
+  void stopReceiver() {
+    receiver.stop(0);
+  }
+
+  private static Caller caller() {
+    return new ClusterCaller(UUID.randomUUID().toString(), Instant.now());
+  }
+
+  private static Timestamp daysAgo(int days) {
+    return Timestamp.of(Instant.now().minus(Duration.ofDays(days)));
+  }
+
+  private static ObjectPath in(ObjectPath bucket, String name) {
+    return ObjectPath.object(bucket.account(), bucket.container(), name);
+  }
+
+  private ObjectPath create(String account, String... settings) throws Exception {
+    ObjectPath bucket = ObjectPath.container("AUTH_" + account, "c");
+    send("PUT", bucket, "");
+    service.containers().update(caller(), bucket, Headers.of(settings));
+    return bucket;
+  }
+
+  private ObjectPath begin(String account, String... settings) throws Exception {
+    ObjectPath bucket = create(account, settings);
+    service.imports().begin(caller(), bucket, "old", "", "old", BucketImport.State.COPYING);
+    return bucket;
+  }
+
+  private void end(ObjectPath bucket) throws Exception {
+    service.imports().change(caller(), bucket, BucketImport.State.ENDED);
+  }
+
+  private void copy(ObjectPath bucket, List<String> names) throws Exception {
+    for (String name : names) {
+      List<ListedVersion> listed =
+          source.versionsOf("old", name, VersionMarker.START, 9).versions().stream()
+              .map(
+                  v ->
+                      name.equals("chosen")
+                          ? new ListedVersion(
+                              name,
+                              v.id(),
+                              !v.latest(),
+                              false,
+                              v.modified(),
+                              v.etag(),
+                              v.size(),
+                              "")
+                          : v)
+              .toList();
+      service.copies().into(caller(), bucket, source).copy(listed);
+    }
+  }
+
+  private SmallObjects holds() {
+    return service.own().in(".imports", "holds");
+  }
+
+  /// What one primary shows. Reads through a proxy would repair it.
+  private List<String> shown(ObjectPath bucket, int primary) throws ReplicaFault {
+    Place listing = devices.place(bucket);
+    var rows =
+        devices.ask(
+            listing.primaries().get(primary),
+            listing,
+            "GET",
+            "format=json&versions=true",
+            new Headers());
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                new String(rows.body(), UTF_8),
+                rows.headers().getOr("X-Container-Object-Count", "")));
+    for (String name : NAMES) {
+      Place object = devices.place(in(bucket, name), 0);
+      all.add(devices.head(object.primaries().get(primary), object).data().internal());
+    }
+    return all;
+  }
+
+  private List<String> copyAll(ObjectPath bucket) throws Exception {
+    copy(bucket, NAMES);
+    Waiting.await(
+        "equal replicas",
+        () ->
+            shown(bucket, 0).equals(shown(bucket, 1)) && shown(bucket, 1).equals(shown(bucket, 2)));
+    return shown(bucket, 0);
+  }
+
+  private void awaitEverywhere(ObjectPath bucket, List<String> expected) {
+    for (int primary : List.of(0, 1, 2)) {
+      Waiting.await(
+          "records and rows on primary " + primary, () -> shown(bucket, primary).equals(expected));
+    }
+    assertThat(get(bucket + "/hidden?version-id=a")).isEqualTo(BODY);
+    assertThat(List.of("/coded", "/parts")).allMatch(name -> get(bucket + name).equals(LARGE));
+    Waiting.await(
+        "the account's count",
+        () -> get("/" + bucket.account() + "?format=json").contains("\"count\":4"));
+  }
+
+  @Test
+  void theyReachAReplicaThatMissedThemAndAReplacedDisk() throws Exception {
+    ObjectPath bucket = begin("repaired", ListingAttributes.VERSIONING, "true");
+    snapshot("d2");
+    List<String> expected = copyAll(bucket);
+    end(bucket);
+
+    stopAndRestore("d2");
+    startServers();
+    awaitEverywhere(bucket, expected);
+
+    stopServers();
+    MoreFiles.deleteRecursively(root.resolve("devices/d2"));
+    createDevice("d2");
+    startServers();
+    awaitEverywhere(bucket, expected);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aRingMovesThemAlthoughThePrimaryThatStaysHasMissedThem() throws Exception {
+    ObjectPath bucket = begin("moved", ListingAttributes.VERSIONING, "true");
+    snapshot("d2");
+    List<String> expected = copyAll(bucket);
+
+    stopAndRestore("d2");
+    for (String name : List.of("object", "fragments", "container")) {
+      Files.copy(
+          root.resolve(name + ".ring.gz"),
+          root.resolve(name + ".ring.gz.previous"),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    writeRings(2, 3, 4, 2);
+    startServers();
+
+    awaitEverywhere(bucket, expected);
+  }
+
+  private boolean hasTombstone(Place object) throws ReplicaFault {
+    return !head(object).data().equals(Timestamp.ZERO);
+  }
+
+  private Place deleted(ObjectPath bucket, String name, Timestamp at) throws Exception {
+    Place object = devices.place(in(bucket, name), 0);
+    for (RingDevice device : object.primaries()) {
+      devices.change(device, object, new DeviceCommand.Delete(Versioning.NEVER).at(at));
+    }
+    return object;
+  }
+
+  /// Also the deleted ones.
+  private List<String> rows(ObjectPath bucket) throws ReplicaFault {
+    var members = devices.cluster().members(bucket);
+    BitSet leaves = new BitSet();
+    leaves.set(0, ListingSummary.LEAVES);
+    return members
+        .rows(members.placement().members().getFirst(), Duration.ofMinutes(1))
+        .rows(members.placement().hash(), leaves, RowSpan.ALL, 100)
+        .orElseThrow()
+        .rows()
+        .stream()
+        .map(RowDigest::name)
+        .toList();
+  }
+
+  /// Devices reclaim after their start, and then once an hour.
+  private void awaitReclaim(ObjectPath bucket, Place object) throws Exception {
+    stopServers();
+    startServers();
+    Waiting.await(
+        "that it is forgotten",
+        () -> !hasTombstone(object) && !rows(bucket).contains(object.path().object()));
+  }
+
+  @Test
+  @Order(1)
+  void deletionsStayUntilTheHoldOfAnEndedImportExpires() throws Exception {
+    var record =
+        new BucketImport(
+            BucketImport.State.STARTED, "old", "", "old", daysAgo(31), daysAgo(31), false);
+    ObjectPath bucket = create("long", ListingAttributes.IMPORT, record.text());
+    String hold = record.begun().internal() + "/old/AUTH_long/c";
+    holds().write("open/" + hold, new byte[0], Optional.empty());
+    awaitReclaim(bucket, deleted(bucket, "first", daysAgo(50)));
+    assertThat(status().path("warnings").toString())
+        .contains("IMPORT_OPEN", "martlet import finish old");
+
+    Place during = deleted(bucket, "during", daysAgo(20));
+    awaitReclaim(bucket, deleted(bucket, "second", daysAgo(50)));
+    end(bucket);
+    awaitReclaim(bucket, deleted(bucket, "third", daysAgo(50)));
+
+    assertThat(hasTombstone(during)).isTrue();
+    assertThat(rows(bucket)).containsExactly("during");
+    assertThat(status().path("warnings").toString()).doesNotContain("IMPORT_OPEN");
+    String expiry =
+        head(devices.place(in(ImportHold.LISTING, "ended/" + hold), 0))
+            .attributes()
+            .get(Attributes.DELETE_AT);
+    assertThat(
+            Duration.between(Instant.now(), Instant.ofEpochSecond(Long.parseLong(expiry)))
+                .toHours())
+        .isEqualTo(23);
+    holds().delete("ended/" + hold);
+    awaitReclaim(bucket, during);
+  }
+
+  @Test
+  @Order(2)
+  void theHoldOfADeletedBucketIsReleased() throws Exception {
+    send("DELETE", begin("gone"), "");
+    begin("open");
+
+    try (var watch =
+        new HorizonWatch(
+            devices,
+            service::imports,
+            Duration.ZERO,
+            InstantSource.offset(runtime.clock(), Duration.ofHours(2)))) {
+      watch.read();
+    }
+
+    assertThat(holds().list("open/", "", 9)).singleElement().asString().endsWith("/AUTH_open/c");
+    assertThat(holds().list("ended/", "", 9)).anyMatch(name -> name.endsWith("/AUTH_gone/c"));
+  }
+
+  @Test
+  void lifecycleRulesRestAndThenFindOldDates() throws Exception {
+    String[] rule = {ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&days=30"};
+    ObjectPath bucket = begin("ruled", rule);
+    copy(bucket, List.of("plain"));
+
+    // The second removal shows that a whole pass has gone by.
+    for (String account : List.of("ended1", "ended2")) {
+      ObjectPath other = begin(account, rule);
+      copy(other, List.of("plain"));
+      end(other);
+      Waiting.await("the rule's removal", () -> get(other).isEmpty());
+    }
+
+    assertThat(get(bucket)).isEqualTo("plain\n");
+    end(bucket);
+    Waiting.await("the rule's removal", () -> get(bucket).isEmpty());
+  }
+
+  @Test
+  void segmentsStayWhileTheirManifestMayStillCome() throws Exception {
+    ObjectPath bucket = begin("segments");
+    ObjectPath segments = ObjectPath.container(bucket.account(), "segments");
+    send("PUT", segments, "");
+    send("PUT", segments + "/1", BODY);
+    List<SegmentScan.Segment> found = new ArrayList<>();
+    SegmentScan scan = SegmentScan.of(devices, segments, 1, runtime.clock()).orElseThrow();
+    assertThatThrownBy(() -> scan.find(Instant.MAX, found::add))
+        .hasMessageContaining("is being imported");
+
+    end(bucket);
+    awaitEnd(bucket);
+    scan.find(Instant.MAX, found::add);
+    assertThat(found).hasSize(1);
+
+    end(begin("segments"));
+    awaitEnd(bucket);
+    assertThatThrownBy(() -> scan.remove(any -> true)).hasMessageContaining("is being imported");
+  }
+
+  private void awaitEnd(ObjectPath bucket) {
+    Waiting.await(
+        "the end on all replicas",
+        () ->
+            !ContainerReplicas.ask(devices, bucket)
+                .any(told -> BucketImport.of(told).orElseThrow().isOpen()));
+  }
+
+  @Test
+  void copiesSendNoEvents() throws Exception {
+    ObjectPath bucket =
+        begin(
+            "heard",
+            ListingAttributes.VERSIONING,
+            "true",
+            ListingAttributes.EVENT_RULES,
+            "id=e&receiver=audit&event=s3:ObjectCreated:*&event=s3:ObjectRemoved:*");
+    copy(bucket, NAMES);
+
+    for (String name : List.of("client1", "client2")) {
+      send("PUT", in(bucket, name), BODY);
+      Waiting.await("the client's event", () -> events.toString().contains(name));
+    }
+
+    assertThat(events.toString()).doesNotContain(NAMES);
+  }
+
+  @Test
+  void aListingServerOfAnEarlierReleaseIsNoticed() {
+    receiver.createContext(
+        "/recon",
+        exchange -> {
+          exchange.sendResponseHeaders(404, -1);
+          exchange.close();
+        });
+    RingDevice earlier =
+        RingDevice.of(new DeviceId(0), 1, 1, "127.0.0.1", receiver.getAddress().getPort(), "d0", 1);
+    var containers = new RingHolder(Ring.of(1, List.of(earlier), new int[][] {{0, 0}}, 1));
+    var rings = new ClusterRings(cluster.accountRing(), containers, Map.of());
+
+    assertThat(new DeviceFormats(rings, devices.cluster().client()).ofEarlierReleases())
+        .containsExactly(earlier.address());
+  }
+}
