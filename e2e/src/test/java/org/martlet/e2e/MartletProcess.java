@@ -175,7 +175,7 @@ public final class MartletProcess implements AutoCloseable {
   }
 
   /// Ends it as a power cut would, as far as a process can tell.
-  void kill() {
+  public void kill() {
     process.destroyForcibly();
     exitCode();
   }

@@ -14,7 +14,7 @@ import org.martlet.e2e.LocalCluster;
 import picocli.CommandLine;
 
 /// Runs commands in this process, with the secret of a cluster. Each returns all that it printed.
-record Operator(LocalCluster cluster) {
+public record Operator(LocalCluster cluster) {
   String imports(String... arguments) {
     return run(new ImportCommands(), 0, arguments);
   }
@@ -31,7 +31,7 @@ record Operator(LocalCluster cluster) {
     return run(new PoliciesCommand(), 0, arguments);
   }
 
-  String run(Object command, int exitCode, String... arguments) {
+  public String run(Object command, int exitCode, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--cluster", cluster.data().resolve("etc/cluster.toml").toString()));
     all.addAll(List.of("--auth", cluster.url() + "/auth/v1.0"));

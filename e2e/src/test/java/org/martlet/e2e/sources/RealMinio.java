@@ -1,6 +1,9 @@
 package org.martlet.e2e.sources;
 
+import com.google.common.io.Resources;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
@@ -12,6 +15,16 @@ public final class RealMinio extends RealS3 {
     start();
   }
 
+  /// How many GETs and HEADs of objects it has served since its start.
+  long objectReads() throws IOException {
+    return Resources.readLines(
+            URI.create(url() + "/minio/metrics/v3/api/requests").toURL(), StandardCharsets.UTF_8)
+        .stream()
+        .filter(line -> line.matches("minio_api_requests_total.*\"(Get|Head)Object\".*"))
+        .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
   @Override
   void launch() {
     run(
@@ -21,6 +34,8 @@ public final class RealMinio extends RealS3 {
             "off",
             "MINIO_BROWSER",
             "off",
+            "MINIO_PROMETHEUS_AUTH_TYPE",
+            "public",
             "MINIO_ROOT_USER",
             ACCESS_KEY,
             "MINIO_ROOT_PASSWORD",

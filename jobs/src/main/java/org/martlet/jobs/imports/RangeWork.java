@@ -75,7 +75,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     }
   }
 
-  private synchronized void waitFor(Throwable problem) {
+  private void waitFor(Throwable problem) {
     range =
         range.waitingFor(problem instanceof InterruptedException ? "" : Obstacle.inWords(problem));
   }
@@ -170,7 +170,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   }
 
   /// A copy whose rows are not the source's is compared in full.
-  private synchronized void advance(List<Step> batch, boolean isLast)
+  private void advance(List<Step> batch, boolean isLast)
       throws InterruptedException, ExecutionException {
     Tally tally = batch.stream().map(Step::tally).reduce(Tally.ZERO, Tally::plus);
     LocalRows after = new LocalRows(work.sides(), pageFor(tally.seen().objects()));

@@ -34,6 +34,7 @@ final class MemorySides implements Sides {
   final Set<String> hollow = ConcurrentHashMap.newKeySet();
 
   volatile Hook beforeCopy = name -> {};
+  volatile Hook beforeComparison = name -> {};
   private final Map<ObjectPath, BucketImport> records = new ConcurrentHashMap<>();
   private final Map<ObjectPath, NavigableMap<String, List<ListedVersion>>> stored =
       new ConcurrentHashMap<>();
@@ -114,7 +115,9 @@ final class MemorySides implements Sides {
   }
 
   @Override
-  public Comparison compare(ObjectPath bucket, Source from, ListedVersion version, boolean bytes) {
+  public Comparison compare(ObjectPath bucket, Source from, ListedVersion version, boolean bytes)
+      throws SourceFault, InterruptedException {
+    beforeComparison.run(version.name());
     comparisons.incrementAndGet();
     boolean isHere =
         !hollow.contains(version.name())

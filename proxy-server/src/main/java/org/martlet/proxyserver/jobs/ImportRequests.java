@@ -141,14 +141,22 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
             call ->
                 changed(call, call.parameters().remote)
                     .finish(stored(call.body()), call.parameters().after)),
-        CANCEL.to(
-            call ->
-                changed(call, call.parameters().remote)
-                    .cancel(stored(call.body()), call.parameters().after)));
+        CANCEL.to(this::cancel));
   }
 
   private RemoteImport from(String remote) throws InterruptedException {
     return jobs.from(remotes.get(remote).name());
+  }
+
+  /// A job outlives its remote if all its buckets were deleted, and must then still be within
+  // reach.
+  private OpenBuckets cancel(AdminCall<BucketsAfter, Selection> call)
+      throws IOException, InterruptedException {
+    String remote = call.parameters().remote;
+    call.changes(remote);
+    RemoteImport known =
+        jobs.find(ImportJobs.KIND + "/" + remote).isPresent() ? jobs.from(remote) : from(remote);
+    return known.cancel(stored(call.body()), call.parameters().after);
   }
 
   private RemoteImport changed(AdminCall<?, ?> call, String remote) throws InterruptedException {
