@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// - Threads: any; calls block.
 public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseable {
   public static final String ACCOUNT = ".moves";
-  static final String NAME = "move";
+  public static final String NAME = "move";
 
   private static final Logger LOG = LoggerFactory.getLogger(BucketMoves.class);
   private static final long BYTES_PER_SECOND = 32 << 20;

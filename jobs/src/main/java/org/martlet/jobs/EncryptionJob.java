@@ -18,7 +18,7 @@ import org.martlet.storageservice.object.Encrypter;
 ///
 /// - Threads: any; calls block.
 public final class EncryptionJob implements StoredJobs, AutoCloseable {
-  static final String NAME = "encrypt";
+  public static final String NAME = "encrypt";
 
   private final JobStore store;
   private final Worker worker;

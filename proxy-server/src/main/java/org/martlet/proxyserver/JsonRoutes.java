@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.martlet.jobs.Jobs;
+import org.martlet.jobs.wiring.Jobs;
 import org.martlet.proxyserver.admin.AdminErrors;
 import org.martlet.proxyserver.admin.AdminRouter;
 import org.martlet.proxyserver.admin.AdminTable;

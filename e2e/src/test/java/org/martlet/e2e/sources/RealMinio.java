@@ -15,12 +15,12 @@ public final class RealMinio extends RealS3 {
     start();
   }
 
-  /// How many GETs and HEADs of objects it has served since its start.
+  /// How many GETs of objects it has served since its start.
   long objectReads() throws IOException {
     return Resources.readLines(
             URI.create(url() + "/minio/metrics/v3/api/requests").toURL(), StandardCharsets.UTF_8)
         .stream()
-        .filter(line -> line.matches("minio_api_requests_total.*\"(Get|Head)Object\".*"))
+        .filter(line -> line.matches("minio_api_requests_total.*\"GetObject\".*"))
         .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }

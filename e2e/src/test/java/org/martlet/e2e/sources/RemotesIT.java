@@ -17,7 +17,8 @@ import org.martlet.e2e.Tenant;
 @ExtendWith(SharedCluster.class)
 class RemotesIT {
   @Test
-  void theCommandAddsARemoteAndRemovesIt(Tenant tenant, @TempDir Path work) throws IOException {
+  void aRemoteIsAddedImportedAndRemoved(Tenant tenant, Tenant target, @TempDir Path work)
+      throws IOException {
     Path secret = Files.writeString(work.resolve("secret"), Tenant.KEY + "\n");
     assertThat(
             martlet(
@@ -31,6 +32,22 @@ class RemotesIT {
                 "--secret-file",
                 secret.toString()))
         .contains("itself is added: Martlet at " + tenant.url());
+    byte[] body = {1, 2, 3};
+    tenant.client().createContainer("moving-in");
+    tenant.client().put("/moving-in/one", body);
+    target.client().createContainer("moving-in");
+    martlet(
+        tenant,
+        "import",
+        "run",
+        "itself",
+        "--yes",
+        "--account",
+        target.account(),
+        "--bucket",
+        "moving-in");
+    assertThat(target.client().get("/moving-in/one").body()).isEqualTo(body);
+    martlet(tenant, "import", "finish", "itself");
     assertThat(martlet(tenant, "remote", "remove", "itself")).contains("itself is removed");
   }
 

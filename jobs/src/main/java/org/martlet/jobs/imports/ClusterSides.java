@@ -27,8 +27,8 @@ record ClusterSides(StorageService service) implements Sides {
   }
 
   @Override
-  public Optional<BucketImport> open(String remote, ObjectPath bucket) {
-    return service.imports().of(bucket).filter(of -> of.isOpen() && of.remote().equals(remote));
+  public Optional<BucketImport> known(String remote, ObjectPath bucket) {
+    return service.imports().of(bucket).filter(of -> of.remote().equals(remote));
   }
 
   @Override

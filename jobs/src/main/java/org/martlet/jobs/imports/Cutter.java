@@ -45,8 +45,7 @@ final class Cutter implements Run.Work<ImportJob>, SourceWalk.Visitor {
     ImportJob job = run.job();
     try {
       if (job.pass().purpose() != Purpose.END) {
-        new SourceWalk(
-                store, sides, job.pass().selection(), Optional.empty(), Source.MAX_PAGE, this)
+        new SourceWalk(store, sides, job.pass(), Optional.empty(), Source.MAX_PAGE, this)
             .after(job.count().after().orElseThrow());
       }
       store.removeRangesBefore(job.pass().number());

@@ -28,7 +28,13 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
 
   /// @param copied the name, if its copy is still to be checked
   private record Step(Position position, Tally tally, Optional<SourceName> copied) {
-    static final Step LAST = new Step(Position.START, Tally.ZERO, Optional.empty());
+    static Step last(Tally tally) {
+      return new Step(Position.START, tally, Optional.empty());
+    }
+
+    boolean isLast() {
+      return position.equals(Position.START);
+    }
   }
 
   private final ImportStore store;
@@ -81,17 +87,19 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   }
 
   private boolean list() throws InterruptedException {
-    Future<Step> last = CompletableFuture.completedFuture(Step.LAST);
+    Future<Step> last = CompletableFuture.completedFuture(Step.last(Tally.ZERO));
     try {
       if (pass.purpose() != Purpose.END) {
         new SourceWalk(
-                store,
-                work.sides(),
-                pass.selection(),
-                range.end(),
-                pageFor(range.size().objects()),
-                this)
+                store, work.sides(), pass, range.end(), pageFor(range.size().objects()), this)
             .after(range.reached());
+      }
+      if (pass.purpose().verifies()
+          && range.end().isEmpty()
+          && pass.selection().buckets().isEmpty()) {
+        last =
+            CompletableFuture.completedFuture(
+                Step.last(new OmittedBuckets(store, work.sides()).beside(pass.selection())));
       }
       hasRoom.run();
     } catch (InterruptedException | RuntimeException problem) {
@@ -148,12 +156,13 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     while (true) {
       Future<Step> next = steps.take();
       if (batch.size() == BATCH || !succeedsBy(due, next)) {
-        advance(batch, false);
+        advance(batch);
         batch.clear();
         due = System.nanoTime() + work.pause().toNanos();
       }
-      if (next.get().equals(Step.LAST)) {
-        advance(batch, true);
+      if (next.get().isLast()) {
+        advance(batch);
+        range = range.at(range.reached(), next.get().tally).ended();
         return;
       }
       batch.add(next.get());
@@ -170,8 +179,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   }
 
   /// A copy whose rows are not the source's is compared in full.
-  private void advance(List<Step> batch, boolean isLast)
-      throws InterruptedException, ExecutionException {
+  private void advance(List<Step> batch) throws InterruptedException, ExecutionException {
     Tally tally = batch.stream().map(Step::tally).reduce(Tally.ZERO, Tally::plus);
     LocalRows after = new LocalRows(work.sides(), pageFor(tally.seen().objects()));
     List<Future<Tally>> doubts = new ArrayList<>();
@@ -183,7 +191,6 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     for (Future<Tally> doubt : doubts) {
       tally = tally.plus(doubt.get());
     }
-    NameRange further = batch.isEmpty() ? range : range.at(batch.getLast().position, tally);
-    range = isLast ? further.ended() : further;
+    range = batch.isEmpty() ? range : range.at(batch.getLast().position, tally);
   }
 }

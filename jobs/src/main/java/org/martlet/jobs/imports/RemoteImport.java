@@ -61,11 +61,26 @@ public final class RemoteImport {
           pairs,
           AT_ONCE,
           pair -> {
+            if (state == BucketImport.State.COPYING) {
+              mustNotBeAttached(pair.path());
+            }
             store.add(pair.path());
             sides.begin(store.remote(), pair, state);
           });
     } finally {
       store.update(outdate);
+    }
+  }
+
+  private void mustNotBeAttached(ObjectPath bucket) {
+    if (sides
+        .open(store.remote(), bucket)
+        .filter(of -> of.state() == BucketImport.State.ATTACHED)
+        .isPresent()) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "The bucket %s is attached. Close the source to writers, and run 'martlet import start %s'."
+              .formatted(bucket.container(), store.remote()));
     }
   }
 

@@ -17,7 +17,12 @@ import org.martlet.storageservice.copy.Copied;
 /// - Threads: any; blocks.
 interface Sides {
   /// The bucket's import, if it is open for this remote.
-  Optional<BucketImport> open(String remote, ObjectPath bucket);
+  default Optional<BucketImport> open(String remote, ObjectPath bucket) {
+    return known(remote, bucket).filter(BucketImport::isOpen);
+  }
+
+  /// The same, also if it has ended.
+  Optional<BucketImport> known(String remote, ObjectPath bucket);
 
   void begin(String remote, BucketPair pair, BucketImport.State state) throws InterruptedException;
 

@@ -22,7 +22,7 @@ import org.martlet.storageservice.container.BucketImport;
 record SourceWalk(
     ImportStore store,
     Sides sides,
-    Selection selection,
+    ImportJob.Pass pass,
     Optional<Position> end,
     int pageSize,
     Visitor visitor) {
@@ -50,7 +50,7 @@ record SourceWalk(
         if (isOver(first)) {
           return;
         }
-        if (selection.has(ImportStore.path(bucket))) {
+        if (pass.selection().has(ImportStore.path(bucket))) {
           visitor.enters(first);
           through(first);
         }
@@ -70,7 +70,9 @@ record SourceWalk(
     try {
       while (next.isPresent()) {
         Optional<BucketImport> of = sides.open(store.remote(), bucket);
-        if (of.isEmpty()) {
+        // Until an attached bucket starts, its source has writers, whom copies would hide.
+        if (of.isEmpty()
+            || (pass.purpose().copies() && of.get().state() == BucketImport.State.ATTACHED)) {
           return;
         }
         VersionPage page =

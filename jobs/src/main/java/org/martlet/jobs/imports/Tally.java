@@ -45,6 +45,10 @@ public record Tally(
         List.copyOf(copied.lost()));
   }
 
+  static Tally noting(String note) {
+    return new Tally(Amount.ZERO, Amount.ZERO, 0, 0, List.of(), List.of(Finding.bounded(note)));
+  }
+
   Tally plus(Tally other) {
     return new Tally(
         seen.plus(other.seen),

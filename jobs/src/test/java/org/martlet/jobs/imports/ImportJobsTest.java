@@ -306,6 +306,30 @@ class ImportJobsTest {
   }
 
   @Test
+  void anAttachedBucketIsCopiedOnlyAfterItsStart() throws Exception {
+    put("a", "name", "null", 1);
+    old.open(List.of(new BucketPair("", "a", "AUTH_a", "a")), BucketImport.State.ATTACHED);
+    assertThatThrownBy(() -> fill("a", 0)).hasMessageContaining("import start");
+    assertThat(pass(Purpose.COPY).tally().copied().objects()).isZero();
+    assertThat(pass(Purpose.VERIFY).state()).isEqualTo(State.FAILED);
+    old.allowWrites(Selection.ALL, "");
+    assertThat(pass(Purpose.COPY).tally().copied().objects()).isOne();
+  }
+
+  @Test
+  void aVerificationNamesTheSourcesOtherBuckets() throws Exception {
+    fill("a", 0);
+    fill("earlier", 0);
+    pass(Purpose.VERIFY);
+    old.finish(only("earlier"), "");
+    sides.source.bucket("late");
+    assertThat(pass(Purpose.VERIFY).tally().notes())
+        .singleElement()
+        .asString()
+        .endsWith(": AUTH_a/late");
+  }
+
+  @Test
   void recordsStaySmallWhateverIsMissing() throws Exception {
     fill("a", 10_000);
     assertThat(pass(Purpose.VERIFY).tally().problems()).isEqualTo(10_000);

@@ -51,8 +51,8 @@ final class MemorySides implements Sides {
   }
 
   @Override
-  public Optional<BucketImport> open(String remote, ObjectPath bucket) {
-    return Optional.ofNullable(records.get(bucket)).filter(BucketImport::isOpen);
+  public Optional<BucketImport> known(String remote, ObjectPath bucket) {
+    return Optional.ofNullable(records.get(bucket));
   }
 
   @Override

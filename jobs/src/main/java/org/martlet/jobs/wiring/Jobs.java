@@ -1,10 +1,12 @@
-package org.martlet.jobs;
+package org.martlet.jobs.wiring;
 
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.jobs.BucketMoves;
+import org.martlet.jobs.EncryptionJob;
 import org.martlet.jobs.imports.ImportJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
