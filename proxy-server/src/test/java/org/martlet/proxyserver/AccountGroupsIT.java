@@ -2,10 +2,13 @@ package org.martlet.proxyserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpClient;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.martlet.storageservice.policy.AccountNumber;
 
 /// What the groups, inline policies and keys that an owner makes allow, at a proxy in this process.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -110,5 +113,53 @@ class AccountGroupsIT {
     ok("POST keys/app", "{'expires':'2099-01-01T00:00:00Z'}");
     assertThat(ask(owner, "GET keys/app", "")).contains("2099").doesNotContain("admin");
     assertThat(ask(owner, "POST keys/app", "{'admin':true}")).startsWith("400");
+  }
+
+  @Test
+  void theAccountsNumberCountsAsExpectedOwnerAndInTheLimitsOfKeysAndSessions() throws Exception {
+    String number = AccountNumber.of("test");
+    S3Asker s3 = new S3Asker(proxy, proxy.port(), "test:tester", "testing");
+    assertThat(s3.ask("PUT", "/box", "", "x-amz-expected-bucket-owner", number).statusCode())
+        .isEqualTo(200);
+    assertThat(s3.ask("PUT", "/box/o", "", "x-amz-expected-bucket-owner", number).statusCode())
+        .isEqualTo(200);
+    assertThat(
+            s3.ask("GET", "/box/o", "", "x-amz-expected-bucket-owner", AccountNumber.of("test2"))
+                .statusCode())
+        .isEqualTo(403);
+
+    String policy =
+        "{'Statement':[{'Effect':'Allow','Action':'s3:*','Resource':'*'},{'Effect':'Deny','Action':'s3:PutObject','Resource':'*','Condition':{'StringEquals':{'aws:PrincipalAccount':'"
+            + number
+            + "'}}}]}";
+    ok(
+        "PUT keys/numbered",
+        "{'secret_access_key':'a secret key','policy':'" + policy.replace("'", "\\'") + "'}");
+    assertThat(proxy.storage)
+        .anySatisfy(
+            server ->
+                assertThat(server.stored.get("/.users/keys/id/numbered"))
+                    .isNotNull()
+                    .satisfies(
+                        key -> assertThat(key.body()).asString().startsWith("{\"version\":4,")));
+    onlyReads("numbered", "a secret key");
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      String xml =
+          new AdminSender(proxy, "test:tester", "testing", "")
+              .send(http, "sts POST / Version=2011-06-15&Action=AssumeRole&Policy=" + policy)
+              .body();
+      UnaryOperator<String> field = name -> xml.split("</?" + name + ">")[1];
+      onlyReads(
+          field.apply("AccessKeyId"),
+          field.apply("SecretAccessKey"),
+          "x-amz-security-token",
+          field.apply("SessionToken"));
+    }
+  }
+
+  private void onlyReads(String id, String secret, String... headers) throws Exception {
+    S3Asker s3 = new S3Asker(proxy, proxy.port(), id, secret);
+    assertThat(s3.ask("GET", "/box/o", "", headers).statusCode()).isEqualTo(200);
+    assertThat(s3.ask("PUT", "/box/o", "", headers).statusCode()).isEqualTo(403);
   }
 }

@@ -143,6 +143,11 @@ class MinioAdminIT {
     assertThat(carl.askEncrypted(ADD_KEY, "{}")).startsWith("403");
     assertThat(
             proxy
+                .ask("POST", "/api/v1/keys", "", "X-Auth-Token", proxy.token("test:carl", SECRET))
+                .statusCode())
+        .isEqualTo(403);
+    assertThat(
+            proxy
                 .ask(
                     "GET", "/api/v1/policies", "", "X-Auth-Token", proxy.token("test:carl", SECRET))
                 .statusCode())

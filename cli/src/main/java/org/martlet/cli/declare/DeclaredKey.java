@@ -114,6 +114,13 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
     }
   }
 
+  /// Makes the key what the file says, if it exists.
+  void restore(UserApi api) throws Refused {
+    if (listed(api).isPresent()) {
+      store(api, Change.REPLACED);
+    }
+  }
+
   /// Looks again: somebody may have limited or revoked the key since the plan was made.
   private void store(UserApi api, Change planned) throws Refused {
     Optional<KeyInfo> listed = listed(api);

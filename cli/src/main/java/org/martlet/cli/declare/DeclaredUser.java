@@ -92,11 +92,44 @@ record DeclaredUser(
       Disabling.add(plan, this, disabled.get(), () -> api.setUserDisabled(login, disabled.get()));
     }
     if (!now.get().equals(after)) {
-      plan.add(step("groups", now.get(), after, () -> api.changeGroups(login, after, true)));
+      boolean outgrowsOwners =
+          after.stream()
+              .anyMatch(group -> !group.equals(Membership.OWNER) && !now.get().contains(group));
+      if (outgrowsOwners
+          && key.isEmpty()
+          && !keepAccessKeys
+          && api.users(login).stream().anyMatch(User::keyFromOwner)) {
+        throw new Refused(
+            409,
+            "an owner of the account has set the password, and would gain rights: give the user a key, or set keep_access_keys = true");
+      }
+      plan.add(
+          step(
+              "groups",
+              now.get(),
+              after,
+              () -> {
+                if (outgrowsOwners) {
+                  restoreSecrets(plan);
+                }
+                api.changeGroups(login, after, true);
+              }));
     }
     if (!hasKey) {
       plan.add(
           step("key", List.of(), List.of(), () -> api.setKey(login, key.orElseThrow().reveal())));
+    }
+  }
+
+  /// An owner may have replaced the file's secrets, and must not have the new rights for a moment.
+  private void restoreSecrets(Plan plan) throws Refused {
+    if (key.isPresent() && plan.api().users(login).stream().anyMatch(User::keyFromOwner)) {
+      plan.api().setKey(login, key.get().reveal());
+    }
+    for (DeclaredKey declared : plan.file().keys()) {
+      if (declared.user().equals(login)) {
+        declared.restore(plan.api());
+      }
     }
   }
 

@@ -14,7 +14,8 @@ public interface ClusterUsers {
   /// @param login `account:user`
   /// @param groups as in the configuration, e.g. `.admin`
   /// @param mark a text that changes with the user's key
-  record Found(String login, List<String> groups, String mark, boolean isDisabled) {
+  record Found(
+      String login, List<String> groups, String mark, boolean isDisabled, boolean hasKeyFromOwner) {
     public Found {
       groups = List.copyOf(groups);
     }

@@ -158,4 +158,10 @@ public final class ReloadableAuth implements Authenticator {
   public Result authenticate(Proof proof) {
     return current.authenticate(proof);
   }
+
+  /// Whether the configuration gives cluster groups to a name that an owner has given to a stored
+  /// user. That owner may hold its access keys.
+  public boolean outranksUserOfOwner(String login) {
+    return current.outranksUserOfOwner(login);
+  }
 }

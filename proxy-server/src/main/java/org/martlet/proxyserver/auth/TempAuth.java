@@ -198,4 +198,8 @@ public final class TempAuth implements Authenticator {
         || accountPrefixes.stream()
             .anyMatch(prefix -> !prefix.isEmpty() && account.startsWith(prefix));
   }
+
+  boolean outranksUserOfOwner(String login) {
+    return users.outranksUserOfOwner(login);
+  }
 }

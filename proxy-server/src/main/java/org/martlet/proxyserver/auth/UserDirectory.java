@@ -51,6 +51,14 @@ final class UserDirectory {
     return user.isPresent() ? user : stored.find(login).map(this::known);
   }
 
+  boolean outranksUserOfOwner(String login) {
+    return configured(login)
+        .filter(user -> !Set.of(".admin").containsAll(user.groups()))
+        .flatMap(user -> stored.find(login))
+        .filter(ClusterUsers.Found::hasKeyFromOwner)
+        .isPresent();
+  }
+
   /// The account of all users, unless they have several.
   Optional<String> onlyAccount() {
     Set<String> accounts = new HashSet<>();

@@ -26,6 +26,7 @@ import org.martlet.proxyserver.s3.sign.Signatures;
 import org.martlet.proxyserver.usage.QuotaService;
 import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 
 /// Answers below `/minio/admin/`: it checks the signature, then the sender's right to the route,
 /// and only then lets the route decrypt anything.
@@ -129,7 +130,7 @@ public final class MinioAdminApi implements Filter.Next {
       if (!reads
           && request.identityPolicies().stream()
               .map(PolicyDocuments::shown)
-              .anyMatch(PolicyDocuments::deniesAdministration)) {
+              .anyMatch(MinioPolicy::deniesAdministration)) {
         throw new ApiException(
             403, "One of your policies denies an admin: action, which withholds them all here.");
       }

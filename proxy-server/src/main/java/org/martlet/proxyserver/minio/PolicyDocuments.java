@@ -1,6 +1,5 @@
 package org.martlet.proxyserver.minio;
 
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.martlet.common.json.Json;
 import org.martlet.proxyserver.front.ApiCode;
@@ -26,7 +25,7 @@ final class PolicyDocuments {
   static IdentityPolicy read(JsonNode document) {
     try {
       IdentityPolicy meant = MinioPolicy.read(document);
-      if (deniesAdministration(document) && !meant.hasDenial()) {
+      if (MinioPolicy.deniesAdministration(document) && !meant.hasDenial()) {
         ObjectNode stricter = (ObjectNode) Json.MAPPER.readTree(meant.text());
         stricter.withArray(STATEMENT).add(Json.MAPPER.readTree(NO_ADMINISTRATION));
         meant = IdentityPolicy.read(stricter.toString());
@@ -49,13 +48,6 @@ final class PolicyDocuments {
         .distinct()
         .forEach(all.putArray(STATEMENT)::add);
     return all;
-  }
-
-  static boolean deniesAdministration(JsonNode document) {
-    return items(document, STATEMENT)
-        .filter(one -> !has(one, "Effect", "Allow"))
-        .flatMap(one -> items(one, "Action"))
-        .anyMatch(action -> action.asString("").toLowerCase(Locale.ROOT).startsWith("admin:"));
   }
 
   static boolean allowsEverything(JsonNode document) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.martlet.common.http.Response;
+import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.proxyserver.auth.manage.Administration;
@@ -88,6 +89,10 @@ record UserRoutes(Administration admin) {
     try {
       admin.keys().create(manager, adminKey(login), pair);
     } catch (ApiException | Failure refused) {
+      if (refused instanceof ApiException && keyOf(manager, login, pair).isPresent()) {
+        // An equal request has found the user, and made the key.
+        return;
+      }
       // Jobs skip a user who exists, so this one would never get a key.
       admin.users().remove(manager, login, false);
       throw refused;
@@ -97,12 +102,15 @@ record UserRoutes(Administration admin) {
   private void update(Manager manager, User user, KeyPair pair, boolean disabled)
       throws InterruptedException {
     String login = user.login();
-    boolean hasKey =
-        Lookup.key(admin, manager, pair.id()).filter(key -> key.user().equals(login)).isPresent();
+    Optional<AccessKey> present = keyOf(manager, login, pair);
+    boolean hasKey = present.isPresent();
     if (!hasKey) {
       admin.keys().mustBeFree(manager, pair.id());
     }
-    if (!admin.users().hasPassword(manager, login, pair.secret())) {
+    if (present.filter(key -> key.isLimited() || key.disabled()).isPresent()) {
+      // As a password, the secret would have all rights of the user.
+      admin.users().setPassword(manager, login, Optional.empty());
+    } else if (!admin.users().hasPassword(manager, login, pair.secret())) {
       admin.users().setPassword(manager, login, Optional.of(pair.secret()));
     }
     if (hasKey) {
@@ -119,6 +127,11 @@ record UserRoutes(Administration admin) {
     if (user.disabled() != disabled) {
       admin.users().setDisabled(manager, login, disabled);
     }
+  }
+
+  private Optional<AccessKey> keyOf(Manager manager, String login, KeyPair pair)
+      throws InterruptedException {
+    return Lookup.key(admin, manager, pair.id()).filter(key -> key.user().equals(login));
   }
 
   /// It administers only as far as its user may: a member can manage only its own keys.

@@ -11,6 +11,7 @@ import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.AccountNumber;
 
 /// Finds the account of the bucket that a request names. The bucket's rights are checked later.
 ///
@@ -41,7 +42,7 @@ final class BucketAccounts {
   ///     sender
   String of(Optional<String> own, RequestContext request, Address address, S3Operation operation) {
     if (address.bucket().isEmpty() || operation == S3Operation.CREATE_BUCKET) {
-      return own.filter(account -> request.headers().getOr(OWNER, account).equals(account))
+      return own.filter(account -> owner(own, request, OWNER).orElse(account).equals(account))
           .orElseThrow(() -> new S3Exception(ErrorCode.ACCESS_DENIED));
     }
     // Programs send HEAD before they create a bucket, and then mean their own account's.
@@ -88,7 +89,7 @@ final class BucketAccounts {
   /// @param field the header field that names the bucket's owner
   private String of(
       Optional<String> own, RequestContext request, String field, String bucket, boolean reads) {
-    Optional<String> expected = Optional.ofNullable(request.headers().get(field));
+    Optional<String> expected = owner(own, request, field);
     if (expected.isPresent()) {
       return own.equals(expected) ? expected.get() : expected(request, expected.get(), bucket);
     }
@@ -114,6 +115,21 @@ final class BucketAccounts {
       throw notOwn("Your account has deleted its bucket of that name.", field, bucket);
     }
     return found.get();
+  }
+
+  /// The account that a header field names. A number means only the signer's own: others can share
+  /// one.
+  private static Optional<String> owner(
+      Optional<String> own, RequestContext request, String field) {
+    Optional<String> given = Optional.ofNullable(request.headers().get(field));
+    boolean isOwnNumber =
+        given.isPresent()
+            && given.equals(
+                request
+                    .principal()
+                    .filter(who -> own.filter(who.accounts()::contains).isPresent())
+                    .map(who -> AccountNumber.of(who.tenant())));
+    return isOwnNumber ? own : given;
   }
 
   /// The error for a name that does not lead to the bucket of another account. Where names are

@@ -21,7 +21,7 @@ public final class MemoryUsers implements ClusterUsers {
   public volatile int checks;
 
   public void add(String login, String key, String... groups) {
-    users.put(login, new Found(login, List.of(groups), mark(key), false));
+    users.put(login, new Found(login, List.of(groups), mark(key), false, false));
   }
 
   public void remove(String login) {

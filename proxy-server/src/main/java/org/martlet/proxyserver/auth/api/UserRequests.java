@@ -146,6 +146,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
   /// @param disabled earlier releases do not tell, and have no such users
   /// @param valid only in lists: whether the proxy can open the user's key
   /// @param key only if the proxy has just made it
+  /// @param keyFromOwner whether an owner of the account may know the password
   @JsonInclude(Include.NON_ABSENT)
   public record User(
       String user,
@@ -155,7 +156,8 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       @OrEmpty boolean disabled,
       Optional<Boolean> valid,
       Optional<String> key,
-      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings) {}
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean keyFromOwner) {}
 
   /// @param next empty on the last page
   /// @param configured only on the first page
@@ -305,7 +307,8 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
         user.disabled(),
         valid,
         key,
-        warnings);
+        warnings,
+        user.hasKeyFromOwner());
   }
 
   private static User listed(StoredUsers.Listed one) {

@@ -646,6 +646,7 @@ public final class AccessKeys implements Authenticator {
         ? sessions.user(key.session().get(), key)
         : users
             .user(key.user())
+            .filter(user -> !users.outranksUserOfOwner(user.login()))
             .map(user -> new KeySessions.User(user, users.principal(user.identity())));
   }
 

@@ -32,6 +32,9 @@ final class KeyDocument {
   /// The same for the session of an external user.
   private static final int WITH_SESSION = 3;
 
+  /// The same for a policy that restricts by the number of an account.
+  private static final int WITH_NUMBER = 4;
+
   /// Stands before the user of a disabled key. No account has a slash in its name.
   private static final String DISABLED = "disabled/";
 
@@ -65,7 +68,9 @@ final class KeyDocument {
     byte[] sealed = keys.seal(secret.getBytes(StandardCharsets.UTF_8), context(key), random);
     return Json.bytes(
         new Stored(
-            version(key.policy().isPresent(), key.session().isPresent()),
+            key.policy().filter(IdentityPolicy::restrictsByNumber).isPresent()
+                ? WITH_NUMBER
+                : version(key.policy().isPresent(), key.session().isPresent()),
             key.id(),
             storedUser(key),
             key.description(),
@@ -109,7 +114,8 @@ final class KeyDocument {
   Opened read(byte[] document) {
     try {
       Stored stored = Json.read(document, Stored.class);
-      if (stored.version != version(stored.policy.isPresent(), stored.session.isPresent())) {
+      if (stored.version != version(stored.policy.isPresent(), stored.session.isPresent())
+          && (stored.version != WITH_NUMBER || stored.policy.isEmpty())) {
         throw new IllegalArgumentException("it is of another version");
       }
       boolean disabled = stored.user.startsWith(DISABLED);

@@ -52,6 +52,22 @@ public final class KeyGuard {
     }
   }
 
+  /// Runs before a key gets a limit or a secret.
+  public void mayRestrict(Principal by, String id, boolean getsLimit, Optional<String> secret)
+      throws InterruptedException {
+    Opened found = keys.managed(by, id);
+    String user = found.key().user();
+    if (found
+        .secret()
+        .filter(old -> (getsLimit || !secret.orElse(old).equals(old)) && isPassword.test(user, old))
+        .isPresent()) {
+      throw new ApiException(
+          409,
+          "The secret of %s is also the password of %s, and would still log in. Change that password first."
+              .formatted(id, user));
+    }
+  }
+
   private static String appliedAgain(AccessKey key) {
     return "Every start of the server applies the key %s again, and its secret as the password of %s."
             .formatted(key.id(), key.user())

@@ -41,7 +41,7 @@ public record Administration(
     return new Administration(
         new UserAdministration(users, auth, keys, guard, directory, rights),
         new GroupAdministration(directory, stored.groups(), users, auth, rights),
-        new KeyAdministration(keys, guard, rights),
+        new KeyAdministration(keys, guard, rights, authorizer),
         new PolicyAdministration(directory, stored, rights),
         rights,
         authorizer);

@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.martlet.common.json.Json;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestAudit;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
+import org.martlet.storageservice.rights.Authorizer;
 
 /// The access keys of [Administration]. Users manage their own, and owners those of their account.
 /// [AccessKeys] sees to it that no key has more rights than its maker.
@@ -18,11 +22,13 @@ public final class KeyAdministration {
   private final AccessKeys keys;
   private final KeyGuard guard;
   private final ManagerRights rights;
+  private final Authorizer authorizer;
 
   /// @param next the position of the next page; empty at the end
   public record Page(List<AccessKeys.State> keys, Optional<String> next) {}
 
-  KeyAdministration(AccessKeys keys, KeyGuard guard, ManagerRights rights) {
+  KeyAdministration(AccessKeys keys, KeyGuard guard, ManagerRights rights, Authorizer authorizer) {
+    this.authorizer = authorizer;
     this.keys = keys;
     this.guard = guard;
     this.rights = rights;
@@ -66,6 +72,7 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", "", wanted);
     mustChangeKeysOf(manager, wanted.user());
+    mustNotBeBarred(manager);
     AccessKeys.Made made = keys.create(manager.by(), wanted, token);
     audit(manager, "key:Create", made.key().id(), Wanted.like(made.key()));
     return made;
@@ -76,6 +83,7 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", pair.id(), wanted);
     mustChangeKeysOf(manager, wanted.user());
+    mustNotBeBarred(manager);
     return keys.create(manager.by(), wanted, pair);
   }
 
@@ -109,6 +117,10 @@ public final class KeyAdministration {
     AccessKey before = visible(manager, id);
     mustChangeKeysOf(manager, before.user());
     guard.mayChange(before);
+    mustNotBeBarred(manager);
+    Wanted next = change.apply(Wanted.like(before));
+    guard.mayRestrict(
+        manager.by(), id, next.isLimited() || (before.admin() && !next.admin()), secret);
     AccessKey key = keys.update(manager.by(), id, secret, change);
     audit(manager, "key:Update", id, Wanted.like(key));
     manager.audit().detail("secret_given", secret.isPresent());
@@ -150,6 +162,18 @@ public final class KeyAdministration {
     rights.mustReach(manager, login);
     if (!manager.is(login)) {
       rights.mustSpareOperator(manager, login);
+    }
+  }
+
+  /// A policy from `mc admin` can deny the making of keys, and then does so in every API.
+  private void mustNotBeBarred(Manager manager) {
+    if (authorizer.attached(manager.by()).policies().values().stream()
+        .flatMap(policy -> policy.sent().stream())
+        .map(Json.MAPPER::readTree)
+        .anyMatch(MinioPolicy::deniesAdministration)) {
+      throw new ApiException(
+          403,
+          "One of your policies denies an admin: action, so you cannot make or change access keys.");
     }
   }
 

@@ -82,7 +82,7 @@ public final class UserAdministration {
   /// @param next the position of the next page; empty at the end
   public record Page(List<User> users, Optional<String> next) {}
 
-  /// @param doubt why the password will not last
+  /// @param doubt why the new password will not last, or the old one may
   public record NewPassword(StoredUsers.Made made, Optional<String> doubt) {}
 
   UserAdministration(
@@ -313,6 +313,14 @@ public final class UserAdministration {
     manager.audit().changes("user:SetKey", login);
     controlled(manager, login);
     Optional<String> doubt = guard.resetsPassword(login);
+    String name = OwnUsers.nameOf(login);
+    if (doubt.isEmpty() && keys.hasAny(login, key -> key.id().equals(name))) {
+      doubt =
+          Optional.of(
+              "The access key "
+                  + name
+                  + " keeps its secret, which may be the old password: change or revoke it, too.");
+    }
     return new NewPassword(
         users.changeKey(login, password(manager, given), control(manager)), doubt);
   }
@@ -395,7 +403,7 @@ public final class UserAdministration {
     }
     if (isConfigured(login)) {
       // An entry of the cluster would count again once the configuration has lost the name.
-      if (manager.isOperator() && users.remove(login)) {
+      if (manager.isOperator() && removeHidden(login)) {
         return;
       }
       throw ofFile(login);
@@ -416,6 +424,13 @@ public final class UserAdministration {
     if (!directory.policies().forgetUser(login) && revoked == 0 && !removed) {
       throw StoredUsers.unknown(login);
     }
+  }
+
+  private boolean removeHidden(String login) throws InterruptedException {
+    if (auth.outranksUserOfOwner(login)) {
+      keys.revokeAll(login);
+    }
+    return users.remove(login);
   }
 
   /// A stored user whom the manager may change.

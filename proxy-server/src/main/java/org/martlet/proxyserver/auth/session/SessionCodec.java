@@ -11,11 +11,14 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.martlet.common.json.Json;
 import org.martlet.identity.ExternalUser;
+import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
 
 /// Sessions as bytes: a JSON object, deflated, since tokens travel in headers and cookies. It reads
 /// only what a seal has proved to be its own.
 final class SessionCodec {
+
+  private static final String BY_NUMBER = "limits_by_number";
 
   private SessionCodec() {}
 
@@ -28,6 +31,13 @@ final class SessionCodec {
                 "expires", session.expires().getEpochSecond(),
                 "limits", session.policies(),
                 "secret", session.secret()));
+    if (session.policies().stream()
+        .map(IdentityPolicy::stored)
+        .anyMatch(IdentityPolicy::restrictsByNumber)) {
+      // Earlier releases would miss the restriction. They refuse a policy that they cannot read.
+      fields.put("limits", List.of("{}"));
+      fields.put(BY_NUMBER, session.policies());
+    }
     fields.putAll(
         switch (session.origin()) {
           case Session.OfKey key ->
@@ -68,7 +78,7 @@ final class SessionCodec {
         text(fields, "generation"),
         Instant.ofEpochSecond(fields.required("issued").asLong()),
         Instant.ofEpochSecond(fields.required("expires").asLong()),
-        texts(fields.required("limits")),
+        texts(fields.required(fields.has(BY_NUMBER) ? BY_NUMBER : "limits")),
         text(fields, "secret"));
   }
 

@@ -1,14 +1,15 @@
 package org.martlet.proxyserver.auth.users;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
@@ -21,6 +22,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.SharedPlaces;
+import org.martlet.storageservice.rights.OwnUsers;
 import org.martlet.storageservice.seal.SealingKeys;
 
 /// The users that the cluster stores: finds them, and changes them.
@@ -35,6 +38,7 @@ public final class StoredUsers implements ClusterUsers {
   /// The most users that owners can give an account.
   private static final int MAX_OF_ACCOUNT = 5000;
 
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final int MIN_KEY = 8;
   private static final int MAX_KEY = 256;
 
@@ -46,7 +50,7 @@ public final class StoredUsers implements ClusterUsers {
   private final KnownEntries<Opened> known;
   private final LogIns logIns;
   private final Hashing hashing;
-  private final Semaphore hashTurn = new Semaphore(1, true);
+  private final SharedPlaces hashTurn = new SharedPlaces(1, 1);
   private final AccessKeys.Environment around;
 
   /// How slowly keys are hashed.
@@ -107,15 +111,7 @@ public final class StoredUsers implements ClusterUsers {
   /// Whether a user logs in with this key, or would if enabled. Such questions take turns, so that
   /// many at once neither fail nor keep log-ins waiting.
   public boolean hasKey(String login, String key) {
-    return Failure.ifInterrupted(
-        () -> {
-          hashTurn.acquire();
-          try {
-            return check(login, key).isPresent();
-          } finally {
-            hashTurn.release();
-          }
-        });
+    return Failure.ifInterrupted(() -> inTurn(login, () -> check(login, key).isPresent()));
   }
 
   @Override
@@ -165,7 +161,8 @@ public final class StoredUsers implements ClusterUsers {
   }
 
   private static Found found(StoredUser user, KeyHash key) {
-    return new Found(user.login(), user.groups(), key.salt(), user.disabled());
+    return new Found(
+        user.login(), user.groups(), key.salt(), user.disabled(), user.hasKeyFromOwner());
   }
 
   /// A user with a new key.
@@ -221,7 +218,7 @@ public final class StoredUsers implements ClusterUsers {
     StoredUser user =
         checked(login, groups).withDisabled(disabled).withKeyOf(now(), password.isFromOwner);
     String key = password.given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
-    if (!store.add(user, hash(key))) {
+    if (!store.add(user, hash(login, key))) {
       throw exists(login);
     }
     announce(login);
@@ -258,14 +255,22 @@ public final class StoredUsers implements ClusterUsers {
   }
 
   /// Tenants cause this work, so it gets one processor, and none of the requests' threads.
-  private KeyHash hash(String key) throws InterruptedException {
-    hashTurn.acquire();
-    try {
-      return CompletableFuture.supplyAsync(
-              () -> KeyHash.of(key, hashing.rounds(), around.random()), hashing.threads())
-          .join();
-    } finally {
-      hashTurn.release();
+  private KeyHash hash(String login, String key) throws InterruptedException {
+    return inTurn(
+        login,
+        () ->
+            CompletableFuture.supplyAsync(
+                    () -> KeyHash.of(key, hashing.rounds(), around.random()), hashing.threads())
+                .join());
+  }
+
+  private <T> T inTurn(String login, Supplier<T> work) throws InterruptedException {
+    SharedPlaces.Place place =
+        hashTurn
+            .take(OwnUsers.tenantOf(login), PATIENCE)
+            .orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+    try (place) {
+      return work.get();
     }
   }
 
@@ -329,7 +334,7 @@ public final class StoredUsers implements ClusterUsers {
   public Made changeKey(String login, Password password, Consumer<StoredUser> check)
       throws InterruptedException {
     String key = password.given.map(StoredUsers::checkedKey).orElseGet(this::newKey);
-    KeyHash hash = hash(key);
+    KeyHash hash = hash(login, key);
     StoredUser changed =
         change(
             login,
@@ -344,7 +349,7 @@ public final class StoredUsers implements ClusterUsers {
   /// Replaces the key that a user has just shown, unless an operator has changed or disabled the
   /// user since.
   public void changeOwnKey(Found shown, String key) throws InterruptedException {
-    KeyHash hash = hash(checkedKey(key));
+    KeyHash hash = hash(shown.login(), checkedKey(key));
     change(
         shown.login(),
         entry -> {

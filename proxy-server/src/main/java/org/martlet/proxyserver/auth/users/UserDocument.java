@@ -87,7 +87,9 @@ final class UserDocument {
   /// The context for sealing. No name contains a line feed.
   private static String context(StoredUser user) {
     List<String> context = new ArrayList<>();
-    context.add(user.disabled() ? "disabled user" : "user");
+    context.add(
+        (user.disabled() ? "disabled user" : "user")
+            + (user.hasKeyFromOwner() ? " of an owner" : ""));
     context.add(user.login());
     context.add(Long.toString(user.created().getEpochSecond()));
     context.add(Long.toString(user.keyCreated().getEpochSecond()));

@@ -70,7 +70,12 @@ class GoldenDisabledTest {
   @Test
   void aPasswordFromAnOwnerIsStillKnownAsThat() throws Exception {
     cluster.users.all.put("test/ann", golden("user-of-owner.json").getBytes(UTF_8));
-    assertThat(cluster.new Proxy(1).stored.read("test:ann").orElseThrow().user().hasKeyFromOwner())
+    assertThat(cluster.new Proxy(1).stored.find("test:ann").orElseThrow().hasKeyFromOwner())
         .isTrue();
+    // Earlier releases read the entry like this.
+    cluster.users.all.put(
+        "test/ann",
+        golden("user-of-owner.json").replace("\"key_from_owner\":true,", "").getBytes(UTF_8));
+    assertThat(cluster.new Proxy(1).auth.user("test:ann")).isEmpty();
   }
 }

@@ -321,4 +321,26 @@ class UserRequestsTest {
     String owner = one.token("test:tester", "testing");
     refused(400, "", () -> one.ask(owner, "POST", USERS, "{\"user\": \"test:" + name + "\"}"));
   }
+
+  @Test
+  void theKeysOfAnOwnersUserGainNothingFromTheConfiguration() throws Exception {
+    String id = one.json("POST", "/api/v1/keys", "").path("access_key_id").asString();
+    one.stored.add("ops:boss", List.of(), new StoredUsers.Password(Optional.empty(), true), false);
+    assertThat(two.accessKeys.find(id)).isEmpty();
+    one.ask("DELETE", USERS + "/ops:boss", "");
+    assertThat(two.accessKeys.find(id)).isEmpty();
+  }
+
+  @Test
+  void aKeyWhoseSecretLogsInIsNotChangedInVain() throws Exception {
+    String password = one.add("test:ann", "");
+    one.ask(
+        "PUT",
+        "/api/v1/keys/ann",
+        "{\"user\": \"test:ann\", \"secret_access_key\": \"" + password + "\"}");
+    String change = "{\"secret_access_key\": \"another one\"}";
+    refused(409, "password first", () -> one.ask("POST", "/api/v1/keys/ann", change));
+    assertThat(one.json("POST", USERS + "/test:ann/key", "").path("warnings")).hasSize(1);
+    assertThat(one.ask("POST", "/api/v1/keys/ann", change).status()).isEqualTo(200);
+  }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.martlet.common.json.Json;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.PolicyReader;
@@ -60,5 +62,17 @@ public final class MinioPolicy {
         .put("Effect", "Allow")
         .put("NotAction", "*")
         .put("Resource", "*");
+  }
+
+  /// Whether a document denies one of MinIO's `admin:` actions.
+  public static boolean deniesAdministration(JsonNode document) {
+    return oneOrMany(document.path("Statement"))
+        .filter(one -> !one.path("Effect").asString("").equals("Allow"))
+        .flatMap(one -> oneOrMany(one.path("Action")))
+        .anyMatch(action -> action.asString("").toLowerCase(Locale.ROOT).startsWith("admin:"));
+  }
+
+  private static Stream<JsonNode> oneOrMany(JsonNode value) {
+    return value.isArray() ? value.valueStream() : Stream.of(value);
   }
 }
