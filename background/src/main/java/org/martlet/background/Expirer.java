@@ -3,10 +3,13 @@ package org.martlet.background;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.ContainerReplicas;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.backend.ObjectReader;
 import org.martlet.background.backend.ObjectView;
@@ -14,10 +17,13 @@ import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.event.EventKind;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.ExpiringObjects.Expiring;
@@ -47,6 +53,9 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   private final ObjectReader reader;
   private final ExpiredVersions versions;
 
+  /// Whether a bucket has an open import; for one page.
+  private final Map<ObjectPath, Boolean> importing = new ConcurrentHashMap<>();
+
   /// @param events makes the events of deletions
   /// @param devices of this node with objects
   public Expirer(
@@ -68,10 +77,12 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     long due = clock().instant().minus(config.grace()).getEpochSecond();
     Page.eachPage(
         after -> device.source().expiring(due, after, PAGE),
-        objects ->
-            backends
-                .workers(config.concurrency())
-                .each(objects, object -> expire(device, object, due)));
+        objects -> {
+          importing.clear();
+          backends
+              .workers(config.concurrency())
+              .each(objects, object -> expire(device, object, due));
+        });
   }
 
   private void expire(LocalDevice<?> device, Expiring object, long due) {
@@ -97,12 +108,34 @@ public final class Expirer extends DeviceService<ExpiringSource> {
       }
       Optional<ObjectHead> live = reading.view().live();
       long deleteAt = live.map(ObjectHead::deleteAt).orElse(0L);
-      if (live.isPresent() && deleteAt > 0 && deleteAt <= due) {
+      if (live.isPresent()
+          && deleteAt > 0
+          && deleteAt <= due
+          && !mayBeCopiedAgain(object, live.get())) {
         delete(place, reading.view(), live.get().data(), deleteAt);
       }
     } catch (ReplicaFault e) {
       progress().failed(object.path().toString(), e);
     }
+  }
+
+  /// The source of an open import may write the name anew, and a tombstone would keep that out as a
+  /// client's deletion.
+  private boolean mayBeCopiedAgain(Expiring object, ObjectHead live) throws ReplicaFault {
+    if (!ForeignClock.is(live.data())) {
+      return false;
+    }
+    ObjectPath bucket =
+        ObjectPath.container(object.path().account(), String.valueOf(object.path().container()));
+    Boolean isOpen = importing.get(bucket);
+    if (isOpen == null) {
+      isOpen =
+          ContainerReplicas.ask(backends, bucket)
+              .any(
+                  told -> ListingAttributes.isOpenImport(told.getOr(ListingAttributes.IMPORT, "")));
+      importing.put(bucket, isOpen);
+    }
+    return isOpen;
   }
 
   /// Whether no primary before this one answers and has the object as expired.

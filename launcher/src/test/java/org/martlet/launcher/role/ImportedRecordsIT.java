@@ -54,6 +54,7 @@ import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.MemorySource;
 import org.martlet.remote.Source;
+import org.martlet.remote.SourceVersion;
 import org.martlet.remote.VersionMarker;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
@@ -390,6 +391,29 @@ class ImportedRecordsIT extends NodeCase {
     assertThat(get(bucket)).isEqualTo("plain\n");
     end(bucket);
     Waiting.await("the rule's removal", () -> get(bucket).isEmpty());
+  }
+
+  @Test
+  void anExpiredCopyDoesNotKeepANewerOneOut() throws Exception {
+    put("brief", "null", 0, BODY).details =
+        new SourceVersion.Swift(
+            Timestamp.of(OLD),
+            Optional.of(Instant.now()),
+            new SourceVersion.DynamicManifest("c/none"));
+    ObjectPath bucket = begin("expiring");
+    copy(bucket, List.of("brief"));
+    for (String account : List.of("expired1", "expired2")) {
+      ObjectPath other = begin(account);
+      copy(other, List.of("brief"));
+      end(other);
+      Waiting.await("the expirer", () -> get(other).isEmpty());
+    }
+    assertThat(get(bucket)).isEqualTo("brief\n");
+
+    put("brief", "null", 1, "anew");
+    copy(bucket, List.of("brief"));
+
+    assertThat(get(bucket + "/brief")).isEqualTo("anew");
   }
 
   @Test

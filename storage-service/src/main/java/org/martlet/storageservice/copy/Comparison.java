@@ -7,7 +7,7 @@ public record Comparison(Kind kind, String detail) {
   public enum Kind {
     /// It is here, or no longer at the source.
     EQUAL,
-    /// A client has replaced, changed or removed it here, or it has expired. That is no fault.
+    /// A client has replaced, changed or removed it here. That is no fault.
     CHANGED_HERE,
     MISSING,
     DIFFERENT
