@@ -14,6 +14,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Versioning;
 
@@ -59,7 +60,7 @@ final class ExpiredVersions {
   /// would hide a newer version, too, so it waits until the replicas agree on the current one.
   private boolean isHidden(Place place, ObjectHead version) throws ReplicaFault {
     Place name = backends.place(place.path(), place.policy());
-    Timestamp at = Expirer.tombstoneClock(version.data(), version.hideAt());
+    Timestamp at = markerClock(version);
     List<ObjectHead> known =
         reader.readAll(name).view().heads().filter(ObjectHead::isKnown).toList();
     long others = known.stream().filter(head -> !isVersionOrMarker(head, version, at)).count();
@@ -70,6 +71,15 @@ final class ExpiredVersions {
     Deletion.Result result = deletion.send(name, new Delete(Versioning.ON).at(at).withEvent(event));
     // A device refuses a marker that it has, or that a client has removed.
     return result.gone() + result.conflicts() >= place.majority();
+  }
+
+  /// An expiry that came with a copy is no client's deletion: the source's later versions go above
+  /// its marker.
+  private static Timestamp markerClock(ObjectHead version) {
+    Timestamp at = Expirer.tombstoneClock(version.data(), version.hideAt());
+    return ForeignClock.is(version.data()) && !version.metadata().isAfter(version.data())
+        ? ForeignClock.above(ForeignClock.of(at.ticks(), 0, 0, false), version.data())
+        : at;
   }
 
   private static boolean isVersionOrMarker(ObjectHead current, ObjectHead version, Timestamp at) {

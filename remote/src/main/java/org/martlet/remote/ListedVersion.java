@@ -28,7 +28,7 @@ public record ListedVersion(
   /// The same with another place among its name's versions.
   public ListedVersion as(Optional<String> otherId, boolean isLatest) {
     return new ListedVersion(
-        name, otherId, isLatest, deleteMarker, modified, etag, size, storageClass);
+        name, otherId, isLatest, deleteMarker, modified, etag, size, storageClass, swift);
   }
 
   public ListedVersion(

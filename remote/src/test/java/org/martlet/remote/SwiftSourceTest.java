@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.remote.ScriptedStore.assertFails;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.remote.SourceFault.Kind;
@@ -95,5 +96,22 @@ class SwiftSourceTest {
     store.clock.advance(Duration.ofMinutes(1));
     assertFails(Kind.REFUSED, "14 min", source::accountHeaders);
     assertThat(store.requests).hasSize(2);
+  }
+
+  @Test
+  void anOlderVersionCanBeTheCurrentOne() throws Exception {
+    String row =
+        "{'name':'o','hash':'e','bytes':1,'last_modified':'2026-01-01T00:00:00','is_latest':true,'version_id':'%d.00000','content_type':'%s'}"
+            .replace('\'', '"');
+    String marker = "application/x-deleted;swift_versions_deleted=1";
+    Source source = store.swift();
+    store.then(
+        200,
+        List.of(row.formatted(3, marker), row.formatted(2, "text/plain"), row.formatted(1, marker))
+            .toString());
+
+    assertThat(source.versions("c", "", "", VersionMarker.START, 3).versions())
+        .extracting(ListedVersion::latest)
+        .containsExactly(false, true, false);
   }
 }

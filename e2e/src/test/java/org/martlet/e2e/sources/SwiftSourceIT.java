@@ -104,12 +104,7 @@ class SwiftSourceIT extends SourceContract {
         .isEqualTo(
             new SourceVersion.Symlink(
                 "segments/1", Optional.empty(), Optional.of(etag), OptionalLong.of(10)));
-    // With versioning, Swift lets only its link to the current version expire.
-    assertThat(details(bucket, "brief").deleteAt())
-        .isEqualTo(
-            bucket.endsWith("kept")
-                ? Optional.empty()
-                : Optional.of(Instant.ofEpochSecond(4_000_000_000L)));
+    assertThat(details(bucket, "brief").deleteAt()).contains(Instant.ofEpochSecond(4_000_000_000L));
   }
 
   private SourceVersion.Swift details(String bucket, String name) throws SourceFault {

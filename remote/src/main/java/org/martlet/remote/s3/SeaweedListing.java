@@ -1,7 +1,10 @@
 package org.martlet.remote.s3;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.replication.RowNames;
@@ -53,10 +56,19 @@ record SeaweedListing(S3Requests requests, String bucket, String delimiter) {
 
   VersionPage versions(String prefix, VersionMarker after, int limit) throws SourceFault {
     return Pages.read(
-        query -> step(prefix, marker(query), limit),
+        query -> withOneLatest(step(prefix, marker(query), limit), marker(query)),
         ListingXml.after(Query.NONE, after),
         after,
         limit);
+  }
+
+  /// SeaweedFS can call several versions of a name the latest.
+  private static Sent withOneLatest(Sent page, VersionMarker after) {
+    Set<String> names = new HashSet<>(Set.of(after.name()));
+    List<Entry> entries = new ArrayList<>();
+    page.entries()
+        .forEach(entry -> entries.add(names.add(entry.name()) ? entry : entry.noncurrent()));
+    return new Sent(entries, page.next());
   }
 
   private Sent step(String prefix, VersionMarker after, int limit) throws SourceFault {

@@ -38,11 +38,16 @@ import org.martlet.remote.wire.SourceHttp;
 /// An account that is read by Swift's API. Objects and settings are read with `X-Newest`: a stale
 /// replica must not become the only one.
 public final class SwiftSource implements Source {
+  private static final String VERSION = "X-Object-Version-Id";
+  private static final String DELETE_AT = "X-Delete-At";
   private static final Query JSON = Query.NONE.and("format", "json");
   private static final Query AS_STORED =
       Query.NONE.and("multipart-manifest", "get").and("symlink", "get");
   private static final Pattern VERSION_ID =
       Pattern.compile("null|\\d{1,10}\\.\\d{5}(_\\p{XDigit}{1,16})?");
+
+  /// Among so many versions, the one that an expired link named is searched.
+  private static final int NEWEST = 100;
 
   private final SwiftSession session;
   private final URI storageUrl;
@@ -242,7 +247,7 @@ public final class SwiftSource implements Source {
       return read(read, describe(object).ref(), range);
     }
     Reply reply = send(read, object, AS_STORED, range);
-    Optional<String> current = reply.header("X-Object-Version-Id");
+    Optional<String> current = reply.header(VERSION);
     if (object.id().isEmpty()
         && current.isPresent()
         && reply.header("X-Symlink-Target").isPresent()) {
@@ -251,18 +256,52 @@ public final class SwiftSource implements Source {
       return read(
           read, new ObjectRef(object.bucket(), object.name(), current, object.etag()), range);
     }
-    if (SwiftReplies.isStaticManifest(reply)) {
-      // Swift sends a manifest as JSON, which hides the object's own type.
-      try {
+    try {
+      if (SwiftReplies.isStaticManifest(reply)) {
+        // Swift sends a manifest as JSON, which hides the object's own type.
         send(Read.HEAD, object, Query.NONE, Optional.empty())
             .header("Content-Type")
             .ifPresent(type -> reply.headers().set("Content-Type", type));
-      } catch (SourceFault e) {
-        reply.body().close();
-        throw e;
       }
+      Optional<String> version = object.id().filter(id -> !id.equals(ListedVersion.NULL));
+      if (version.isPresent()) {
+        expiryOfName(object, version.get()).ifPresent(end -> reply.headers().set(DELETE_AT, end));
+      }
+    } catch (SourceFault e) {
+      reply.body().close();
+      throw e;
     }
     return reply.download(object, sent -> SwiftReplies.version(sent, object, range));
+  }
+
+  /// With versioning, an expiry is on Swift's link to the current version. When that has expired
+  /// or is removed, no delete marker tells so: then the version that would be current counts as
+  /// expired since its next second.
+  private Optional<String> expiryOfName(ObjectRef object, String id) throws SourceFault {
+    Reply link = link(object);
+    if (isMissing(link) && wouldBeCurrent(object, id)) {
+      // A PUT writes the link after the version.
+      link = link(object);
+      if (isMissing(link)) {
+        return Optional.of(Long.toString(Long.parseLong(id.substring(0, id.indexOf('.'))) + 1));
+      }
+    }
+    return !isMissing(link) && found(link).header(VERSION).equals(Optional.of(id))
+        ? link.header(DELETE_AT)
+        : Optional.empty();
+  }
+
+  private Reply link(ObjectRef object) throws SourceFault {
+    return send(Read.HEAD, path(object) + AS_STORED, newest(Optional.empty()));
+  }
+
+  private boolean wouldBeCurrent(ObjectRef object, String id) throws SourceFault {
+    List<ListedVersion> newest =
+        versionsOf(object.bucket(), object.name(), VersionMarker.START, NEWEST).versions();
+    return Stream.concat(newest.stream().filter(ListedVersion::latest), newest.stream())
+        .findFirst()
+        .flatMap(ListedVersion::id)
+        .equals(Optional.of(id));
   }
 
   @Override
@@ -288,13 +327,7 @@ public final class SwiftSource implements Source {
   private Reply send(Read read, ObjectRef object, Query query, Optional<ByteRange> range)
       throws SourceFault {
     Reply reply =
-        send(
-            read,
-            path(object.bucket())
-                + "/"
-                + PercentCoding.encodePath(object.name())
-                + query.and("version-id", object.id().orElse("")),
-            newest(range));
+        send(read, path(object) + query.and("version-id", object.id().orElse("")), newest(range));
     if (isMissing(reply)) {
       // Fails if the whole container is missing.
       bucketHeaders(object.bucket());
@@ -340,5 +373,9 @@ public final class SwiftSource implements Source {
 
   private static String path(String bucket) {
     return "/" + PercentCoding.encode(bucket);
+  }
+
+  private static String path(ObjectRef object) {
+    return path(object.bucket()) + "/" + PercentCoding.encodePath(object.name());
   }
 }

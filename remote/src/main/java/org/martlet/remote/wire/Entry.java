@@ -24,4 +24,8 @@ public record Entry(String name, Optional<ListedVersion> version) {
   public VersionMarker marker() {
     return new VersionMarker(name, version.flatMap(ListedVersion::id));
   }
+
+  public Entry noncurrent() {
+    return new Entry(name, version.map(one -> one.as(one.id(), false)));
+  }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Sha256;
 import org.martlet.common.replication.RowNames;
+import org.martlet.remote.ListedVersion;
 import org.martlet.remote.ObjectPage;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
@@ -71,17 +72,24 @@ public final class Pages {
                       PercentCoding.encodePath(entry.name()),
                       PercentCoding.encodePath(last.name())));
         }
-        // Swift and SeaweedFS can call several versions of a name the latest.
-        entries.add(
-            entry
-                .version()
-                .filter(version -> version.name().equals(last.name()))
-                .map(older -> Entry.of(older.as(older.id(), false)))
-                .orElse(entry));
+        add(entries, entry, entry.name().equals(last.name()));
       }
       next = sent.next;
     }
     return page(entries, limit, next.isPresent());
+  }
+
+  /// Swift can make an older version the current one, and may call delete markers the latest, too.
+  private static void add(List<Entry> entries, Entry entry, boolean isOlder) {
+    Optional<ListedVersion> chosen = entry.version().filter(version -> isOlder && version.latest());
+    if (chosen.isPresent() && chosen.get().deleteMarker()) {
+      entries.add(entry.noncurrent());
+      return;
+    }
+    if (chosen.isPresent()) {
+      entries.replaceAll(newer -> newer.name().equals(entry.name()) ? newer.noncurrent() : newer);
+    }
+    entries.add(entry);
   }
 
   private static boolean repeats(Entry entry, VersionMarker last) {

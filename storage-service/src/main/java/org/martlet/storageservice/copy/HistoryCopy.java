@@ -87,7 +87,9 @@ final class HistoryCopy {
   private void choose(Placed wanted, Timestamp top) throws InterruptedException {
     Held current = local.current();
     Timestamp last = Timestamp.max(top, current.chosenAt());
+    boolean hasExpired = current.kind() == Held.Kind.MARKER && wanted.held().isTouched();
     if (ForeignClock.is(last)
+        && !hasExpired
         && !current.isVersionOfClient()
         && !current.clock().equals(wanted.clock())) {
       local.choose(wanted.id(), ForeignClock.above(last, last));

@@ -40,6 +40,7 @@ import org.martlet.storageservice.object.Reading;
 /// Compares one version of a source with what is in its place here.
 record VersionCheck(ClusterName local, Placed placed) {
   private static final Comparison CHANGED_HERE = new Comparison(Kind.CHANGED_HERE, "");
+  private static final String EXPIRY = FieldName.lower(Attributes.DELETE_AT);
   private static final int BLOCK = 64 << 10;
 
   /// Compared besides all that a POST replaces.
@@ -133,6 +134,10 @@ record VersionCheck(ClusterName local, Placed placed) {
     }
     Set<String> differing = new TreeSet<>(Sets.union(wanted.keySet(), found.keySet()));
     differing.removeIf(name -> wanted.getOrDefault(name, "").equals(found.getOrDefault(name, "")));
+    if (!placed.version().latest() || (hasExpired(wanted) && hasExpired(found))) {
+      // Swift tells only the expiry of a current version, and only until its time.
+      differing.remove(EXPIRY);
+    }
     if (bytes
         && differing.isEmpty()
         && !SourceAttributes.isManifest(version)
@@ -140,6 +145,11 @@ record VersionCheck(ClusterName local, Placed placed) {
       differing.add("bytes");
     }
     return differing;
+  }
+
+  private boolean hasExpired(Map<String, String> values) {
+    String end = values.get(EXPIRY);
+    return end != null && Long.parseLong(end) <= local.cluster().clock().instant().getEpochSecond();
   }
 
   /// What is compared of attributes, by names for the report.

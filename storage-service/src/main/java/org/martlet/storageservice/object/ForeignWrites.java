@@ -93,9 +93,10 @@ public final class ForeignWrites {
           Failure.Kind.INVALID,
           "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began.");
     }
+    // The source keeps an expired version, whatever this cluster does with its own.
     NewObject copy =
         object
-            .with(access.expiry().stored(object.attributes(), slot.isVersion()), object.etag())
+            .with(VersionExpiry.HIDES.stored(object.attributes(), slot.isVersion()), object.etag())
             .withLater(
                 () -> {
                   allowed(caller, slot);
