@@ -86,6 +86,7 @@ public interface Source {
   /// a request, for other objects; and empty if the source does not tell the sizes.
   List<SourcePart> parts(SourceVersion version) throws SourceFault;
 
-  /// The ZIP archive of one of MinIO's exports; empty if the source is no MinIO.
+  /// The ZIP archive of one of MinIO's exports, without the remote's own secret; empty if the
+  /// source is no MinIO.
   Optional<byte[]> export(MinioExport export) throws SourceFault;
 }

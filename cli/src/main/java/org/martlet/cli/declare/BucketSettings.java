@@ -184,11 +184,15 @@ final class BucketSettings {
                 BLOCK,
                 "publicAccessBlock",
                 isOn ? text(out.bytes()) : "",
-                found ->
-                    AccessSettings.BLOCKED.stream()
-                        .filter(name -> Xml.text(found, name).equals("true"))
-                        .toList()));
+                BucketSettings::blocked));
     return block;
+  }
+
+  /// The parts of a public access block that are on.
+  static List<String> blocked(String document) {
+    return AccessSettings.BLOCKED.stream()
+        .filter(name -> Xml.text(document, name).equals("true"))
+        .toList();
   }
 
   private void readPolicy(Optional<Boolean> block) {

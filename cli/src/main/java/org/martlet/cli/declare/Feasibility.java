@@ -80,7 +80,7 @@ record Feasibility(Plan plan, Target target) {
     return plan.api().info().at("/swift/max_header_size").asInt(Integer.MAX_VALUE);
   }
 
-  private static boolean hasArchive(HttpHeaders head) {
+  static boolean hasArchive(HttpHeaders head) {
     return Stream.of("X-Versions-Location", "X-History-Location")
         .anyMatch(name -> head.firstValue(name).isPresent());
   }

@@ -21,6 +21,7 @@ final class Import {
 
   private final Plan plan;
   private final Options options;
+  private final Origin origin;
   private final ImportRecord record;
   private final Set<String> given = new HashSet<>();
 
@@ -28,6 +29,13 @@ final class Import {
   /// @param again whether to create what an earlier import has created, and is gone
   /// @param adoptBuckets whether buckets that have objects, and are of no import, get settings
   record Options(String account, Optional<String> root, boolean again, boolean adoptBuckets) {}
+
+  /// Where the import reads.
+  enum Origin {
+    ARCHIVE,
+    S3,
+    SWIFT
+  }
 
   /// Asks the cluster about a name.
   @FunctionalInterface
@@ -40,7 +48,8 @@ final class Import {
   /// @param claim the fact that keeps the name for it
   record Name(String here, String claim) {}
 
-  Import(Plan plan, Options options) throws Refused {
+  Import(Plan plan, Options options, Origin origin) throws Refused {
+    this.origin = origin;
     this.plan = plan;
     this.options = options;
     String storage = plan.account(options.account).storageName();
@@ -70,6 +79,16 @@ final class Import {
 
   void warn(String subject, String text) {
     plan.warn(Plan.NO_LINE, subject + ": " + text);
+  }
+
+  /// It is part of stored facts. A plan can have several of Swift's accounts.
+  String bucketSubject(String name) {
+    return origin == Origin.SWIFT ? "container " + account() + "/" + name : "bucket " + name;
+  }
+
+  /// Stops the whole plan: an import that succeeds has left no bucket behind unasked.
+  void refuse(String bucket, String remedy) {
+    plan.obstacle(Plan.NO_LINE, bucket, remedy + ", or leave it out with --skip-bucket");
   }
 
   /// The name of an earlier import; else MinIO's own if it is free, or one with a prefix.
@@ -155,6 +174,11 @@ final class Import {
   }
 
   void stays(String subject, String what) {
-    warn(subject, what + " from the archive, and stays as it is here");
+    warn(
+        subject,
+        what
+            + " from the "
+            + (origin == Origin.ARCHIVE ? "archive" : "source")
+            + ", and stays as it is here");
   }
 }

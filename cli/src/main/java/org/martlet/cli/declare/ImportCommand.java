@@ -93,17 +93,16 @@ public class ImportCommand extends PlanCommand {
       String into = new DefaultAccount(api).or(account);
       Import run =
           new Import(
-              plan, new Import.Options(into, Optional.ofNullable(root), again, adoptBuckets));
+              plan,
+              new Import.Options(into, Optional.ofNullable(root), again, adoptBuckets),
+              Import.Origin.ARCHIVE);
       ImportedBuckets imported = new ImportedBuckets(run);
       // Buckets come first: no key can store an object before its lock and its encryption are set.
       for (Map.Entry<String, Archive> bucket : buckets.entrySet()) {
         imported.plan(bucket.getValue(), bucket.getKey());
       }
       if (people.isPresent()) {
-        imported.warnOfOthers(buckets.keySet());
-        people.get().notes().forEach(note -> plan.warn(Plan.NO_LINE, note));
-        ImportedKeys keys = new ImportedKeys(run);
-        keys.plan(people.get(), new ImportedUsers(run, people.get(), keys).plan());
+        ImportedUsers.planAll(run, people.get(), buckets.keySet());
       }
       plan.mustFit();
       if (!isDryRun()) {
@@ -119,18 +118,11 @@ public class ImportCommand extends PlanCommand {
       throw new UserMistake("two archives have users: import one server at a time");
     }
     Optional<IamExport> export = all.stream().findFirst();
-    if (root != null && export.filter(this::hasRoot).isEmpty()) {
+    if (root != null && !(export.isPresent() && export.get().hasRoot(root))) {
       throw new UserMistake(
           "--root: no archive has a service account of a root user " + Sheet.shown(root));
     }
     return export;
-  }
-
-  /// MinIO lists all users but that one.
-  private boolean hasRoot(IamExport export) {
-    return export.users().stream().noneMatch(user -> user.name().equals(root))
-        && export.serviceAccounts().stream()
-            .anyMatch(key -> key.parent().equals(root) && !key.isExternal());
   }
 
   private static Map<String, Archive> buckets(List<Archive> archives) {

@@ -1,5 +1,6 @@
 package org.martlet.cli.declare;
 
+import java.net.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,8 @@ import org.martlet.proxyserver.bucket.BucketRequests;
 import org.martlet.proxyserver.s3.BucketName;
 import tools.jackson.databind.JsonNode;
 
-/// Plans the buckets of archives. A bucket gets each setting once, and only if it has none of that
-/// kind.
+/// Plans the buckets of archives, and the settings of any import. A bucket gets each setting once,
+/// and only if it has none of that kind.
 ///
 /// - Threads: one.
 final class ImportedBuckets {
@@ -57,19 +58,31 @@ final class ImportedBuckets {
     }
     BucketExport export = new BucketExport(archive, name, note -> run.warn(subject, note));
     export.noteOthers();
-    List<Setting.Whole> settings = settings(export);
+    List<Setting.Whole> settings = new ArrayList<>(settings(export));
+    // It is always there, so that a bucket that is public only here is named.
+    settings.add(policy(export.policy().orElse("")));
+    for (Setting.Whole setting : fitting(target, settings)) {
+      step(target, setting).ifPresent(step -> run.add(fact(target, setting), step));
+    }
+  }
+
+  /// The settings that mean the same for this bucket as at the source.
+  List<Setting.Whole> fitting(Target target, List<Setting.Whole> settings) throws Refused {
+    String subject = target.subject();
+    List<Setting.Whole> fitting = new ArrayList<>();
     for (Setting.Whole setting : settings) {
       if (setting.name().equals(LIFECYCLE) && lacksVersioning(target, settings)) {
         run.warn(
             subject + ": " + LIFECYCLE,
             "it is left out: versioning is suspended here, so expired objects would leave no version");
       } else {
-        plan(target, setting);
+        fitting.add(setting);
       }
     }
     if (settings.stream().anyMatch(ImportedBuckets::bindsOthers)) {
       run.warn(subject, "it has a quota or a Deny, so s3:DeleteBucket is for owners only");
     }
+    return fitting;
   }
 
   /// The import enables versioning only where it has never been set.
@@ -94,26 +107,44 @@ final class ImportedBuckets {
       run.warn(subject, "it is left out: another account has a bucket of that name");
       return false;
     }
-    if (!run.isNew(subject)) {
+    return create(target, Optional.empty(), () -> Buckets.create(account, name, new Headers()));
+  }
+
+  /// @return false if it was removed after an earlier import
+  boolean create(Target target, Optional<String> storagePolicy, Plan.Action creation)
+      throws Refused {
+    if (!run.isNew(target.subject())) {
       return false;
     }
-    new Feasibility(run.plan(), target).checkStorage(Optional.empty(), List.of());
+    new Feasibility(run.plan(), target).checkStorage(storagePolicy, List.of());
     account.planBucket();
     run.create(
-        subject,
+        target.subject(),
         List.of("of account " + run.account()),
-        () -> Buckets.create(account, name, new Headers()));
+        () -> {
+          if (Buckets.exists(account.swift("HEAD", target.path(), new Headers()))) {
+            throw overtaken();
+          }
+          creation.run();
+        });
     return true;
+  }
+
+  static Refused overtaken() {
+    return new Refused(409, "somebody has changed it here since the plan was made");
+  }
+
+  static boolean isEmpty(HttpHeaders bucket) {
+    return Stream.of("X-Container-Object-Count", "X-Container-Bytes-Used")
+        .allMatch(name -> bucket.firstValue(name).equals(Optional.of("0")));
   }
 
   /// The settings could publish or remove objects that MinIO has never had.
   private boolean adopt(Target target) throws Refused {
     String subject = target.subject();
-    boolean isEmpty =
-        Stream.of("X-Container-Object-Count", "X-Container-Bytes-Used")
-            .allMatch(
-                name -> target.head().orElseThrow().firstValue(name).equals(Optional.of("0")));
-    if (!isEmpty && !run.record().has(subject) && !run.options().adoptBuckets()) {
+    if (!isEmpty(target.head().orElseThrow())
+        && !run.record().has(subject)
+        && !run.options().adoptBuckets()) {
       run.warn(
           subject,
           "its settings are left out, because it has objects, and no import has created it. If"
@@ -124,8 +155,13 @@ final class ImportedBuckets {
     return true;
   }
 
-  private void plan(Target target, Setting.Whole setting) throws Refused {
-    String fact = target.subject() + ": " + setting.name();
+  static String fact(Target target, Setting setting) {
+    return target.subject() + ": " + setting.name();
+  }
+
+  /// Empty if the target has, or has had, a setting of this kind.
+  Optional<Step> step(Target target, Setting.Whole setting) throws Refused {
+    String fact = fact(target, setting);
     Optional<Step> step = setting.step(run.plan(), target);
     if (step.isEmpty()) {
       if (!setting.wanted().isEmpty()) {
@@ -134,22 +170,30 @@ final class ImportedBuckets {
     } else if (!step.get().before().isEmpty()) {
       run.stays(fact, "it differs");
       run.record().notice(fact);
-    } else if (setting.name().equals(POLICY) && isBlocked(target)) {
+    } else if (isBlocked(target, setting)) {
       run.warn(fact, "it is left out: the bucket's public access block forbids it");
     } else if (run.isNew(fact)) {
       new Feasibility(run.plan(), target).check(step.get());
-      run.add(fact, step.get());
+      return step;
     }
+    return Optional.empty();
   }
 
-  private static boolean isBlocked(Target target) throws Refused {
-    return target.head().isPresent()
+  /// Whether a policy allows something.
+  static boolean allows(Setting.Whole setting) {
+    return setting instanceof Setting.InDocument policy
+        && policy.name().equals(POLICY)
+        && Policies.mayAllow(policy.document());
+  }
+
+  private static boolean isBlocked(Target target, Setting.Whole setting) throws Refused {
+    return allows(setting)
+        && target.head().isPresent()
         && Xml.text(target.document("publicAccessBlock"), "BlockPublicPolicy").equals("true");
   }
 
-  /// In an order in which they can be written. The policy is always there, so that a bucket that is
-  /// public only here is named.
-  private List<Setting.Whole> settings(BucketExport export) {
+  /// All but the policy, in an order in which they can be written.
+  List<Setting.Whole> settings(BucketExport export) {
     List<Optional<Setting.Whole>> all = new ArrayList<>();
     all.add(document(VERSIONING, VERSIONING, export.versioning(), texts("Status")));
     all.add(
@@ -160,15 +204,23 @@ final class ImportedBuckets {
     all.add(document("encryption", "encryption", encryption, texts("SSEAlgorithm")));
     export.quota().ifPresent(bytes -> all.add(Optional.of(HeaderSettings.bucketQuota(bytes))));
     all.add(document("tags", "tagging", export.tags(), lines("Tag")));
-    all.add(document(LIFECYCLE, LIFECYCLE, export.lifecycle(), lines("Rule")));
+    all.add(export.lifecycle().map(ImportedBuckets::lifecycle));
     all.add(document("cors", "cors", export.cors(), lines("CORSRule")));
     Optional<String> events = export.notifications(receivers);
     all.add(document("notifications", "notification", events, lines("QueueConfiguration")));
-    all.add(document(POLICY, POLICY, Optional.of(export.policy().orElse("")), Policies::lines));
+
     return all.stream().flatMap(Optional::stream).toList();
   }
 
-  private static Optional<Setting.Whole> document(
+  static Setting.Whole policy(String document) {
+    return new Setting.InDocument(POLICY, Plan.NO_LINE, POLICY, document, Policies::lines);
+  }
+
+  static Setting.Whole lifecycle(String document) {
+    return new Setting.InDocument(LIFECYCLE, Plan.NO_LINE, LIFECYCLE, document, lines("Rule"));
+  }
+
+  static Optional<Setting.Whole> document(
       String name,
       String subresource,
       Optional<String> document,

@@ -100,6 +100,10 @@ final class ImportedKeys {
       if (key.isExternal() || parent == null) {
         throw new IllegalArgumentException(orphan(key, isOfUser));
       }
+      if (key.secret().reveal().isEmpty()) {
+        throw new IllegalArgumentException(
+            "its secret is not exported, as that of a remote never is");
+      }
       KeyPair pair = new KeyPair(key.id(), key.secret().reveal());
       plan(key, pair, parent, policy(key));
     } catch (IllegalArgumentException e) {

@@ -65,6 +65,16 @@ final class ImportedUsers {
     }
   }
 
+  /// Plans all of an archive, with its keys.
+  ///
+  /// @param buckets those that come from the same MinIO
+  static void planAll(Import run, IamExport export, Set<String> buckets) throws Refused {
+    new ImportedBuckets(run).warnOfOthers(buckets);
+    export.notes().forEach(note -> run.plan().warn(Plan.NO_LINE, note));
+    ImportedKeys keys = new ImportedKeys(run);
+    keys.plan(export, new ImportedUsers(run, export, keys).plan());
+  }
+
   /// @return by MinIO's name, the users that exist after the import
   Map<String, Parent> plan() throws Refused {
     planGroups();
@@ -260,7 +270,8 @@ final class ImportedUsers {
       run.warn(subject, "MinIO's " + wanted.user.name() + " cannot have that name here");
     }
     boolean isDisabled = wanted.isOff() || !gains.isEmpty();
-    Optional<String> key = isRoot ? Optional.empty() : password(wanted);
+    Optional<String> key =
+        wanted.user.secret().reveal().isEmpty() ? Optional.empty() : password(wanted);
     NewUser asked =
         new NewUser(false, wanted.groups, Optional.of(wanted.login), Optional.of(isDisabled), key);
     run.create(

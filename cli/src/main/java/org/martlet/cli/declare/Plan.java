@@ -2,6 +2,7 @@ package org.martlet.cli.declare;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.control.operator.Sheet;
 
 /// The steps that make the cluster what a file says, in their order.
 ///
@@ -63,7 +65,29 @@ final class Plan {
       int line,
       List<String> before,
       List<String> after,
-      Action action) {}
+      Action action) {
+    private String title() {
+      return Sheet.shown(subject + (setting.isEmpty() ? "" : ": " + setting));
+    }
+
+    void print(PrintWriter out) {
+      if (setting.isEmpty()) {
+        String more = after.isEmpty() ? "" : " (" + String.join(", ", after) + ")";
+        out.println("+ " + title() + Sheet.shown(more));
+      } else {
+        out.println("~ " + title());
+        only(before, after, "    - ", out);
+        only(after, before, "    + ", out);
+      }
+    }
+
+    private static void only(
+        List<String> these, List<String> others, String mark, PrintWriter out) {
+      these.stream()
+          .filter(line -> !others.contains(line))
+          .forEach(line -> out.println(mark + Sheet.shown(line)));
+    }
+  }
 
   private Plan(UserApi api, Declaration file, Instant now) {
     this.now = now;
@@ -112,6 +136,17 @@ final class Plan {
           409,
           "nothing was changed, because %s does not fit the cluster:\n  %s"
               .formatted(file.source(), String.join("\n  ", obstacles)));
+    }
+  }
+
+  void take(Step step) throws Refused {
+    try {
+      step.action.run();
+    } catch (Refused e) {
+      throw new Refused(
+          e.status(),
+          "%s%s: %s%nThe changes before this one are made; repeat the command for the rest."
+              .formatted(place(step.line), step.title(), e.getMessage()));
     }
   }
 

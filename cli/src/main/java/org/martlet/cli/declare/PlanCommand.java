@@ -35,15 +35,8 @@ abstract class PlanCommand extends ApiCommand {
     warn(plan.warnings());
     List<Step> steps = plan.steps();
     for (Step step : steps) {
-      try {
-        if (!dryRun) {
-          step.action().run();
-        }
-      } catch (Refused e) {
-        throw new Refused(
-            e.status(),
-            "%s%s: %s%nThe changes before this one are made; repeat the command for the rest."
-                .formatted(plan.place(step.line()), title(step), e.getMessage()));
+      if (!dryRun) {
+        plan.take(step);
       }
       print(step, out);
       out.flush();
@@ -57,10 +50,6 @@ abstract class PlanCommand extends ApiCommand {
     }
   }
 
-  private static String title(Step step) {
-    return Sheet.shown(step.subject() + (step.setting().isEmpty() ? "" : ": " + step.setting()));
-  }
-
   private void print(Step step, PrintWriter out) {
     if (json) {
       ObjectNode line = Json.MAPPER.createObjectNode().put("subject", step.subject());
@@ -70,19 +59,8 @@ abstract class PlanCommand extends ApiCommand {
       step.before().forEach(line.putArray("before")::add);
       step.after().forEach(line.putArray("after")::add);
       out.println(line.put("done", !dryRun));
-    } else if (step.setting().isEmpty()) {
-      String more = step.after().isEmpty() ? "" : " (" + String.join(", ", step.after()) + ")";
-      out.println("+ " + title(step) + Sheet.shown(more));
     } else {
-      out.println("~ " + title(step));
-      only(step.before(), step.after(), "    - ", out);
-      only(step.after(), step.before(), "    + ", out);
+      step.print(out);
     }
-  }
-
-  private static void only(List<String> these, List<String> others, String mark, PrintWriter out) {
-    these.stream()
-        .filter(line -> !others.contains(line))
-        .forEach(line -> out.println(mark + Sheet.shown(line)));
   }
 }

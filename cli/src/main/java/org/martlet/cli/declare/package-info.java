@@ -1,5 +1,6 @@
 /// `martlet apply`: makes users, access keys and buckets what a file says. `martlet import`
-/// plans the same kind of steps for MinIO's archives, but only creates.
+/// plans the same kind of steps for MinIO's archives and for remotes (`SourcePlan`), but only
+/// creates.
 ///
 /// Each entry of the checked file compares itself with the cluster and adds to a plan, which
 /// changes nothing until all have done so. Everything goes through a proxy's public APIs.

@@ -55,7 +55,7 @@ public record Archive(String source, SortedMap<String, SortedMap<String, String>
     }
   }
 
-  static Archive of(String source, byte[] bytes) {
+  public static Archive of(String source, byte[] bytes) {
     if (bytes.length > MAX_BYTES) {
       throw tooLarge(source);
     }

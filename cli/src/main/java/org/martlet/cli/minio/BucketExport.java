@@ -20,22 +20,22 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param notes gets what is narrowed or left out
 public record BucketExport(Archive archive, String name, Consumer<String> notes) {
-  private static final String VERSIONING = "versioning.xml";
-  private static final String LOCK = "object-lock.xml";
-  private static final String ENCRYPTION = "bucket-encryption.xml";
-  private static final String QUOTA = "quota.json";
-  private static final String TAGS = "tagging.xml";
-  private static final String LIFECYCLE = "lifecycle.xml";
-  private static final String CORS = "cors.xml";
-  private static final String EVENTS = "notification.xml";
-  private static final String POLICY = "policy.json";
+  static final String VERSIONING = "versioning.xml";
+  static final String LOCK = "object-lock.xml";
+  static final String ENCRYPTION = "bucket-encryption.xml";
+  static final String QUOTA = "quota.json";
+  static final String TAGS = "tagging.xml";
+  static final String LIFECYCLE = "lifecycle.xml";
+  static final String CORS = "cors.xml";
+  static final String EVENTS = "notification.xml";
+  static final String POLICY = "policy.json";
   private static final String TARGETS = "bucket-targets.json";
   private static final Set<String> KNOWN =
       Set.of(VERSIONING, LOCK, ENCRYPTION, QUOTA, TAGS, LIFECYCLE, CORS, EVENTS, POLICY, TARGETS);
   private static final String ENABLED = "Enabled";
 
   /// MinIO's limit for a policy is 20 KiB, and a thousand lifecycle rules fit into this.
-  private static final int MAX_CHARACTERS = 512 << 10;
+  static final int MAX_CHARACTERS = 512 << 10;
 
   /// The names of the buckets in an archive.
   ///
@@ -132,7 +132,8 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
         ENCRYPTION,
         "ServerSideEncryptionConfiguration",
         document -> {
-          String algorithm = one(document, "SSEAlgorithm", "AES256|aws:kms");
+          String algorithm =
+              one(document, "SSEAlgorithm", "AES256|aws:kms(:dsse)?").replace(":dsse", "");
           String key = document.find("KMSMasterKeyID");
           if (!hasMasterKey && !(hasEncryptedDisks && algorithm.equals("AES256"))) {
             notes.accept(

@@ -57,4 +57,10 @@ public record IamExport(
   public List<Group> groupsOf(String user) {
     return groups.stream().filter(group -> group.members.contains(user)).toList();
   }
+
+  /// Whether that is the root user, and has service accounts. MinIO lists all users but that one.
+  public boolean hasRoot(String name) {
+    return users.stream().noneMatch(user -> user.name.equals(name))
+        && serviceAccounts.stream().anyMatch(key -> key.parent.equals(name) && !key.isExternal);
+  }
 }

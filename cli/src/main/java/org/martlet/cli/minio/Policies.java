@@ -58,7 +58,7 @@ public final class Policies {
   private record ForAnonymous(String text, List<String> warnings) {}
 
   /// MinIO compares the patterns with the empty name.
-  private static boolean isForEverybody(JsonNode principal) {
+  static boolean isForEverybody(JsonNode principal) {
     JsonNode names = principal.isObject() ? principal.path("AWS") : principal;
     return listed(names).stream().anyMatch(name -> name.asString("").matches("\\*+"));
   }
@@ -96,7 +96,7 @@ public final class Policies {
   }
 
   /// @param reader throws an [IllegalArgumentException] with the reason why it refuses a document
-  private static <T> Optional<T> narrowed(
+  static <T> Optional<T> narrowed(
       JsonNode document, Function<JsonNode, T> reader, Consumer<String> notes) {
     try {
       return Optional.of(reader.apply(document));
@@ -154,7 +154,7 @@ public final class Policies {
     }
   }
 
-  private static JsonNode with(JsonNode document, List<JsonNode> statements) {
+  static JsonNode with(JsonNode document, List<JsonNode> statements) {
     ObjectNode copy = Json.MAPPER.createObjectNode();
     document.forEachEntry(copy::set);
     copy.putArray(STATEMENT).addAll(statements);
@@ -168,11 +168,11 @@ public final class Policies {
     return value.isArray() ? value.valueStream().toList() : List.of(value);
   }
 
-  private static List<JsonNode> statements(JsonNode document) {
+  static List<JsonNode> statements(JsonNode document) {
     return listed(document.path(STATEMENT));
   }
 
-  private static boolean denies(JsonNode statement) {
+  static boolean denies(JsonNode statement) {
     return !statement.path("Effect").asString("").equals("Allow");
   }
 

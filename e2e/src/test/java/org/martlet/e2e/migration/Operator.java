@@ -2,11 +2,15 @@ package org.martlet.e2e.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.cli.imports.ImportCommands;
+import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
@@ -17,6 +21,12 @@ import picocli.CommandLine;
 public record Operator(LocalCluster cluster) {
   String imports(String... arguments) {
     return run(new ImportCommands(), 0, arguments);
+  }
+
+  /// @param line name, URL and log-in
+  void addRemote(String line, String secret) throws IOException {
+    Path file = Files.writeString(cluster.data().resolveSibling("secret"), secret);
+    run(new RemoteCommand(), 0, ("add " + line + " --secret-file " + file).split(" "));
   }
 
   String users(String... arguments) {

@@ -97,6 +97,8 @@ class ImportCommandsIT {
 
     assertThat(imports(0, run + " --yes")).contains("new here 1 object,", "changed here 1 object,");
     assertThat(imports(0, "finish photos")).endsWith("The import of 1 bucket is finished.\n");
+    assertThat(imports(0, run + " --yes")).contains("its import has ended", "no bucket to import");
+    assertThat(imports(0, run + " --again --dry-run")).contains("buckets: photos");
     assertThat(get("new/photos/a") + get("new/photos/b") + get("new/photos/late"))
         .isEqualTo("minetwothree");
     run(0, new RemoteCommand(), "remove photos");

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.martlet.common.config.Secret;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
@@ -50,6 +51,7 @@ public final class S3Source implements Source {
   private static final Pattern UNCLEAN = Pattern.compile("//|/\\.\\.?(/|\\z)");
 
   private final RemoteKind kind;
+  private final Secret secret;
   private final S3Requests requests;
   private final S3Listings listings;
   private final Cache<String, Boolean> hasAcls =
@@ -58,6 +60,7 @@ public final class S3Source implements Source {
 
   public S3Source(Remote remote, SourceHttp http, InstantSource clock) {
     this.kind = remote.kind();
+    this.secret = new Secret(remote.access().secret());
     this.requests = new S3Requests(remote, http, clock);
     this.listings = new S3Listings(requests, kind);
   }
@@ -157,7 +160,9 @@ public final class S3Source implements Source {
           ? Optional.empty()
           : Optional.of(text);
     }
-    if (reply.status() == 404 && reply.content().length == 0 && setting == BucketSetting.CORS) {
+    if (reply.status() == 404
+        && reply.content().length == 0
+        && (setting == BucketSetting.CORS || setting == BucketSetting.LIFECYCLE)) {
       // Garage sends no code here.
       bucketHeaders(bucket);
       return Optional.empty();
@@ -338,7 +343,7 @@ public final class S3Source implements Source {
     if (!reply.isSuccess()) {
       throw reply.unexpected("the export has failed");
     }
-    return Optional.of(reply.content());
+    return Optional.of(reply.parse(sent -> ExportFilter.without(secret, sent.content())));
   }
 
   private static Headers pinned(ObjectRef object, Optional<ByteRange> range) {

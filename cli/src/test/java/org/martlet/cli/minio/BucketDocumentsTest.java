@@ -1,0 +1,104 @@
+package org.martlet.cli.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.martlet.proxyserver.s3.settings.AccessSettings;
+import org.martlet.remote.RemoteKind;
+
+class BucketDocumentsTest {
+  private static final String ACL =
+      "<AccessControlPolicy><Owner><ID>me</ID></Owner><AccessControlList>"
+          + "<Grant><Grantee><ID>me</ID></Grantee><Permission>FULL_CONTROL</Permission></Grant>"
+          + "<Grant><Grantee><ID>friend</ID></Grantee><Permission>WRITE</Permission></Grant>"
+          + "<Grant><Grantee><URI>http://acs.amazonaws.com/groups/global/AllUsers</URI></Grantee>"
+          + "<Permission>READ</Permission></Grant></AccessControlList></AccessControlPolicy>";
+  private static final String PUBLIC = "'Effect':'Allow','Principal':'*'";
+  private static final String DENY = "'Effect':'Deny','Principal':'*','Condition':";
+
+  private final List<String> notes = new ArrayList<>();
+
+  private BucketDocuments read(Map<String, String> texts, String... refused) {
+    return new BucketDocuments(
+        "pics",
+        RemoteKind.S3,
+        texts,
+        Maps.toMap(List.of(refused), any -> "AccessDenied"),
+        notes::add);
+  }
+
+  private static String policy(String... statements) {
+    return Stream.of(statements)
+        .map(one -> "{" + one + ",'Action':'s3:GetObject','Resource':'arn:aws:s3:::pics/*'}")
+        .collect(Collectors.joining(",", "{'Version':'2012-10-17','Statement':[", "]}"))
+        .replace('\'', '"');
+  }
+
+  @Test
+  void aPublicAclOpensOnlyTheListing() {
+    var grants = read(Map.of("acl", ACL)).grants();
+
+    assertThat(grants.readers()).isEmpty();
+    assertThat(grants.policy()).contains("s3:ListBucket").doesNotContain("GetObject");
+    assertThat(notes).containsExactly("acl: WRITE for friend is left out");
+  }
+
+  @Test
+  void namesOfTheSourceGetNoRights() {
+    String given =
+        policy(
+            PUBLIC,
+            "'Effect':'Allow','Principal':{'AWS':'main:ann'}",
+            "'Effect':'Allow','NotPrincipal':{'AWS':'main:ann'}",
+            PUBLIC + ",'Condition':{'StringEquals':{'aws:username':'ann'}}");
+
+    assertThat(read(Map.of("policy", given)).grants().policy()).isEqualTo(policy(PUBLIC));
+    assertThat(notes).hasSize(3);
+  }
+
+  @Test
+  void aLostDenyClosesTheBucketAndOthersStay() {
+    String kept = DENY + "{'Bool':{'aws:SecureTransport':'false'}}";
+    String given = policy(PUBLIC, kept, DENY + "{'StringNotEquals':{'aws:SourceVpc':'vpc-1'}}");
+
+    var grants = read(Map.of("policy", given, "acl", ACL)).grants();
+
+    assertThat(grants.policy()).isEqualTo(policy(kept));
+    assertThat(grants.block()).contains(AccessSettings.BLOCKED);
+  }
+
+  @Test
+  void whatCannotBeReadIsNotTakenForUnset() {
+    assertThat(read(Map.of("policy", policy(PUBLIC)), "publicAccessBlock").grants().policy())
+        .isEmpty();
+    assertThat(read(Map.of("acl", ACL), "policy").grants().policy()).isEmpty();
+    assertThat(read(Map.of(), "versioning").tellsHistory()).isFalse();
+    assertThat(read(Map.of("versioning", "<html/>")).tellsHistory()).isFalse();
+    assertThat(read(Map.of(), "object-lock").tellsHistory()).isTrue();
+  }
+
+  @Test
+  void onlySettingsWithContentAreNamedAsLost() {
+    BucketDocuments documents =
+        read(
+            Map.of(
+                "logging", "<BucketLoggingStatus/>",
+                "replication",
+                    "<ReplicationConfiguration><Role>r</Role></ReplicationConfiguration>",
+                "website",
+                    "<WebsiteConfiguration><IndexDocument><Suffix>i</Suffix></IndexDocument><RoutingRules/></WebsiteConfiguration>"));
+
+    documents.export(Optional.empty());
+
+    assertThat(documents.website().orElseThrow()).doesNotContain("RoutingRules");
+    assertThat(notes)
+        .containsExactly("replication is left out", "website: its redirects are left out");
+  }
+}
