@@ -179,7 +179,10 @@ final class ObjectMove {
     Timestamp data = marker.get();
     return isHeld(route, data, listing)
             && hasMajority(
-                route.to, new DeviceCommand.PutMarker(route.version), after(data, COPIED))
+                route.to,
+                new DeviceCommand.PutMarker(
+                    route.version, ListedForm.parse(route.row.etag()).foreignId()),
+                after(data, COPIED))
             && isGone(route.from, route.version, after(data, REMOVED))
         ? Outcome.MOVED
         : Outcome.LEFT;

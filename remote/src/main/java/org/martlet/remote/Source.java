@@ -82,6 +82,10 @@ public interface Source {
   /// The ACL; empty where objects have none. It costs a request only where they can have one.
   Optional<SourceAcl> acl(SourceVersion version) throws SourceFault;
 
+  /// Returns if the remote's key may read the locks in this version's bucket. S3 hides them from
+  /// other keys without an error. It asks only once in a while.
+  void mustShowLocks(SourceVersion version) throws SourceFault;
+
   /// The parts of a multipart upload in order, whose sizes add up to the version's. Empty, without
   /// a request, for other objects; and empty if the source does not tell the sizes.
   List<SourcePart> parts(SourceVersion version) throws SourceFault;

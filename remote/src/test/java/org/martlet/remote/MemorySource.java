@@ -65,6 +65,9 @@ public final class MemorySource implements Source {
     public List<SourcePart> parts = List.of();
     public boolean unreadable;
 
+    /// Whether it is listed, but reads find nothing.
+    public boolean unserved;
+
     /// Makes it a multipart upload, with the ETag of one.
     @SuppressWarnings("deprecation")
     public Stored inParts(int... sizes) {
@@ -245,6 +248,9 @@ public final class MemorySource implements Source {
   @Override
   public Download open(ObjectRef object, Optional<ByteRange> range) throws SourceFault {
     Stored stored = find(asked(object.bucket()), object);
+    if (stored.unserved) {
+      throw new SourceFault(SourceFault.Kind.NO_SUCH_KEY, "got 404");
+    }
     Instant modified =
         api == Api.S3 ? Instant.ofEpochSecond(stored.modified.getEpochSecond()) : stored.modified;
     return new Download(
@@ -273,6 +279,9 @@ public final class MemorySource implements Source {
   public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
     return find(existing(version.bucket()), version.ref()).acl;
   }
+
+  @Override
+  public void mustShowLocks(SourceVersion version) {}
 
   @Override
   public List<SourcePart> parts(SourceVersion version) throws SourceFault {

@@ -59,6 +59,20 @@ class S3SourceTest {
   }
 
   @Test
+  void aKeyThatSeesNoLocksIsNoticed() throws Exception {
+    store
+        .then(200, "", HEAD)
+        .error(404, "NoSuchObjectLockConfiguration")
+        .error(403, "AccessDenied");
+    SourceVersion version = source.describe(OBJECT);
+    assertFails(Kind.REFUSED, "s3:GetObjectLegalHold", () -> source.mustShowLocks(version));
+    store.error(400, "NoSuchObjectLockConfiguration").then(200, "<LegalHold/>");
+    source.mustShowLocks(version);
+    source.mustShowLocks(version);
+    assertThat(store.requests).hasSize(5);
+  }
+
+  @Test
   void documentsAreBounded() {
     store
         .then(200, " ".repeat((8 << 20) + 1))

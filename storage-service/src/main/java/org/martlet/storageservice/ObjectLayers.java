@@ -161,7 +161,7 @@ public record ObjectLayers(
             timestamps),
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         new PolicyCopier(replicated, coded, coding, timestamps),
-        new ForeignWrites(access, intake, store, writer, racing),
+        new ForeignWrites(access, intake, store, writer, racing, locks),
         coding,
         holds,
         hedging,

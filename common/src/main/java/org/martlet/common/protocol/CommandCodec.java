@@ -174,6 +174,9 @@ public final class CommandCodec {
       case PutMarker marker -> {
         write(Versioning.ON, to);
         write(marker.version(), to);
+        if (!marker.foreignId().isEmpty()) {
+          to.add(Attributes.FOREIGN_ID, marker.foreignId());
+        }
       }
       case DeleteVersion delete -> {
         write(delete.version(), to);
@@ -337,7 +340,7 @@ public final class CommandCodec {
       return new Delete(versioning(from), bypass);
     }
     if (versioning(from) == Versioning.ON && !version.get().isLockable()) {
-      return new PutMarker(version.get());
+      return new PutMarker(version.get(), from.getOr(Attributes.FOREIGN_ID, ""));
     }
     return new DeleteVersion(
         version.get(),

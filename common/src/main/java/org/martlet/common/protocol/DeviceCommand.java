@@ -121,8 +121,10 @@ public sealed interface DeviceCommand {
     }
   }
 
-  /// Writes a delete marker whose name is not its clock: one from another storage policy.
-  record PutMarker(VersionId version) implements DeviceCommand {
+  /// Writes a delete marker with a given name: one from another storage policy, or another store.
+  ///
+  /// @param foreignId see [Attributes#FOREIGN_ID]; empty for none
+  record PutMarker(VersionId version, String foreignId) implements DeviceCommand {
     public PutMarker {
       if (version.isLockable()) {
         throw new IllegalArgumentException("a delete marker cannot be locked: " + version);

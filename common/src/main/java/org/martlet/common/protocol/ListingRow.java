@@ -15,7 +15,8 @@ import org.martlet.common.model.Timestamp;
 /// @param metadata when the metadata was last set; clients see it as the last modification
 /// @param deleted whether `data` is a deletion's clock
 /// @param size bytes, 0 if deleted
-/// @param etag MD5 in hexadecimal, or the value of the object's override; empty if deleted
+/// @param etag MD5 in hexadecimal, or the value of the object's override; if deleted, only an
+///     imported marker's [ListedForm#foreignId]
 /// @param contentType empty if deleted
 /// @param policy the storage policy's index
 /// @param version one of the name's versions; [ListedVersion#NONE] if it has none

@@ -193,6 +193,9 @@ public final class UpdateBatch {
     }
     if (row.deleted()) {
       node.put("deleted", true);
+      if (row.version().marker() && !row.etag().isEmpty()) {
+        node.put("etag", row.etag());
+      }
     } else {
       node.put("size", row.size());
       node.put("etag", row.etag());
@@ -231,7 +234,7 @@ public final class UpdateBatch {
         node.has("metadata") ? timestamp(node, "metadata") : data,
         deleted,
         deleted ? 0 : number(node, "size"),
-        deleted ? "" : text(node, "etag"),
+        deleted && !(version(node).marker() && node.has("etag")) ? "" : text(node, "etag"),
         deleted ? "" : text(node, "content_type"),
         policy(node),
         version(node));

@@ -242,7 +242,7 @@ class CommandCodecTest {
             "DELETE",
             head("X-Backend-If-Older: true", OF_USUAL, STAMP)),
         arguments(
-            new PutMarker(USUAL).at(AT).withoutListingUpdate(),
+            new PutMarker(USUAL, "").at(AT).withoutListingUpdate(),
             "DELETE",
             head("X-Backend-Versioned: true", OF_USUAL, unlisted, STAMP)),
         arguments(
@@ -414,7 +414,7 @@ class CommandCodecTest {
       case 4 -> new Claim(named, random.nextBoolean(), bypass);
       case 5 -> new Decide(LOCKABLE, registers, random.nextBoolean(), bypass);
       case 6 -> new Delete(versioning, bypass);
-      case 7 -> new PutMarker(unlockable);
+      case 7 -> new PutMarker(unlockable, "old-id");
       default -> new DeleteVersion(version, random.nextBoolean(), random.nextBoolean(), bypass);
     };
   }

@@ -203,7 +203,12 @@ class ImportRunIT {
         .deleteMarkers()
         .forEach(
             one ->
-                all.add(List.of(one.key(), one.isLatest(), one.lastModified().getEpochSecond())));
+                all.add(
+                    List.of(
+                        one.key(),
+                        one.versionId(),
+                        one.isLatest(),
+                        one.lastModified().getEpochSecond())));
     return all;
   }
 
@@ -238,6 +243,8 @@ class ImportRunIT {
       String run = add(minio, bucket);
       assertThat(imports(run)).contains("new here 9 objects");
       put(old, bucket, "empty", "no longer");
+      old.putObjectLegalHold(
+          put -> put.bucket(bucket).key("parts").legalHold(hold -> hold.status("ON")));
       long reads = minio.objectReads();
       assertThat(imports(run)).contains("new here 1 object,");
       assertThat(minio.objectReads() - reads).isOne();

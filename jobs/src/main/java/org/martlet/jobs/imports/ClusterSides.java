@@ -75,7 +75,15 @@ record ClusterSides(StorageService service) implements Sides {
   @Override
   public Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException {
     NameCopy copy = service.copies().into(caller(), name.bucket(), source);
-    return name.isWhole() ? copy.copy(name.versions()) : copy.copy(name.name());
+    Copied copied = name.isWhole() ? copy.copy(name.versions()) : copy.copy(name.name());
+    if (copied.present() + copied.changedHere() > 0) {
+      if (name.isWhole()) {
+        copy.copyRegisters(name.versions());
+      } else {
+        copy.copyRegisters(name.name());
+      }
+    }
+    return copied;
   }
 
   @Override

@@ -46,17 +46,15 @@ final class LocalRows {
     }
   }
 
-  /// A row has whole seconds, which are rounded up for some sources. A delete marker's has no old
-  /// id.
+  /// A row has whole seconds, which are rounded up for some sources.
   private static boolean shows(S3Row row, ListedVersion version) {
     long later = row.modified() - version.modified().getEpochSecond();
     return row.name().equals(version.name())
         && (later == 0 || later == 1)
         && row.isLatest() == version.latest()
         && row.isDeletion() == version.deleteMarker()
+        && row.shownVersion().equals(version.id().orElse(ListedVersion.NULL))
         && (row.isDeletion()
-            || (row.shownVersion().equals(version.id().orElse(ListedVersion.NULL))
-                && row.bytes() == version.size()
-                && row.etag().equals('"' + version.etag() + '"')));
+            || (row.bytes() == version.size() && row.etag().equals('"' + version.etag() + '"')));
   }
 }

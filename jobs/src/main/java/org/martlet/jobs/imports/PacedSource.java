@@ -97,6 +97,11 @@ record PacedSource(Source source, Throttle throttle) implements Source {
   }
 
   @Override
+  public void mustShowLocks(SourceVersion version) throws SourceFault {
+    source.mustShowLocks(version);
+  }
+
+  @Override
   public List<SourcePart> parts(SourceVersion version) throws SourceFault {
     return source.parts(version);
   }

@@ -112,7 +112,8 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   @Override
   public void visit(SourceName name) throws InterruptedException {
     work.throttle().check();
-    if (pass.purpose() == Purpose.COPY && before.has(name)) {
+    // Rows show no locks.
+    if (pass.purpose() == Purpose.COPY && !name.of().lockable() && before.has(name)) {
       add(
           CompletableFuture.completedFuture(
               new Step(name.position(), Tally.of(name.amount()), Optional.empty())));

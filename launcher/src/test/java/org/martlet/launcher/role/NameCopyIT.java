@@ -34,6 +34,7 @@ import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Comparison.Kind;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.object.WriteCondition;
 
 /// Copies onto three real replicas, with encryption and erasure coding, as both APIs show them.
@@ -103,12 +104,12 @@ class NameCopyIT extends CopyCase {
     assertThat(s3("/o?versionId=id-2")).contains("MethodNotAllowed");
     assertThat(s3("/o?versionId=id-9")).contains("NoSuchVersion", "id-9");
     assertThat(s3("/?versions"))
-        .containsSubsequence(">id-3<", "<DeleteMarker>", ">id-1<", ">null<");
+        .containsSubsequence(">id-3<", "<DeleteMarker>", ">id-2<", ">id-1<", ">null<");
     assertThat(s3("/?versions&key-marker=o&version-id-marker=id-1"))
         .contains(">null<")
         .doesNotContain("id-3");
     assertThat(get(bucket + "?versions&marker=o&version_marker=id-3"))
-        .contains("\"id-1\"")
+        .contains("\"id-2\"", "\"id-1\"")
         .doesNotContain("id-3", "foreign");
     assertThat(get(bucket + "/o?version-id=id-1")).isEqualTo("one");
     assertThat(
@@ -173,6 +174,122 @@ class NameCopyIT extends CopyCase {
     assertThat(compare("o").getFirst().detail()).contains("bytes");
     parts.tags = Map.of("k", "v");
     assertThat(compare("o").getFirst().detail()).contains("tags");
+  }
+
+  private static SourceVersion.S3 locked(boolean compliance, int year, boolean hold) {
+    return new SourceVersion.S3(
+        Map.of(),
+        OptionalInt.empty(),
+        Optional.of(
+            new SourceVersion.Retained(compliance, Instant.parse(year + "-01-01T00:00:00Z"))),
+        hold,
+        "STANDARD",
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private String lock(String field) throws Exception {
+    return header(s3("HEAD", "/o", ""), "x-amz-object-lock-" + field);
+  }
+
+  private void catchUp(String name) throws Exception {
+    service.copies().into(caller(), bucket, source).copyRegisters(name);
+  }
+
+  @Test
+  void laterLocksArriveButNoneIsWeakenedAndNoReleaseUndone() throws Exception {
+    begin(Source.Api.S3, ListingAttributes.OBJECT_LOCK, "GOVERNANCE 1 DAYS");
+    var version = put("o", "v", OLD, BODY);
+    copy("o");
+    for (var locks :
+        List.of(locked(false, 2100, false), locked(false, 2101, true), locked(true, 2101, true))) {
+      version.details = locks;
+      assertCompares("o", Kind.DIFFERENT);
+      catchUp("o");
+      assertCompares("o", Kind.EQUAL);
+    }
+    assertThat(s3("DELETE", "/o?versionId=v", "").statusCode()).isEqualTo(403);
+
+    ObjectPath path = ObjectPath.object("AUTH_test", bucket.container(), "o");
+    var longer = new Retention(true, Instant.parse("2102-01-01T00:00:00Z").getEpochSecond());
+    service.layers().locks().retain(caller(), path, Optional.empty(), Optional.of(longer), false);
+    catchUp("o");
+    assertThat(lock("retain-until-date")).startsWith("2102");
+    assertCompares("o", Kind.EQUAL);
+
+    service.layers().locks().hold(caller(), path, Optional.empty(), false);
+    version.details = locked(true, 2103, true);
+    assertCompares("o", Kind.DIFFERENT);
+    catchUp("o");
+    assertThat(lock("retain-until-date")).startsWith("2103");
+    assertThat(lock("legal-hold")).isNotEqualTo("ON");
+    assertCompares("o", Kind.CHANGED_HERE);
+  }
+
+  @Test
+  void laterTagsAndAclsArriveUnlessAClientHasSetThem() throws Exception {
+    begin(Source.Api.S3);
+    var object = put("o", "null", OLD, BODY);
+    object.acl =
+        Optional.of(
+            new SourceAcl(
+                "me",
+                List.of(
+                    new SourceAcl.Grant(
+                        "http://acs.amazonaws.com/groups/global/AllUsers", "READ"))));
+    copy("o");
+    object.acl = Optional.of(new SourceAcl("me", List.of()));
+    for (String value : List.of("z", "a")) {
+      object.tags = Map.of("k", value);
+      catchUp("o");
+      assertCompares("o", Kind.EQUAL);
+    }
+    assertThat(s3("/o?acl")).contains("<Grant>").doesNotContain("AllUsers");
+
+    s3("DELETE", "/o?tagging", "");
+    catchUp("o");
+    assertThat(s3("/o?tagging")).contains("TagSet").doesNotContain("<Tag>");
+  }
+
+  @Test
+  void whatIsListedButNotServedIsNotPassedOver() throws Exception {
+    begin(Source.Api.S3);
+    put("a//b", "null", OLD, BODY).unserved = true;
+    ListedVersion listed =
+        source.versionsOf("old", "a//b", VersionMarker.START, 1).versions().getFirst();
+    assertCompares("a//b", Kind.MISSING);
+    old.remove("a//b", "null");
+    assertThat(service.copies().into(caller(), bucket, source).compare(listed, false).kind())
+        .isEqualTo(Kind.EQUAL);
+
+    begin(Source.Api.SWIFT);
+    put("expired", "null", OLD, BODY).unserved = true;
+    assertThat(copy("expired").lost()).singleElement().asString().contains("404");
+  }
+
+  @Test
+  void aManifestWhoseSegmentsAreNotImportedIsMissing() throws Exception {
+    begin(Source.Api.SWIFT);
+    source.bucket("left_segments");
+    put(
+                "static",
+                "null",
+                OLD,
+                "[{\"name\": \"/left_segments/1\", \"bytes\": 7, \"hash\": \"%s\"}]".formatted(MD5))
+            .details =
+        new SourceVersion.Swift(
+            Timestamp.of(OLD), Optional.empty(), new SourceVersion.StaticManifest());
+    for (String name : List.of("left", "nowhere")) {
+      put(name, "null", OLD, "").details =
+          new SourceVersion.Swift(
+              Timestamp.of(OLD),
+              Optional.empty(),
+              new SourceVersion.DynamicManifest(name + "_segments/1"));
+    }
+    for (String name : List.of("static", "left", "nowhere")) {
+      copy(name);
+      assertCompares(name, name.equals("nowhere") ? Kind.EQUAL : Kind.MISSING);
+    }
   }
 
   @Test

@@ -55,10 +55,16 @@ public final class ListingRows {
         state.metadata().timestamp(),
         deleted,
         deleted ? 0 : size(data, state.data().size()),
-        deleted ? "" : etag(state.data(), record.key().moment()),
+        deleted ? etagOfDeleted(state) : etag(state.data(), record.key().moment()),
         deleted ? "" : contentType(state),
         record.key().policy(),
         new ListedVersion(record.key().moment(), Timestamp.ZERO, state.data().isMarker()));
+  }
+
+  private static String etagOfDeleted(ObjectState state) {
+    String foreignId =
+        state.data().isMarker() ? state.metadata().headers().get(Attributes.FOREIGN_ID) : null;
+    return foreignId == null ? "" : new ListedForm("", "", "", foreignId).field();
   }
 
   private static String etag(DataVersion body, Timestamp version) {

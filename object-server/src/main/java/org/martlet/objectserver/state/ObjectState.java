@@ -45,19 +45,22 @@ public record ObjectState(
 
   /// The state after a single DELETE.
   public static ObjectState tombstone(Timestamp timestamp) {
-    return deleted(DataVersion.tombstone(timestamp));
+    return deleted(DataVersion.tombstone(timestamp), HeaderMap.EMPTY);
   }
 
   /// The state after a single DELETE if versions are kept.
   public static ObjectState marker(Timestamp timestamp) {
-    return deleted(DataVersion.marker(timestamp));
+    return marker(timestamp, HeaderMap.EMPTY);
   }
 
-  private static ObjectState deleted(DataVersion data) {
+  /// The same for an imported marker, which keeps its old id as metadata.
+  public static ObjectState marker(Timestamp timestamp, HeaderMap metadata) {
+    return deleted(DataVersion.marker(timestamp), metadata);
+  }
+
+  private static ObjectState deleted(DataVersion data, HeaderMap metadata) {
     return new ObjectState(
-        data,
-        new ContentType(data.timestamp(), ""),
-        new Metadata(data.timestamp(), HeaderMap.EMPTY));
+        data, new ContentType(data.timestamp(), ""), new Metadata(data.timestamp(), metadata));
   }
 
   public ObjectState with(Registers others) {

@@ -56,6 +56,8 @@ public final class S3Source implements Source {
   private final S3Listings listings;
   private final Cache<String, Boolean> hasAcls =
       CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
+  private final Cache<String, Boolean> showsLocks =
+      CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
   private volatile boolean refusesVersionIds;
 
   public S3Source(Remote remote, SourceHttp http, InstantSource clock) {
@@ -277,6 +279,25 @@ public final class S3Source implements Source {
       hasAcls.put(bucket, known);
     }
     return known;
+  }
+
+  @Override
+  public void mustShowLocks(SourceVersion version) throws SourceFault {
+    if (showsLocks.getIfPresent(version.bucket()) != null) {
+      return;
+    }
+    for (String lock : List.of("retention", "legal-hold")) {
+      Reply reply = send(Read.DOCUMENT, version.ref(), Query.flag(lock), new Headers());
+      if (reply.status() == 403) {
+        throw reply.fault(
+            SourceFault.Kind.REFUSED,
+            "locks would be lost; allow the remote's key s3:GetObjectRetention and s3:GetObjectLegalHold");
+      }
+      if (!reply.isSuccess() && !Set.of(400, 404, 405, 501).contains(reply.status())) {
+        throw ErrorReply.of(reply).fault();
+      }
+    }
+    showsLocks.put(version.bucket(), true);
   }
 
   /// Empty if the store does not implement it.

@@ -315,6 +315,9 @@ public final class SwiftSource implements Source {
   }
 
   @Override
+  public void mustShowLocks(SourceVersion version) {}
+
+  @Override
   public List<SourcePart> parts(SourceVersion version) {
     return List.of();
   }

@@ -12,7 +12,6 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.Download;
 import org.martlet.remote.ListedVersion;
@@ -26,7 +25,6 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.DigestFailure;
 import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
@@ -56,11 +54,6 @@ final class BodyCopy {
   }
 
   Copied run() throws SourceFault, InterruptedException {
-    if (!ForeignIds.POSSIBLE.matcher(SourceClocks.id(listed)).matches()) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "A version id can have up to 1024 letters, digits and signs of ._+/=~:-");
-    }
     ObjectRef ref = listed.in(slot.of().bucket());
     try {
       return Copied.one(PartsCopy.isNeededFor(listed.etag()) ? inParts(ref) : whole(ref), lost);
@@ -156,14 +149,8 @@ final class BodyCopy {
     if (acl.isPresent() && SourceAttributes.losesGrants(acl.get(), container)) {
       lost.add("An ACL has lost grants to named users, or public ones that the bucket blocks.");
     }
-    Headers attributes = SourceAttributes.of(version, source.tags(version), acl, container);
-    Optional<String> open = ObjectAcls.in(attributes).filter(PublicAcl::isOpen);
-    if (open.isPresent()) {
-      local
-          .cluster()
-          .containers()
-          .allowOpenObjects(local.caller(), UploadNames.bucketOf(slot.path()), open.get());
-    }
+    Headers attributes = local.translate(version, acl);
+    local.allowAcl(ObjectAcls.in(attributes));
     return attributes.set(
         slot.isVersion() ? Attributes.FOREIGN_ID : Attributes.FOREIGN_ETAG,
         SourceClocks.origin(listed));

@@ -10,15 +10,19 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
+import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceFault;
+import org.martlet.remote.SourceVersion;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Found;
@@ -30,6 +34,21 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
     implements LocalName {
   ContainerInfo container() {
     return cluster.containers().info(path);
+  }
+
+  /// The attributes that the copy of a version must have.
+  Headers translate(SourceVersion version, Optional<SourceAcl> acl) throws SourceFault {
+    if (of.lockable()) {
+      source.mustShowLocks(version);
+    }
+    return SourceAttributes.of(version, source.tags(version), acl, container());
+  }
+
+  /// Prepares the bucket for a copy with this ACL.
+  void allowAcl(Optional<String> acl) throws InterruptedException {
+    if (acl.filter(PublicAcl::isOpen).isPresent()) {
+      cluster.containers().allowOpenObjects(caller, UploadNames.bucketOf(path), acl.orElseThrow());
+    }
   }
 
   @Override
@@ -48,7 +67,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
       boolean isTouched =
           head.stored().isAfter(clock)
               || Stream.of(Register.values())
-                  .anyMatch(kind -> head.registerClock(kind).isAfter(clock));
+                  .anyMatch(kind -> RegisterCopy.isSetByClient(head, kind));
       return new Held(Held.Kind.BODY, clock, isTouched, origin(head), head.madeCurrent());
     }
     Held.Kind ended = clock.isAfter(container().life()) ? Held.Kind.TOMBSTONE : Held.Kind.NOTHING;
@@ -112,9 +131,14 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
   @Override
   public Copied store(ListedVersion version, Timestamp clock, boolean replaces)
       throws SourceFault, InterruptedException {
+    if (!ForeignIds.POSSIBLE.matcher(SourceClocks.id(version)).matches()) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "A version id can have up to 1024 letters, digits and signs of ._+/=~:-");
+    }
     Slot slot = new Slot(path, of, clock, !SourceClocks.isNull(version));
     if (version.deleteMarker()) {
-      cluster.writes().mark(caller, slot);
+      cluster.writes().mark(caller, slot, SourceClocks.id(version));
       return Copied.one(0, Set.of());
     }
     return new BodyCopy(this, version, slot, replaces).run();
@@ -123,7 +147,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
   @Override
   public void hide(Timestamp clock) throws InterruptedException {
     if (ContainerVersioning.of(container()) != Versioning.NEVER) {
-      cluster.writes().mark(caller, new Slot(path, of, clock, false));
+      cluster.writes().mark(caller, new Slot(path, of, clock, false), ListedVersion.NULL);
     }
   }
 

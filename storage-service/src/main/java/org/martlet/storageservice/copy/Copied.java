@@ -13,6 +13,14 @@ public record Copied(long stored, long present, long changedHere, long bytes, Se
   static final Copied NOTHING = new Copied(0, 0, 0, 0, Set.of());
   static final Copied PRESENT = new Copied(0, 1, 0, 0, Set.of());
   static final Copied CHANGED_HERE = new Copied(0, 0, 1, 0, Set.of());
+  static final Copied NOT_SERVED =
+      new Copied(
+          0,
+          0,
+          0,
+          0,
+          Set.of(
+              "Some listed objects are left out, because the source answers 404, as after an expiry or a deletion."));
 
   static Copied one(long bytes, Set<String> lost) {
     return new Copied(1, 0, 0, bytes, lost);

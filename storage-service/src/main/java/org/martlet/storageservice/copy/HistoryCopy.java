@@ -112,7 +112,9 @@ final class HistoryCopy {
       } catch (SourceFault fault) {
         if (fault.kind() == SourceFault.Kind.UNREADABLE && newest != null) {
           unreadable = fault;
-        } else if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY) {
+        } else if (fault.kind() == SourceFault.Kind.NO_SUCH_KEY) {
+          copied = copied.plus(Copied.NOT_SERVED);
+        } else {
           throw fault;
         }
       }

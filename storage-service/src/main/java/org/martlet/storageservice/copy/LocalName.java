@@ -13,7 +13,7 @@ import org.martlet.remote.SourceFault;
 interface LocalName {
   /// A record of the name.
   ///
-  /// @param isTouched whether its metadata, tags, ACL or locks were changed since it was stored
+  /// @param isTouched whether a client has changed its metadata, tags, ACL or locks
   /// @param origin of a body that is a copy: its [SourceClocks#origin]; otherwise empty
   /// @param chosenAt when a version of the name was last made current; or zero
   record Held(Kind kind, Timestamp clock, boolean isTouched, String origin, Timestamp chosenAt) {

@@ -85,6 +85,40 @@ public final class NameCopy {
     return copied;
   }
 
+  /// Brings later tags, ACLs and locks to the versions that are here. No listing shows those, so it
+  /// asks the source about each.
+  public void copyRegisters(String name) throws SourceFault, InterruptedException {
+    for (var next = Optional.of(VersionMarker.START); next.isPresent(); ) {
+      VersionPage page = page(name, next.get());
+      copyRegisters(page.versions());
+      next = page.next();
+    }
+  }
+
+  /// The same for a caller who has listed them.
+  public void copyRegisters(List<ListedVersion> versions) throws SourceFault, InterruptedException {
+    for (ListedVersion version : versions) {
+      if (source.api() == Source.Api.S3 && !version.deleteMarker()) {
+        copyRegisters(version);
+      }
+    }
+  }
+
+  private void copyRegisters(ListedVersion version) throws SourceFault, InterruptedException {
+    ClusterName local = local(version.name());
+    Placing.Placed placed = placing(local).find(version);
+    try {
+      if (placed.isPresent()) {
+        new RegisterCopy(local, placed).run();
+      }
+    } catch (SourceFault fault) {
+      if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY
+          && fault.kind() != SourceFault.Kind.CHANGED) {
+        throw fault;
+      }
+    }
+  }
+
   /// Compares one version or delete marker with its copy, and changes nothing.
   ///
   /// @param bytes whether to read both bodies, too

@@ -96,7 +96,7 @@ final class Placing {
         found.version(), clock, fenced > 0 ? local.look(VersionId.NULL) : found.held());
   }
 
-  /// A delete marker has no attributes, so only its pin knows its old id.
+  /// A read shows no attributes of a delete marker, so only its pin tells it from another one.
   private boolean needsPin(ListedVersion version) {
     return version.deleteMarker() || clocks.isLate(clocks.natural(version));
   }

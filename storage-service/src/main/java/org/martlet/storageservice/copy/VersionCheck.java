@@ -23,6 +23,8 @@ import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
+import org.martlet.remote.VersionMarker;
+import org.martlet.remote.VersionPage;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
@@ -55,16 +57,23 @@ record VersionCheck(ClusterName local, Placed placed) {
           Register.LEGAL_HOLD.header());
 
   Comparison run(boolean bytes) throws SourceFault, InterruptedException {
-    if (placed.held().isOfClient()) {
-      return CHANGED_HERE;
-    }
     try {
+      if (placed.held().isOfClient()) {
+        return new RegisterCopy(local, placed).lacksLock()
+            ? new Comparison(Kind.DIFFERENT, "The source has a stronger lock. Copy it again.")
+            : CHANGED_HERE;
+      }
       Comparison result = compare(bytes);
       boolean mayBeOvertaken = result.kind() == Kind.DIFFERENT;
       return mayBeOvertaken && local.look(placed.id()).isOfClient() ? CHANGED_HERE : result;
     } catch (SourceFault fault) {
       return switch (fault.kind()) {
-        case NO_SUCH_KEY -> new Comparison(Kind.EQUAL, "It is no longer at the source.");
+        case NO_SUCH_KEY ->
+            isWithheld()
+                ? new Comparison(
+                    Kind.MISSING,
+                    "The source lists it, but does not serve it: " + fault.getMessage())
+                : new Comparison(Kind.EQUAL, "It is no longer at the source.");
         case CHANGED -> replaced();
         case UNREADABLE ->
             new Comparison(
@@ -73,6 +82,26 @@ record VersionCheck(ClusterName local, Placed placed) {
         case NO_SUCH_BUCKET, REFUSED, UNAVAILABLE -> throw fault;
       };
     }
+  }
+
+  /// A damaged store, or a reverse proxy that rewrites paths, answers 404 for what it still lists.
+  /// In Swift that is usual after an expiry.
+  private boolean isWithheld() throws SourceFault {
+    if (placed.isPresent() || local.source().api() == Source.Api.SWIFT) {
+      return false;
+    }
+    ListedVersion listed = placed.version();
+    for (var next = Optional.of(VersionMarker.START); next.isPresent(); ) {
+      VersionPage page =
+          local
+              .source()
+              .versionsOf(local.of().bucket(), listed.name(), next.get(), Source.MAX_PAGE);
+      if (page.versions().stream().anyMatch(now -> now.id().equals(listed.id()))) {
+        return true;
+      }
+      next = page.next();
+    }
+    return false;
   }
 
   private static Comparison replaced() {
@@ -90,6 +119,13 @@ record VersionCheck(ClusterName local, Placed placed) {
       return placed.held().kind() == Held.Kind.NOTHING
           ? new Comparison(Kind.MISSING, "")
           : replaced();
+    }
+    Optional<String> leftOut =
+        body.isPresent() ? new SegmentCheck(local).leftOut(body.get()) : Optional.empty();
+    if (leftOut.isPresent()) {
+      return new Comparison(
+          Kind.MISSING,
+          "Its segments are in the container " + leftOut.get() + ". Import that, too.");
     }
     Set<String> differing = body.isPresent() ? differences(body.get(), bytes) : Set.of();
     if (!differing.isEmpty()) {
@@ -116,10 +152,12 @@ record VersionCheck(ClusterName local, Placed placed) {
       throws SourceFault, InterruptedException {
     Source source = local.source();
     Headers here = local.attributes(placed.id());
-    Map<String, String> wanted =
-        values(
-            SourceAttributes.of(
-                version, source.tags(version), source.acl(version), local.container()));
+    Headers there = local.translate(version, source.acl(version));
+    if (RegisterCopy.retainsMore(here, there)) {
+      // A client may have extended it, which no clock tells.
+      there.set(Register.RETENTION.header(), ObjectHead.of(here).register(Register.RETENTION));
+    }
+    Map<String, String> wanted = values(there);
     Map<String, String> found = values(here);
     found.put("etag", here.getOr(Attributes.SLO_ETAG, ObjectHead.of(here).etag()));
     found.put("size", here.getOr(Attributes.SLO_SIZE, here.getOr("Content-Length", "")));

@@ -2,6 +2,7 @@ package org.martlet.storageservice.object;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.common.http.Body;
@@ -9,6 +10,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
+import org.martlet.common.protocol.DeviceCommand.PutMarker;
+import org.martlet.common.protocol.DeviceCommand.SetRegisters;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
@@ -35,18 +39,21 @@ public final class ForeignWrites {
   private final BodyStore store;
   private final ObjectWriter writer;
   private final RacingWrites racing;
+  private final VersionLocks locks;
 
   public ForeignWrites(
       ObjectAccess access,
       Intake intake,
       BodyStore store,
       ObjectWriter writer,
-      RacingWrites racing) {
+      RacingWrites racing,
+      VersionLocks locks) {
     this.access = access;
     this.intake = intake;
     this.store = store;
     this.writer = writer;
     this.racing = racing;
+    this.locks = locks;
   }
 
   /// The record that a copy writes.
@@ -89,9 +96,7 @@ public final class ForeignWrites {
     if (slot.version().isLockable()) {
       ObjectLockConfiguration.mustLast(object.attributes());
     } else if (Register.in(object.attributes()).keySet().stream().anyMatch(Register::isLock)) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began.");
+      throw notLockable();
     }
     // The source keeps an expired version, whatever this cluster does with its own.
     NewObject copy =
@@ -107,12 +112,45 @@ public final class ForeignWrites {
     }
   }
 
+  private static Failure notLockable() {
+    return new Failure(
+        Failure.Kind.INVALID,
+        "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began.");
+  }
+
+  /// Sets a register of a copy. Tags and ACLs get a clock just above the one that was seen, so a
+  /// client's change wins. Locks go the usual way.
+  ///
+  /// @param seen the copy, without a client's change of this register
+  public void set(Caller caller, Slot slot, ObjectHead seen, Register kind, String value)
+      throws InterruptedException {
+    ObjectTarget target = target(caller, slot, allowed(caller, slot));
+    if (!kind.isLock()) {
+      Timestamp last = Timestamp.max(seen.data(), seen.registerClock(kind));
+      Optional<VersionId> version = Optional.of(slot.version()).filter(id -> !id.isNull());
+      writer.copy(
+          target,
+          new SetRegisters(version, seen.data(), Map.of(kind, value), false),
+          ForeignClock.above(last, last));
+    } else if (slot.version().isLockable()) {
+      // Only a bypass leads from governance to compliance.
+      boolean bypass = Retention.parse(value).filter(Retention::isCompliance).isPresent();
+      locks.set(target, slot.version(), Map.of(kind, value), bypass);
+    } else {
+      throw notLockable();
+    }
+  }
+
   /// Stores a delete marker.
-  public void mark(Caller caller, Slot slot) throws InterruptedException {
+  ///
+  /// @param id at the source
+  public void mark(Caller caller, Slot slot, String id) throws InterruptedException {
     ContainerInfo container = allowed(caller, slot);
     ObjectTarget target = target(caller, slot, container);
     writer.copy(
-        target, new Delete(slot.isVersion() ? Versioning.ON : Versioning.SUSPENDED), slot.clock());
+        target,
+        slot.isVersion() ? new PutMarker(slot.version(), id) : new Delete(Versioning.SUSPENDED),
+        slot.clock());
     racing.confirm(target, container, Optional.of(slot.version()));
   }
 

@@ -9,6 +9,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.Versioning;
@@ -119,6 +120,9 @@ record ObjectTarget(
 
   @Override
   public Timestamp unique(Timestamp at) {
+    if (copyAt.isPresent()) {
+      return ForeignClock.of(at.ticks(), 0, transactionId.hashCode(), false);
+    }
     return new Timestamp(at.ticks(), LockableVersion.offset(transactionId.hashCode(), isLockable));
   }
 

@@ -268,7 +268,7 @@ public final class ObjectWriter {
     change(target, new MakeCurrent(version), event);
   }
 
-  /// Sends a delete marker or a choice with a given clock.
+  /// Sends a delete marker, a choice or a register with a given clock.
   void copy(ObjectTarget target, DeviceCommand command, Timestamp clock)
       throws InterruptedException {
     Write write = plain.copy(clock, target, command, Optional.empty());

@@ -62,7 +62,7 @@ public final class ChangeHandler {
       case Claim claim -> claims.claim(call, claim);
       case Decide decide -> locks.decide(call.of(decide.version()), decide);
       case Delete delete -> deletes.delete(call, delete);
-      case PutMarker marker -> deletes.putMarker(call, marker.version());
+      case PutMarker marker -> deletes.putMarker(call, marker);
       case DeleteVersion delete ->
           delete.version().isLockable()
               ? locks.end(call.of(delete.version()), delete)

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.object;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -8,11 +9,13 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
-import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.DeviceCommand.PutMarker;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
@@ -49,8 +52,13 @@ final class DeleteHandler {
     return run(call, due -> hide(call, delete, due));
   }
 
-  CompletableFuture<Response> putMarker(ChangeCall call, VersionId version) {
-    return run(call, due -> mark(call, VersionKeys.key(call.key(), version), due));
+  CompletableFuture<Response> putMarker(ChangeCall call, PutMarker marker) {
+    HeaderMap metadata =
+        marker.foreignId().isEmpty()
+            ? HeaderMap.EMPTY
+            : HeaderMap.of(Map.of(Attributes.FOREIGN_ID, marker.foreignId()));
+    return run(
+        call, due -> mark(call, VersionKeys.key(call.key(), marker.version()), metadata, due));
   }
 
   CompletableFuture<Response> deleteVersion(ChangeCall call, DeleteVersion delete) {
@@ -78,21 +86,26 @@ final class DeleteHandler {
     if (delete.versioning() == Versioning.NEVER && !call.device().store().hasVersions(own)) {
       return end(call, delete.bypass(), Guard.NONE, due);
     }
-    return mark(call, delete.addsVersion() ? own.with(Facet.VERSION, call.timestamp()) : own, due);
+    return mark(
+        call,
+        delete.addsVersion() ? own.with(Facet.VERSION, call.timestamp()) : own,
+        HeaderMap.EMPTY,
+        due);
   }
 
   /// Writes a delete marker.
   ///
   /// @param key the version of the marker; for a marker that was moved here, it is older than its
   ///     clock
-  private static Deletion mark(ChangeCall call, ObjectKey key, DueTargets due) throws StoreFault {
+  private static Deletion mark(ChangeCall call, ObjectKey key, HeaderMap metadata, DueTargets due)
+      throws StoreFault {
     Timestamp timestamp = call.timestamp();
     ObjectKey current = call.device().store().current(call.key());
     boolean shown =
         call.with(current).stored().map(state -> Expiry.isShown(state, timestamp)).orElse(false);
     Mutation deletion =
         new Mutation.Delete(
-            new ObjectRecord(key, call.path(), ObjectState.marker(timestamp)),
+            new ObjectRecord(key, call.path(), ObjectState.marker(timestamp, metadata)),
             Precondition.NONE,
             due);
     return new Deletion(key, shown, true, false, call.submit(Guard.NONE, deletion));
