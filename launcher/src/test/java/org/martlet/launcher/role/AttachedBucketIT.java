@@ -367,10 +367,17 @@ class AttachedBucketIT extends CopyCase {
   @Test
   void aBucketThatIsBeingCopiedIsNotAttached() throws Exception {
     create();
-    old = bucket;
+    create();
     attach("s3", BucketImport.State.COPYING);
     assertThatThrownBy(() -> attach("s3", BucketImport.State.ATTACHED))
         .hasMessageContaining("would hide later changes");
+    send("PUT", bucket + "/o", BODY);
+    finish();
+    assertThatThrownBy(() -> attach("s3", BucketImport.State.ATTACHED))
+        .hasMessageContaining("would hide later changes");
+    send("DELETE", bucket + "/o", "");
+    attach("s3", BucketImport.State.ATTACHED);
+    assertThatThrownBy(() -> copy("o")).hasMessageContaining("import start");
   }
 
   @Test

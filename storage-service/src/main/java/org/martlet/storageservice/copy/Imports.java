@@ -49,8 +49,7 @@ public final class Imports {
   ///
   /// @param account Swift's account at the source; empty for S3
   /// @param name the bucket's name there
-  /// @throws Failure `CONFLICT` if it is open for another source, or is to be attached while
-  ///     `COPYING`, or an upgrade is not complete
+  /// @throws Failure `CONFLICT` if it is open for another source, or is to be attached after copies, or an upgrade is not complete
   @CanIgnoreReturnValue
   public BucketImport begin(
       Caller caller,
@@ -62,6 +61,9 @@ public final class Imports {
       throws InterruptedException {
     ContainerInfo container = allowed(caller, bucket);
     Optional<BucketImport> known = BucketImport.of(container);
+    if (state == BucketImport.State.ATTACHED && known.isPresent()) {
+      mustHaveNoCopies(caller, bucket, known.get());
+    }
     if (known.isPresent() && known.get().isOpen()) {
       BucketImport open = known.get();
       if (!List.of(open.remote(), open.account(), open.bucket())
@@ -70,12 +72,6 @@ public final class Imports {
             Failure.Kind.CONFLICT,
             "The bucket %s is being imported from %s of the remote %s. Finish that import first."
                 .formatted(bucket.container(), open.bucket(), open.remote()));
-      }
-      if (state == BucketImport.State.ATTACHED && !open.readsThrough()) {
-        throw new Failure(
-            Failure.Kind.CONFLICT,
-            "The bucket %s is open for 'martlet import run', whose copies would hide later changes at the source. Stop the writers there, run that again, and finish."
-                .formatted(bucket.container()));
       }
       return open.readsThrough() || open.state() == state
           ? open
@@ -132,6 +128,18 @@ public final class Imports {
       holds.write(
           hold.name(ImportHold.ENDED), new byte[0], Optional.of(now.plus(ImportHold.AFTER_END)));
       holds.delete(hold.name(ImportHold.OPEN));
+    }
+  }
+
+  private void mustHaveNoCopies(Caller caller, ObjectPath bucket, BucketImport earlier)
+      throws InterruptedException {
+    if (earlier.isOpen()
+        ? !earlier.readsThrough()
+        : containers.fresh(caller, bucket).objects() > 0) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "The bucket %s cannot be attached: the copies of an earlier import would hide later changes at the source. Stop the writers there, and use 'martlet import run'."
+              .formatted(bucket.container()));
     }
   }
 

@@ -54,6 +54,11 @@ public final class NameCopy {
   }
 
   private Copied copy(String name, VersionPage first) throws SourceFault, InterruptedException {
+    if (record.state() == BucketImport.State.ATTACHED) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "The bucket is attached, and a copy would hide later writes at the source. Close that to writers, and run 'martlet import start'.");
+    }
     for (int attempt = 1; ; attempt++) {
       try {
         return attempt(name, attempt == 1 ? first : page(name, VersionMarker.START));
