@@ -71,14 +71,7 @@ class LiveImportProbeIT {
         Files.writeString(work.resolve("secret"), RealS3.SECRET).toString());
     List<String> arguments = new ArrayList<>(List.of("attach", remote, "--account=test", "--yes"));
     for (String bucket : buckets) {
-      cluster
-          .client()
-          .put(
-              "/" + bucket,
-              new byte[0],
-              bucket.startsWith("versioned")
-                  ? new String[] {"X-Versions-Enabled", "true"}
-                  : new String[0]);
+
       arguments.add("--bucket=" + bucket);
     }
     operator.imports(arguments.toArray(String[]::new));

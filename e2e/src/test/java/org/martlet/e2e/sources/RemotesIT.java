@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,38 @@ class RemotesIT {
     assertThat(target.client().get("/moving-in/one").body()).isEqualTo(body);
     martlet(tenant, "import", "finish", "itself");
     assertThat(martlet(tenant, "remote", "remove", "itself")).contains("itself is removed");
+  }
+
+  @Test
+  @Tag("gate")
+  void anAttachedBucketReadsThrough(Tenant tenant, Tenant target, @TempDir Path work)
+      throws IOException {
+    Path secret = Files.writeString(work.resolve("secret"), Tenant.KEY);
+    byte[] body = {1, 2, 3};
+    tenant.client().createContainer("live");
+    tenant.client().put("/live/one", body);
+    target.client().createContainer("live");
+    martlet(
+        tenant,
+        "remote",
+        "add",
+        "live",
+        tenant.url(),
+        "--access-key=" + tenant.owner(),
+        "--secret-file=" + secret);
+    martlet(
+        tenant,
+        "import",
+        "attach",
+        "live",
+        "--yes",
+        "--account=" + target.account(),
+        "--bucket=live");
+    assertThat(target.client().list("live")).containsExactly("one");
+    assertThat(target.client().get("/live/one").body()).isEqualTo(body);
+    assertThat(target.client().delete("/live/one").statusCode()).isEqualTo(503);
+    martlet(tenant, "import", "cancel", "live", "--yes");
+    assertThat(target.client().list("live")).isEmpty();
   }
 
   private static String martlet(Tenant tenant, String... arguments) {
