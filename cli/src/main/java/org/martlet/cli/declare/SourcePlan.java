@@ -64,7 +64,7 @@ public final class SourcePlan {
         names = "--source-account",
         paramLabel = "NAME",
         description =
-            "An account of Swift, such as AUTH_test; can be repeated. Default: all that the remote is known to reach.")
+            "An account of Swift, as in its URLs; can be repeated. Default: all that the remote is known to reach.")
     private List<String> sourceAccounts = new ArrayList<>();
 
     @Option(
