@@ -3,7 +3,7 @@ package org.martlet.common.protocol;
 /// A name that has a row in a container, live or deleted; or the common prefix of such names. It
 /// tells a proxy what to leave out of the listing of an import's source.
 ///
-/// - Source: `docs/adr/0065-reading-through.md`.
+/// - Source: `docs/adr/0063-reading-through.md`.
 ///
 /// @param settled whether a client has removed or chosen an imported version. All are copied before
 ///     that

@@ -30,7 +30,7 @@ import org.martlet.storageservice.object.ReadThrough;
 
 /// Serves the attached buckets of a process.
 ///
-/// - Source: `docs/adr/0065-reading-through.md`.
+/// - Source: `docs/adr/0063-reading-through.md`.
 /// - Threads: any; blocks.
 public final class Attachments implements SourceRows {
   /// Less than clients wait for a response.
