@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,67 @@ class MinioAdminIT {
     assertThat(proxy.audited.toString()).contains("user:Create").doesNotContain("-secret");
     assertThat(owner.ask("PUT update-group-members", "{'group':'staff','isRemove':true}"))
         .contains("XMinioAdminGroupNotEmpty");
+  }
+
+  @Test
+  void addingAUserTwiceAtOnceKeepsTheUser() throws Exception {
+    CountDownLatch held = new CountDownLatch(proxy.storage.size());
+    CompletableFuture<Void> overtaken = new CompletableFuture<>();
+    for (FakeStorage server : proxy.storage) {
+      server.delay =
+          path -> {
+            if (!path.endsWith("/user/test/eve/eve") || held.getCount() == 0) {
+              return CompletableFuture.completedFuture(null);
+            }
+            held.countDown();
+            return overtaken;
+          };
+    }
+    FutureTask<String> first = new FutureTask<>(() -> addUser(owner, "eve", SECRET));
+    Thread.ofVirtual().start(first);
+    assertThat(held.await(1, TimeUnit.MINUTES)).isTrue();
+    McAsker eve = user("eve");
+    overtaken.complete(null);
+
+    ok(first.get());
+    ok(eve.ask("GET user-info?accessKey=eve"));
+    assertThat(logIn("eve", SECRET)).isEqualTo(200);
+  }
+
+  private int logIn(String name, String password) throws Exception {
+    return proxy
+        .ask("GET", "/auth/v1.0", "", "X-Auth-User", "test:" + name, "X-Auth-Key", password)
+        .statusCode();
+  }
+
+  private void manage(String method, String target, String json) throws Exception {
+    var response =
+        proxy.ask(
+            method,
+            "/api/v1/" + target,
+            json.replace('\'', '"'),
+            "X-Auth-Token",
+            proxy.token("test:tester", "testing"));
+    ok(response.statusCode() + " " + response.body());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"limited", "disabled"})
+  void addingAUserAgainMakesNoPasswordOfARestrictedKey(String name) throws Exception {
+    user(name);
+    if (name.equals("limited")) {
+      manage("DELETE", "keys/limited?force=true", "");
+      manage(
+          "PUT",
+          "keys/limited",
+          "{'user':'test:limited','secret_access_key':'second-secret','read_only':true}");
+    } else {
+      manage("POST", "keys/disabled/disable?force=true", "");
+    }
+
+    ok(addUser(owner, name, "third-secret"));
+
+    assertThat(List.of(logIn(name, "third-secret"), logIn(name, SECRET))).containsOnly(401);
   }
 
   @Test
