@@ -32,6 +32,12 @@ final class ExpiredVersions {
   private final ObjectReader reader;
   private final Deletion deletion;
 
+  /// Tells whether an import may still bring a successor of a version.
+  @FunctionalInterface
+  interface OpenImports {
+    boolean mayReplace(ObjectHead version) throws ReplicaFault;
+  }
+
   ExpiredVersions(Backends backends, EventNotes events) {
     this.backends = backends;
     this.events = events;
@@ -41,13 +47,15 @@ final class ExpiredVersions {
 
   /// @param place of one version
   /// @param due the latest expiry to carry out, in seconds since the epoch
-  void hide(Place place, long due, ServiceProgress progress) throws ReplicaFault {
+  void hide(Place place, long due, OpenImports imports, ServiceProgress progress)
+      throws ReplicaFault {
     ObjectView view = reader.readAll(place).view();
     Optional<ObjectHead> expired =
         view.live().filter(head -> head.hideAt() > 0 && head.hideAt() <= due);
     if (view.known() < place.majority()) {
       progress.left();
-    } else if (expired.isPresent()) {
+    } else if (expired.isPresent()
+        && !(leavesRoomForCopy(expired.get()) && imports.mayReplace(expired.get()))) {
       if (isHidden(place, expired.get()) && endExpiry(place, view, expired.get())) {
         progress.done();
       } else {
@@ -77,9 +85,20 @@ final class ExpiredVersions {
   /// its marker.
   private static Timestamp markerClock(ObjectHead version) {
     Timestamp at = Expirer.tombstoneClock(version.data(), version.hideAt());
-    return ForeignClock.is(version.data()) && !version.metadata().isAfter(version.data())
+    return hasCopiedExpiry(version)
         ? ForeignClock.above(ForeignClock.of(at.ticks(), 0, 0, false), version.data())
         : at;
+  }
+
+  /// Whether a later version of the source could come below the marker. A name that was hidden
+  /// there already expires with its version's next second.
+  private static boolean leavesRoomForCopy(ObjectHead version) {
+    return hasCopiedExpiry(version)
+        && version.hideAt() > version.data().toInstant().getEpochSecond() + 1;
+  }
+
+  private static boolean hasCopiedExpiry(ObjectHead version) {
+    return ForeignClock.is(version.data()) && !version.metadata().isAfter(version.data());
   }
 
   private static boolean isVersionOrMarker(ObjectHead current, ObjectHead version, Timestamp at) {

@@ -94,7 +94,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
       }
       if (object.hides()) {
         // Every primary does this: an earlier one may be of a release that does not.
-        versions.hide(place, due, progress());
+        versions.hide(place, due, head -> mayBeCopiedAgain(object, head), progress());
         return;
       }
       List<ReplicaState> before = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   }
 
   /// The source of an open import may write the name anew, and a tombstone would keep that out as a
-  /// client's deletion.
+  /// client's deletion. A delete marker would hide what it has written before the expiry.
   private boolean mayBeCopiedAgain(Expiring object, ObjectHead live) throws ReplicaFault {
     if (!ForeignClock.is(live.data())) {
       return false;

@@ -417,6 +417,33 @@ class ImportedRecordsIT extends NodeCase {
   }
 
   @Test
+  void anExpiredVersionDoesNotHideItsReplacement() throws Exception {
+    put("replaced", "a", 0, BODY).details =
+        new SourceVersion.Swift(
+            Timestamp.of(OLD), Optional.of(Instant.now()), new SourceVersion.Plain());
+    ObjectPath bucket = begin("hiding", ListingAttributes.VERSIONING, "true");
+    copy(bucket, List.of("replaced"));
+    for (String account : List.of("hidden1", "hidden2")) {
+      ObjectPath other = begin(account, ListingAttributes.VERSIONING, "true");
+      copy(other, List.of("replaced"));
+      end(other);
+      Waiting.await("the expirer", () -> get(other).isEmpty());
+    }
+    assertThat(request("GET", "/v1" + bucket + "/replaced", "").statusCode()).isEqualTo(404);
+
+    put("unlinked", "a", 0, BODY).details =
+        new SourceVersion.Swift(
+            Timestamp.of(OLD), Optional.of(OLD.plusSeconds(1)), new SourceVersion.Plain());
+    copy(bucket, List.of("unlinked"));
+    Waiting.await("the marker of what came hidden", () -> !get(bucket).contains("unlinked"));
+
+    put("replaced", "b", 1, "anew");
+    copy(bucket, List.of("replaced"));
+
+    assertThat(get(bucket + "/replaced")).isEqualTo("anew");
+  }
+
+  @Test
   void segmentsStayWhileTheirManifestMayStillCome() throws Exception {
     ObjectPath bucket = begin("segments");
     ObjectPath segments = ObjectPath.container(bucket.account(), "segments");
