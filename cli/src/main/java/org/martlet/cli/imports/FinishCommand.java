@@ -2,6 +2,7 @@ package org.martlet.cli.imports;
 
 import java.io.PrintWriter;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.jobs.imports.Selection;
 import org.martlet.proxyserver.jobs.ImportRequests;
 import picocli.CommandLine.Command;
@@ -31,8 +32,10 @@ final class FinishCommand extends ImportSubcommand {
   void run(ImportApi api, PrintWriter out) throws Refused {
     Selection selection = buckets.checked(api);
     if (!verified) {
-      out.print(ImportSheet.of(api.awaitEnd(api.verify(selection, limits.checked(), false), out)));
+      ImportStatus status = api.awaitEnd(api.verify(selection, limits.checked(), false), out);
+      out.print(ImportSheet.of(status));
       out.flush();
+      api.mustLeaveNothingOut(status);
     }
     out.println(
         "The import of "

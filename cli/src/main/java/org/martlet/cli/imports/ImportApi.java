@@ -146,9 +146,19 @@ record ImportApi(UserApi proxy, String remote) {
     told.println(
         "The report is in "
             + file
-            + (named < status.tally().problems()
+            + (named < status.tally().problems() + status.tally().unserved()
                 ? "; it names " + Words.count(named) + " of the problems."
                 : "."));
+  }
+
+  /// The end of an import discards the report with their names.
+  void mustLeaveNothingOut(ImportStatus status) throws Refused {
+    if (status.tally().unserved() > 0 && status.tally().problems() == 0) {
+      throw new Refused(
+          409,
+          "The import stays open, because the source lists objects that it does not serve. 'martlet import status %s --report FILE' has the names. If they have expired, finish with --verified."
+              .formatted(remote));
+    }
   }
 
   void mustBeComplete(ImportStatus status) throws Refused {

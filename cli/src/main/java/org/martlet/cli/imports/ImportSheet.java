@@ -48,6 +48,11 @@ final class ImportSheet {
         tally.changedHere() == 0
             ? ""
             : count(tally.changedHere(), "object") + ", left as clients made them");
+    rows.put(
+        "unserved",
+        tally.unserved() == 0
+            ? ""
+            : count(tally.unserved(), "object") + ", listed at the source but 404 there");
     rows.put("problems", Words.count(tally.problems()));
     Sheet sheet = new Sheet().section("Import from " + status.remote()).rows(rows);
     tally.findings().forEach(finding -> sheet.line(finding.inWords()));

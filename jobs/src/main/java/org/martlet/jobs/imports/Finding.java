@@ -20,7 +20,10 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
     @JsonProperty("missing")
     MISSING,
     @JsonProperty("different")
-    DIFFERENT
+    DIFFERENT,
+    /// Swift lists it, but answers 404. It may have expired, so it counts as no problem.
+    @JsonProperty("unserved")
+    UNSERVED
   }
 
   public Finding {

@@ -63,6 +63,7 @@ record NameWork(Sides sides, Throttle throttle, Duration pause) {
               switch (result.kind()) {
                 case EQUAL -> Tally.ZERO;
                 case CHANGED_HERE -> Tally.CHANGED_HERE;
+                case UNSERVED -> name.finding(Finding.Kind.UNSERVED, id, result.detail());
                 case MISSING -> name.finding(Finding.Kind.MISSING, id, result.detail());
                 case DIFFERENT -> name.finding(Finding.Kind.DIFFERENT, id, result.detail());
               });

@@ -226,11 +226,14 @@ final class Shift {
 
   private void close(long number, Tally result) throws InterruptedException {
     Optional<ImportJob> job = store.update(pass.number(), now -> now.closing(number, result));
-    if (result.problems() == 0
-        || job.filter(now -> now.ranges().tally().problems() - result.problems() < MAX_REPORTED)
-            .isEmpty()) {
+    if (job.filter(now -> isReported(result, now.ranges().tally())).isEmpty()) {
       store.objects().delete(store.range(pass.number(), number).name());
     }
+  }
+
+  private static boolean isReported(Tally range, Tally all) {
+    return (range.problems() > 0 && all.problems() - range.problems() < MAX_REPORTED)
+        || (range.unserved() > 0 && all.unserved() - range.unserved() < MAX_REPORTED);
   }
 
   private interface Turn {

@@ -1,5 +1,6 @@
 package org.martlet.jobs.imports;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.common.json.Json;
@@ -9,18 +10,21 @@ import org.martlet.storageservice.copy.Copied;
 /// What has become of the source's versions and delete markers.
 ///
 /// @param changedHere how many a client has replaced, changed or removed here, which is no fault
-/// @param problems counts all findings
-/// @param findings the first ones
+/// @param unserved counts the findings of that kind
+/// @param problems counts all other findings
+/// @param findings the first ones, and problems before the rest
 /// @param notes sentences about what did not come along
 public record Tally(
     Amount seen,
     Amount copied,
     long changedHere,
+    long unserved,
     long problems,
     List<Finding> findings,
     List<String> notes) {
   static final Tally ZERO = of(Amount.ZERO);
-  static final Tally CHANGED_HERE = new Tally(Amount.ZERO, Amount.ZERO, 1, 0, List.of(), List.of());
+  static final Tally CHANGED_HERE =
+      new Tally(Amount.ZERO, Amount.ZERO, 1, 0, 0, List.of(), List.of());
 
   /// Of a range.
   static final int MAX_FINDINGS = 1000;
@@ -28,11 +32,13 @@ public record Tally(
   private static final int MAX_NOTES = 20;
 
   static Tally of(Amount seen) {
-    return new Tally(seen, Amount.ZERO, 0, 0, List.of(), List.of());
+    return new Tally(seen, Amount.ZERO, 0, 0, 0, List.of(), List.of());
   }
 
   static Tally of(Finding finding) {
-    return new Tally(Amount.ZERO, Amount.ZERO, 0, 1, List.of(finding), List.of());
+    int unserved = isUnserved(finding) ? 1 : 0;
+    return new Tally(
+        Amount.ZERO, Amount.ZERO, 0, unserved, 1 - unserved, List.of(finding), List.of());
   }
 
   static Tally of(Copied copied) {
@@ -41,12 +47,13 @@ public record Tally(
         new Amount(copied.stored(), copied.bytes()),
         0,
         0,
+        0,
         List.of(),
         List.copyOf(copied.lost()));
   }
 
   static Tally noting(String note) {
-    return new Tally(Amount.ZERO, Amount.ZERO, 0, 0, List.of(), List.of(Finding.bounded(note)));
+    return new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 0, List.of(), List.of(Finding.bounded(note)));
   }
 
   Tally plus(Tally other) {
@@ -54,9 +61,24 @@ public record Tally(
         seen.plus(other.seen),
         copied.plus(other.copied),
         changedHere + other.changedHere,
+        unserved + other.unserved,
         problems + other.problems,
-        joined(findings, other.findings, MAX_FINDINGS),
+        findingsWith(other),
         joined(notes, other.notes, MAX_NOTES));
+  }
+
+  private List<Finding> findingsWith(Tally other) {
+    return unserved == 0 || other.problems == 0
+        ? joined(findings, other.findings, MAX_FINDINGS)
+        : Stream.concat(findings.stream(), other.findings.stream())
+            .distinct()
+            .sorted(Comparator.comparing(Tally::isUnserved))
+            .limit(MAX_FINDINGS)
+            .toList();
+  }
+
+  private static boolean isUnserved(Finding finding) {
+    return finding.kind() == Finding.Kind.UNSERVED;
   }
 
   private static <T> List<T> joined(List<T> first, List<T> more, int most) {
@@ -70,6 +92,6 @@ public record Tally(
     List<Finding> kept = findings.stream().limit(most).toList();
     return !kept.isEmpty() && Json.bytes(kept).length > ImportStore.MAX_BYTES / 2
         ? naming(kept.size() * 3 / 4)
-        : new Tally(seen, copied, changedHere, problems, kept, notes);
+        : new Tally(seen, copied, changedHere, unserved, problems, kept, notes);
   }
 }

@@ -341,7 +341,7 @@ class ImportJobsTest {
             .toList();
     NameRange range =
         NameRange.of(Position.START, Optional.empty(), Amount.ZERO)
-            .at(Position.START, new Tally(Amount.ZERO, Amount.ZERO, 0, 200, awkward, List.of()));
+            .at(Position.START, new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 200, awkward, List.of()));
     assertThat(Json.bytes(range)).hasSizeLessThan(ImportStore.MAX_BYTES);
   }
 
@@ -349,5 +349,18 @@ class ImportJobsTest {
   void storedRecordsKeepTheirBytes() {
     assertThat(Golden.roundTrip("import-job", ImportJob.class).hasWork()).isTrue();
     assertThat(Golden.roundTrip("import-range", NameRange.class).isRunning()).isTrue();
+  }
+
+  @Test
+  void unservedObjectsAreNamedAndHideNoProblem() throws Exception {
+    fill("b", 50);
+    pass(Purpose.COPY);
+    IntStream.range(0, 49).forEach(n -> sides.unserved.add("n" + (100_000 + n)));
+    assertThat(pass(Purpose.VERIFY).state()).isEqualTo(State.DONE);
+    assertThat(status().tally().unserved()).isEqualTo(49);
+    assertThat(report()).map(Finding::name).containsExactlyInAnyOrderElementsOf(sides.unserved);
+
+    sides.hollow.add("n100049");
+    assertThat(pass(Purpose.VERIFY).tally().findings().getFirst().name()).isEqualTo("n100049");
   }
 }

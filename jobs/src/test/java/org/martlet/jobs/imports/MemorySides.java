@@ -33,6 +33,8 @@ final class MemorySides implements Sides {
   /// Names that have a row, but no object.
   final Set<String> hollow = ConcurrentHashMap.newKeySet();
 
+  final Set<String> unserved = ConcurrentHashMap.newKeySet();
+
   volatile Hook beforeCopy = name -> {};
   volatile Hook beforeComparison = name -> {};
   private final Map<ObjectPath, BucketImport> records = new ConcurrentHashMap<>();
@@ -119,6 +121,9 @@ final class MemorySides implements Sides {
       throws SourceFault, InterruptedException {
     beforeComparison.run(version.name());
     comparisons.incrementAndGet();
+    if (unserved.contains(version.name())) {
+      return new Comparison(Comparison.Kind.UNSERVED, "");
+    }
     boolean isHere =
         !hollow.contains(version.name())
             && stored.get(bucket).getOrDefault(version.name(), List.of()).contains(version);

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.status.JobsCommand;
+import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.runtime.Waiting;
 
 /// A machine imports one of its accounts into another one. Each test has a remote and a bucket of
 /// its own.
@@ -118,6 +120,23 @@ class ImportCommandsIT {
     imports(2, "cancel live");
     assertThat(imports(0, "cancel live --yes")).contains("1 bucket");
     assertThat(get("new/live/a")).isEqualTo("one");
+  }
+
+  @Test
+  @Tag("import")
+  void whatSwiftListsButDoesNotServeIsNamedBeforeTheEnd() throws Exception {
+    imports(0, "run " + prepare("logs") + " --yes");
+    // It stays listed for the expirer's grace.
+    String brief = "/v1/AUTH_old/logs/brief";
+    machine.api.send(new Call("PUT", brief).with("X-Delete-After", "2"));
+    Waiting.await(
+        "the expiry", () -> machine.api.send(new Call("HEAD", brief)).statusCode() == 404);
+
+    assertThat(imports(1, "finish logs")).contains("unserved: AUTH_new/logs/brief", "--verified");
+    Path report = root.resolve("unserved");
+    imports(0, "status logs --report " + report);
+    assertThat(Files.readAllLines(report)).hasSize(2).last().asString().contains("brief");
+    imports(0, "finish logs --verified");
   }
 
   @Test

@@ -265,6 +265,7 @@ class NameCopyIT extends CopyCase {
     begin(Source.Api.SWIFT);
     put("expired", "null", OLD, BODY).unserved = true;
     assertThat(copy("expired").lost()).singleElement().asString().contains("404");
+    assertCompares("expired", Kind.UNSERVED);
   }
 
   @Test

@@ -9,6 +9,8 @@ public record Comparison(Kind kind, String detail) {
     EQUAL,
     /// A client has replaced, changed or removed it here. That is no fault.
     CHANGED_HERE,
+    /// Swift lists it, but answers 404. That is usual after an expiry.
+    UNSERVED,
     MISSING,
     DIFFERENT
   }

@@ -71,7 +71,7 @@ record VersionCheck(ClusterName local, Placed placed) {
         case NO_SUCH_KEY ->
             isWithheld()
                 ? new Comparison(
-                    Kind.MISSING,
+                    local.source().api() == Source.Api.SWIFT ? Kind.UNSERVED : Kind.MISSING,
                     "The source lists it, but does not serve it: " + fault.getMessage())
                 : new Comparison(Kind.EQUAL, "It is no longer at the source.");
         case CHANGED -> replaced();
@@ -87,7 +87,7 @@ record VersionCheck(ClusterName local, Placed placed) {
   /// A damaged store, or a reverse proxy that rewrites paths, answers 404 for what it still lists.
   /// In Swift that is usual after an expiry.
   private boolean isWithheld() throws SourceFault {
-    if (placed.isPresent() || local.source().api() == Source.Api.SWIFT) {
+    if (placed.isPresent()) {
       return false;
     }
     ListedVersion listed = placed.version();
