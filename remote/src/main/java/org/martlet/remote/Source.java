@@ -79,6 +79,9 @@ public interface Source {
   /// The tags. It costs a request only if the version may have some.
   Map<String, String> tags(SourceVersion version) throws SourceFault;
 
+  /// False if a bucket's objects are known to have no ACLs. It asks only once in a while.
+  boolean hasAcls(String bucket) throws SourceFault;
+
   /// The ACL; empty where objects have none. It costs a request only where they can have one.
   Optional<SourceAcl> acl(SourceVersion version) throws SourceFault;
 

@@ -276,6 +276,11 @@ public final class MemorySource implements Source {
   }
 
   @Override
+  public boolean hasAcls(String bucket) {
+    return api == Api.S3;
+  }
+
+  @Override
   public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
     return find(existing(version.bucket()), version.ref()).acl;
   }

@@ -58,6 +58,9 @@ public final class ListingAttributes {
   /// Records that some objects may be open to others, whatever the container's ACL is.
   public static final String OPEN_OBJECTS = CONTAINER + "Open-Objects";
 
+  /// Set while a bucket reads through to a source whose objects can have ACLs.
+  public static final String OPEN_AT_SOURCE = OPEN_OBJECTS + "-At-Source";
+
   /// Whether ACLs count, as set through the S3 API: one of Amazon's three words.
   public static final String OWNERSHIP = CONTAINER + "Ownership";
 

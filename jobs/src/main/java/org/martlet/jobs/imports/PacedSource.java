@@ -92,6 +92,11 @@ record PacedSource(Source source, Throttle throttle) implements Source {
   }
 
   @Override
+  public boolean hasAcls(String bucket) throws SourceFault {
+    return source.hasAcls(bucket);
+  }
+
+  @Override
   public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
     return source.acl(version);
   }

@@ -424,4 +424,51 @@ class AttachedBucketIT extends CopyCase {
     assertThat(s3("/o")).isEqualTo(BODY);
     assertThat(s3("/p")).contains("NoSuchKey");
   }
+
+  private HttpResponse<String> anonymous(String target) throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(URI.create(url + target)).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  @Tag("short")
+  void strangersReadOnlyWhatItsAclOpensAtTheSource() throws Exception {
+    create();
+    s3("PUT", "/public", BODY, "x-amz-acl", "public-read");
+    s3("PUT", "/private", BODY);
+    create();
+    attach("s3", BucketImport.State.ATTACHED);
+    String named = "/" + bucket.container();
+    assertThat(anonymous(named + "/public").body()).isEqualTo(BODY);
+    assertThat(anonymous("/v1" + bucket + "/public").body()).isEqualTo(BODY);
+    for (String target :
+        List.of(
+            "/", "/private", "/none", "/private?versionId=x", "/none?versionId=x", "/public?acl")) {
+      assertThat(anonymous(named + target).body()).as(target).contains("AccessDenied");
+    }
+    for (String block : List.of("1000", "0100", "")) {
+      service
+          .containers()
+          .update(caller(), bucket, Headers.of(ListingAttributes.PUBLIC_ACCESS_BLOCK, block));
+      assertThat(anonymous("/v1" + bucket + "/public").statusCode())
+          .isEqualTo(block.isEmpty() ? 200 : 401);
+    }
+    assertThat(service.names().claimants(bucket.container())).isNotEmpty();
+    finish();
+    assertThat(service.names().claimants(bucket.container())).isEmpty();
+  }
+
+  /// Whoever reaches this source gets 503.
+  @ParameterizedTest
+  @CsvSource({"s3,503", "swift,401"})
+  void strangersReachOnlyASourceWithAcls(String name, int status) throws Exception {
+    create("X-Versions-Enabled", "true");
+    old = ObjectPath.container("AUTH_test", "missing");
+    attach(name, BucketImport.State.STARTED);
+    s3("PUT", "/public", BODY, "x-amz-acl", "public-read");
+    assertThat(anonymous("/v1" + bucket + "/public").body()).isEqualTo(BODY);
+    assertThat(anonymous("/v1" + bucket + "/o").statusCode()).isEqualTo(status);
+    assertThat(anonymous("/v1" + bucket + "/o?version-id=x").statusCode()).isEqualTo(status);
+  }
 }

@@ -258,7 +258,7 @@ public final class S3Source implements Source {
 
   @Override
   public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
-    if (kind == RemoteKind.MINIO || !hasAcls(version.bucket())) {
+    if (!hasAcls(version.bucket())) {
       return Optional.empty();
     }
     Optional<SourceAcl> acl = subresource(version, "acl", ObjectReplies::acl);
@@ -268,7 +268,11 @@ public final class S3Source implements Source {
     return acl;
   }
 
-  private boolean hasAcls(String bucket) throws SourceFault {
+  @Override
+  public boolean hasAcls(String bucket) throws SourceFault {
+    if (kind == RemoteKind.MINIO) {
+      return false;
+    }
     Boolean known = hasAcls.getIfPresent(bucket);
     if (known == null) {
       Reply reply = requests.get(bucket, Query.flag(BucketSetting.OWNERSHIP_CONTROLS.parameter()));

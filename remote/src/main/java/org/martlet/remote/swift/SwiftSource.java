@@ -310,6 +310,11 @@ public final class SwiftSource implements Source {
   }
 
   @Override
+  public boolean hasAcls(String bucket) {
+    return false;
+  }
+
+  @Override
   public Optional<SourceAcl> acl(SourceVersion version) {
     return Optional.empty();
   }

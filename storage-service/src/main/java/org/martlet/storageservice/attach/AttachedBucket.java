@@ -40,9 +40,23 @@ import org.martlet.storageservice.object.ReadThrough;
 import org.martlet.storageservice.object.Reading;
 
 /// Decides for each name of an attached bucket whether this cluster or the source has its state.
-record AttachedBucket(Attachments shared, BucketImport of, ContainerInfo container)
+///
+/// @param isForStranger see [#forStranger]
+record AttachedBucket(
+    Attachments shared, BucketImport of, ContainerInfo container, boolean isForStranger)
     implements ReadThrough {
   private static final VersionId UNKNOWN = VersionId.parse(ForeignIds.UNKNOWN);
+
+  @Override
+  public ReadThrough forStranger() {
+    return BucketImport.mayOpenObjectsOf(container)
+        ? new AttachedBucket(shared, of, container, true)
+        : NONE;
+  }
+
+  SourceCalls reads() {
+    return isForStranger ? shared.readsOfStrangers : shared.reads;
+  }
 
   @Override
   public Found read(
@@ -116,12 +130,12 @@ record AttachedBucket(Attachments shared, BucketImport of, ContainerInfo contain
   }
 
   VersionPage versionsOf(String name, VersionMarker after, int limit) throws InterruptedException {
-    return shared.reads.ask(of, source -> source.versionsOf(of.bucket(), name, after, limit));
+    return reads().ask(of, source -> source.versionsOf(of.bucket(), name, after, limit));
   }
 
   /// See [NameCopy#locate].
   Optional<VersionId> locate(ObjectPath path, ListedVersion version) throws InterruptedException {
-    return shared.reads.ask(of, source -> copier(path, source).locate(version));
+    return reads().ask(of, source -> copier(path, source).locate(version));
   }
 
   private NameCopy copier(ObjectPath path, Source source) {
@@ -216,19 +230,20 @@ record AttachedBucket(Attachments shared, BucketImport of, ContainerInfo contain
   }
 
   private boolean isAtSource(ObjectPath path) throws InterruptedException {
-    return shared.reads.ask(
-        of,
-        source -> {
-          try {
-            source.describe(ObjectRef.current(of.bucket(), name(path)));
-            return true;
-          } catch (SourceFault fault) {
-            if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY) {
-              throw fault;
-            }
-            return false;
-          }
-        });
+    return reads()
+        .ask(
+            of,
+            source -> {
+              try {
+                source.describe(ObjectRef.current(of.bucket(), name(path)));
+                return true;
+              } catch (SourceFault fault) {
+                if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY) {
+                  throw fault;
+                }
+                return false;
+              }
+            });
   }
 
   @Override

@@ -14,10 +14,13 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.InfoCache;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.container.MemoryFailure;
@@ -38,6 +41,7 @@ public final class Attachments implements SourceRows {
 
   final Copies copies;
   final SourceCalls reads;
+  final SourceCalls readsOfStrangers;
   final SourceCalls copying;
   final SourceParts parts;
   final SharedMemory memory;
@@ -57,6 +61,7 @@ public final class Attachments implements SourceRows {
       Sources sources, Copies copies, ListingPages pages, int listingLimit, SharedMemory heap) {
     this.copies = copies;
     this.reads = new SourceCalls(sources, 128, PATIENCE);
+    this.readsOfStrangers = new SourceCalls(sources, 32, PATIENCE);
     this.copying = new SourceCalls(sources, 32, PATIENCE.dividedBy(2));
     this.parts = new SourceParts(reads);
     this.memory = heap.pool(256 << 20);
@@ -69,7 +74,25 @@ public final class Attachments implements SourceRows {
   }
 
   public ReadThrough of(BucketImport record, ContainerInfo container) {
-    return new AttachedBucket(this, record, container);
+    return new AttachedBucket(this, record, container, false);
+  }
+
+  /// Whether the objects of a source can have ACLs; true if it does not tell.
+  public boolean mayHaveAcls(BucketImport of) {
+    try {
+      return Failure.ifInterrupted(() -> reads.ask(of, source -> hasAcls(source, of.bucket())));
+    } catch (ImportFailure unknown) {
+      return true;
+    }
+  }
+
+  /// Some stores tell only when they are asked about an object.
+  private static boolean hasAcls(Source source, String bucket) throws SourceFault {
+    if (!source.hasAcls(bucket)) {
+      return false;
+    }
+    List<ListedVersion> first = source.objects(bucket, "", "", "", 1).objects();
+    return first.isEmpty() || source.acl(source.describe(first.getFirst().in(bucket))).isPresent();
   }
 
   /// Pages in which attached buckets also list what only their sources have.
@@ -101,7 +124,8 @@ public final class Attachments implements SourceRows {
             ? new S3Form()
             : new JsonForm(query.get("details") != null);
     var sides =
-        new ClusterSides(new AttachedBucket(this, of, container), rows(page), form, versions);
+        new ClusterSides(
+            new AttachedBucket(this, of, container, false), rows(page), form, versions);
     var listing =
         new MergedListing(
             sides,

@@ -61,7 +61,10 @@ record SourceRead(
   Found run(Optional<String> id) throws InterruptedException {
     ObjectRef ref =
         new ObjectRef(bucket.of().bucket(), AttachedBucket.name(path), id, Optional.empty());
-    Optional<Head> head = ask(source -> head(source, ref), late -> late.ifPresent(Head::close));
+    Optional<Head> head =
+        ask(
+            source -> bucket.isForStranger() ? headForStranger(source, ref) : head(source, ref),
+            late -> late.ifPresent(Head::close));
     if (head.isEmpty()) {
       return missing();
     }
@@ -77,7 +80,7 @@ record SourceRead(
   }
 
   private <T> T ask(SourceCalls.Call<T> call, Consumer<T> late) throws InterruptedException {
-    return bucket.shared().reads.ask(bucket.of(), call, late);
+    return bucket.reads().ask(bucket.of(), call, late);
   }
 
   private Found missing() {
@@ -88,9 +91,22 @@ record SourceRead(
     return new Found(Found.Result.CONDITION_FAILED, new Headers(), Body.empty(), path, false);
   }
 
+  /// A fault of one object would tell that it exists.
+  private Optional<Head> headForStranger(Source source, ObjectRef ref) throws SourceFault {
+    try {
+      return source.hasAcls(ref.bucket()) ? head(source, ref) : Optional.empty();
+    } catch (SourceFault fault) {
+      return switch (fault.kind()) {
+        case NO_SUCH_KEY, CHANGED, UNREADABLE, REFUSED -> Optional.empty();
+        case NO_SUCH_BUCKET, UNAVAILABLE -> throw fault;
+      };
+    }
+  }
+
   private Optional<Head> head(Source source, ObjectRef ref) throws SourceFault {
     boolean isWhole =
         how.withBody()
+            && !bucket.isForStranger()
             && how.range().isEmpty()
             && how.part() == 0
             && how.conditions().equals(Conditions.NONE);

@@ -99,6 +99,14 @@ public record BucketImport(
     return of(container).filter(BucketImport::readsThrough);
   }
 
+  /// Whether an object that only the source has may be public by its own ACL.
+  public static boolean mayOpenObjectsOf(ContainerInfo container) {
+    return container.header(ListingAttributes.OPEN_AT_SOURCE) != null
+        && !container.refusesAcls()
+        && !container.rules().blocked().blockAcls()
+        && !container.rules().blocked().ignoreAcls();
+  }
+
   public boolean isOpen() {
     return state != State.ENDED;
   }

@@ -110,6 +110,7 @@ public final class BucketNames implements ContainerListener {
       ContainerInfo info = containers.info(container);
       Audience needed = new ObjectGrants(info).neededFor(candidate.audience);
       if (Audience.withoutObjects(info).includes(candidate.audience)
+          || BucketImport.mayOpenObjectsOf(info)
           || !objects.areGone(caller, container, needed)) {
         return false;
       }

@@ -38,6 +38,9 @@ final class ObjectGrants {
     if (container.refusesAcls()) {
       return Audience.NOBODY;
     }
+    if (BucketImport.mayOpenObjectsOf(container)) {
+      return Audience.EVERYBODY;
+    }
     boolean countsPublicAcls = !container.rules().blocked().ignoreAcls();
     if (countsPublicAcls && (areUnknown() || recorded.contains(EVERYBODY))) {
       return Audience.EVERYBODY;

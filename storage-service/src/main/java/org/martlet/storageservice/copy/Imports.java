@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
@@ -31,9 +32,16 @@ public final class Imports {
   private final Containers containers;
   private final SmallObjects holds;
   private final DeviceFormats servers;
+  private final Predicate<BucketImport> hasAcls;
 
   /// @param holds the container of the [ImportHold]s
-  public Imports(Containers containers, SmallObjects holds, DeviceFormats servers) {
+  /// @param hasAcls whether the objects of a source may have ACLs
+  public Imports(
+      Containers containers,
+      SmallObjects holds,
+      DeviceFormats servers,
+      Predicate<BucketImport> hasAcls) {
+    this.hasAcls = hasAcls;
     this.holds = holds;
     this.servers = servers;
     this.containers = containers;
@@ -162,7 +170,16 @@ public final class Imports {
 
   private BucketImport store(Caller caller, ObjectPath bucket, BucketImport record)
       throws InterruptedException {
-    containers.update(caller, bucket, Headers.of(ListingAttributes.IMPORT, record.text()));
+    ContainerInfo before = containers.known(bucket);
+    Headers changes = Headers.of(ListingAttributes.IMPORT, record.text());
+    if (before.header(ListingAttributes.OPEN_AT_SOURCE) != null) {
+      changes.set(ListingAttributes.OPEN_AT_SOURCE, record.readsThrough() ? "True" : "");
+    } else if (record.readsThrough()
+        && BucketImport.attachedTo(before).isEmpty()
+        && hasAcls.test(record)) {
+      changes.set(ListingAttributes.OPEN_AT_SOURCE, "True");
+    }
+    containers.update(caller, bucket, changes);
     return record;
   }
 }

@@ -60,9 +60,9 @@ public final class PlainObjects implements Objects {
           Optional<RuntimeException> refusal = needsTags ? denial(caller, effect, known) : denial;
           checkAcl(caller, effect, known, ObjectAcls.in(head), refusal);
         };
+    ReadThrough source = access.sourceOf(container);
     Found stored =
-        access
-            .sourceOf(container)
+        (denial.isPresent() ? source.forStranger() : source)
             .read(
                 caller,
                 path,
@@ -82,7 +82,10 @@ public final class PlainObjects implements Objects {
     } catch (RuntimeException denial) {
       boolean isUnknown =
           denial instanceof Failure failure && failure.kind() != Failure.Kind.DENIED;
-      if (isUnknown || container.header(ListingAttributes.OPEN_OBJECTS) == null) {
+      boolean mayBeOpen =
+          container.header(ListingAttributes.OPEN_OBJECTS) != null
+              || BucketImport.mayOpenObjectsOf(container);
+      if (isUnknown || !mayBeOpen) {
         throw denial;
       }
       return Optional.of(denial);

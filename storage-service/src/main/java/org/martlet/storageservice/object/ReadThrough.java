@@ -25,6 +25,11 @@ public interface ReadThrough {
     Found read(Reading how) throws InterruptedException;
   }
 
+  /// The same for a reader whom only an object's own ACL can admit.
+  default ReadThrough forStranger() {
+    return this;
+  }
+
   /// @param admission as in [BodyStore#read]
   default Found read(
       Caller caller, ObjectPath path, Reading how, Consumer<Headers> admission, Here here)

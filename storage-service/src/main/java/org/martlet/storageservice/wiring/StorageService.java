@@ -214,7 +214,11 @@ public record StorageService(
 
   /// The records of the buckets' imports.
   public Imports imports() {
-    return new Imports(containers, own.in(Pins.ACCOUNT, ImportHold.CONTAINER), storage.formats());
+    return new Imports(
+        containers,
+        own.in(Pins.ACCOUNT, ImportHold.CONTAINER),
+        storage.formats(),
+        attachments::mayHaveAcls);
   }
 
   /// Copies objects from other stores.
