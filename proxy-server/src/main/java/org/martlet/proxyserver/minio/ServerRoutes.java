@@ -22,7 +22,7 @@ import org.martlet.proxyserver.usage.UsageService;
 record ServerRoutes(UsageService usage, ClusterFacts cluster) {
   private static final Set<String> WORKING = Set.of("online", "low_space", "full");
 
-  record Info(
+  record ServerInfo(
       String mode,
       Count buckets,
       Count objects,
@@ -84,7 +84,7 @@ record ServerRoutes(UsageService usage, ClusterFacts cluster) {
             List.of(drives.size()));
     return MinioJson.answer(
         200,
-        new Info(
+        new ServerInfo(
             "online",
             new Count(sums.buckets()),
             new Count(sums.objects()),

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.remote.ObjectRef;
-import org.martlet.remote.Source;
 import org.martlet.remote.SourcePart;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.ImportFailure;
@@ -31,7 +30,7 @@ final class SourceParts {
     this.calls = calls;
   }
 
-  /// See [Source#parts].
+  /// See `Source.parts`.
   ///
   /// @param object with its ETag
   List<SourcePart> of(BucketImport of, ObjectRef object) throws InterruptedException {
