@@ -91,9 +91,24 @@ final class Placing {
     if (found.held().isOfClient() || (found.isPresent() && found.clock().isAfter(older))) {
       return found;
     }
-    Timestamp clock = choose(found.version(), Timestamp.max(older, found.held().clock()));
+    Timestamp clock = chooseForNull(found.version(), Timestamp.max(older, found.held().clock()));
     return new Placed(
         found.version(), clock, fenced > 0 ? local.look(VersionId.NULL) : found.held());
+  }
+
+  /// A date that was moved back is pinned. Else the next attempt could move it less far, and so
+  /// above the pins of newer versions.
+  private Timestamp chooseForNull(ListedVersion version, Timestamp older)
+      throws InterruptedException {
+    Timestamp natural = clocks.natural(version);
+    Timestamp clock = choose(version, older);
+    if (!clocks.isLate(natural)) {
+      return clock;
+    }
+    String id = ListedVersion.NULL + "-" + SourceClocks.origin(version);
+    Timestamp first =
+        natural.isAfter(clock) ? local.pin(id, clock) : local.pinned(id).orElse(clock);
+    return ForeignClock.above(first, older);
   }
 
   /// A read shows no attributes of a delete marker, so only its pin tells it from another one.
