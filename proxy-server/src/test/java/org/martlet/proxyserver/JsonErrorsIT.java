@@ -29,7 +29,7 @@ class JsonErrorsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "true, GET, /users/a:b, 405, only DELETE",
+    "true, GET, /users/a:b/groups, 405, only PUT",
     "true, PUT, /keys, 405, 'only GET, POST'",
     "true, GET, /status, 404, nothing at this path",
     "false, GET, /status, 404, nothing at this path",
