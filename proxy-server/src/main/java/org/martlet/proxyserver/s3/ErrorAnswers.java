@@ -73,8 +73,10 @@ final class ErrorAnswers {
       case EndedUploadFailure ended -> new S3Exception(ErrorCode.NO_SUCH_UPLOAD);
       case MemoryFailure memory ->
           new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(memory.text()));
-      case ImportFailure early when early.isDelay() ->
-          new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(early.text()));
+      case ImportFailure early ->
+          early.isDelay()
+              ? new S3Exception(ErrorCode.SLOW_DOWN, String.valueOf(early.text()))
+              : byKind(failure, about, bucketExists);
       case KeyFailure key -> EncryptionErrors.of(key);
       case CustomerKeyFailure key -> EncryptionErrors.of(key);
       case DeletedContainerFailure deleted -> byKind(failure, about, false);
