@@ -153,6 +153,12 @@ class IamClientsIT {
     martlet("policies attach readwrite --user test:carol");
     assertThat(aws("list-attached-user-policies --user-name carol").findValuesAsString("PolicyArn"))
         .containsExactly(FULL_ACCESS);
+    remove("ann", "bob", "carol");
+  }
+
+  /// OpenTofu's exclusive attachment would detach the policy from them.
+  private void remove(String... users) {
+    Stream.of(users).forEach(user -> mc("user rm m " + user));
   }
 
   @Test
@@ -196,6 +202,7 @@ class IamClientsIT {
               + key.accessKeyId());
       assertThat(working.call()).containsOnly("password", "token");
     }
+    remove("dora");
   }
 
   private AwsCredentials temporary(AwsCredentials key) {

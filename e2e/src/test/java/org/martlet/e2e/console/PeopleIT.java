@@ -209,7 +209,7 @@ class PeopleIT extends AdminCase {
     keyboard.press("cavers");
     confirm("Save");
     browser.awaitText("No policy is attached.");
-    browser.awaitNoText("Remove user");
+    browser.awaitText("Remove user");
     keyboard.press("Policies");
     keyboard.press("cavers");
     keyboard.press("Delete policy");
